@@ -1,21 +1,21 @@
-//! Encrypts files with a passphrase, in the age format, version 1, with its one passphrase
-//! recipient (C2SP, `age.md`).
+//! Encrypts files with a passphrase, using the scrypt recipient of the age v1 format (C2SP,
+//! `age.md`).
 //!
-//! Why this format: `age -d` or `rage -d` opens the file too, so the key is not lost without this
-//! program. Why not the `age` crate: it brings ninety others, among them a second curve,
-//! post-quantum key exchange and a translation system, for one recipient type that is four calls of
-//! primitives used here anyway.
+//! With this format, a key can be recovered using `age -d` or `rage -d` even without Yepiao. We
+//! avoid the `age` crate because it pulls in ninety dependencies, including a second curve,
+//! post-quantum key exchange and a translation system. The one recipient type that we need takes
+//! four calls to primitives that we already use.
 //!
 //! ```text
 //! age-encryption.org/v1
 //! -> scrypt <salt, 16 bytes> <log2 N>
 //! <ChaCha20-Poly1305(scrypt(passphrase, "age-encryption.org/v1/scrypt" ‖ salt, N, 8, 1), nonce 0, file key of 16 bytes)>
-//! --- <HMAC-SHA-256(HKDF(file key, "", "header"), everything up to and with "---")>
-//! <nonce, 16 bytes> <parts of 64 KiB, each sealed with HKDF(file key, nonce, "payload") and its number>
+//! --- <HMAC-SHA-256(HKDF(file key, "", "header"), everything up to and including "---")>
+//! <nonce, 16 bytes> <chunks of 64 KiB, each sealed with HKDF(file key, nonce, "payload") and its number>
 //! ```
 //!
-//! Base64 is unpadded and canonical. A part's nonce is its number in 11 bytes and 1 for the last
-//! one, else 0, so that parts can neither be swapped nor cut off.
+//! Base64 is unpadded and canonical. A chunk's nonce is an 11-byte counter followed by a last-chunk
+//! flag, so chunks cannot be reordered or dropped.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
@@ -30,20 +30,20 @@ const STANZA: &str = "-> scrypt ";
 const FOOTER: &str = "---";
 const SALT_LABEL: &[u8] = b"age-encryption.org/v1/scrypt";
 
-/// Plaintext bytes of a full part.
-const PART: usize = 64 * 1024;
-/// Bytes that encryption adds to a part.
-const TAG: usize = 16;
+/// The plaintext size of a full chunk.
+const CHUNK_SIZE: usize = 64 * 1024;
+/// The size of each chunk's authentication tag.
+const TAG_SIZE: usize = 16;
 
 /// The cost of one guess of the passphrase: scrypt with N = 2^work, 128·8·N bytes of memory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Work(u8);
 
 impl Work {
-    /// 256 MiB and about a second: what `age` itself chooses.
+    /// The default used by `age`, which takes 256 MiB and about a second.
     pub const USUAL: Self = Self(18);
 
-    /// From 2^1 to 2^20. No honest file asks for more than 1 GiB of memory.
+    /// Accepts N from 2^1 to 2^20. No legitimate file needs more than 1 GiB of memory.
     pub fn new(log_n: u8) -> Option<Self> {
         (1..=20).contains(&log_n).then_some(Self(log_n))
     }
@@ -57,23 +57,23 @@ impl Work {
 /// Why a file cannot be opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum AgeFault {
-    /// Not of the format, or not encrypted with a passphrase.
+    /// The file is not a passphrase-encrypted age file.
     #[error("not a passphrase-encrypted file (age format, version 1)")]
     Form,
     /// It would take too much memory to try a passphrase.
     #[error("decrypting the file would need more than 1 GiB of memory")]
     Work,
-    /// Another passphrase.
+    /// The passphrase is wrong.
     #[error("this passphrase does not open the file")]
     Passphrase,
-    /// The passphrase is right and the bytes are not what was written.
+    /// The passphrase is correct, but the file has been corrupted or modified.
     #[error("the file has been damaged or changed")]
     Damaged,
 }
 
 /// Encrypts `plaintext`. Salt, file key and nonce are drawn from `rng`, in this order.
 ///
-/// `None` if a primitive refuses its input, which does not happen.
+/// Returns `None` only if a primitive rejects its input, which should never happen.
 pub fn encrypt<R: CryptoRng + ?Sized>(
     plaintext: &[u8],
     passphrase: &str,
@@ -89,7 +89,8 @@ pub fn encrypt<R: CryptoRng + ?Sized>(
 
     let mut body = file_key.to_vec();
     let wrap = key(&*wrapping_key(passphrase, &salt, work)?)?;
-    wrap.seal_in_place_append_tag(part_nonce(0, false), aead::Aad::empty(), &mut body).ok()?;
+    wrap.seal_in_place_append_tag(chunk_nonce(0, false), aead::Aad::empty(), &mut body).ok()?;
+
     let mut file = VERSION.to_owned();
     file.push_str(&format!("{STANZA}{} {}\n", STANDARD_NO_PAD.encode(salt), work.log_n()));
     file.push_str(&format!("{}\n{FOOTER}", STANDARD_NO_PAD.encode(&body)));
@@ -99,77 +100,86 @@ pub fn encrypt<R: CryptoRng + ?Sized>(
     let mut file = file.into_bytes();
     file.extend_from_slice(&nonce);
     let payload = payload_key(&file_key, &nonce)?;
+
     let mut rest = plaintext;
     let mut number = 0_u64;
     loop {
-        let (part, behind) = rest.split_at_checked(PART).unwrap_or((rest, &[]));
-        let last = behind.is_empty();
-        // A copy of the plaintext, overwritten by its encryption before anything else happens.
-        let mut sealed = Vec::with_capacity(part.len().checked_add(TAG)?);
-        sealed.extend_from_slice(part);
+        let (chunk, remaining) = rest.split_at_checked(CHUNK_SIZE).unwrap_or((rest, &[]));
+        let last = remaining.is_empty();
+
+        // This copy of the plaintext is immediately encrypted in place.
+        let mut sealed = Vec::with_capacity(chunk.len().checked_add(TAG_SIZE)?);
+        sealed.extend_from_slice(chunk);
         payload
-            .seal_in_place_append_tag(part_nonce(number, last), aead::Aad::empty(), &mut sealed)
+            .seal_in_place_append_tag(chunk_nonce(number, last), aead::Aad::empty(), &mut sealed)
             .ok()?;
         file.append(&mut sealed);
+
         if last {
             return Some(file);
         }
-        rest = behind;
+        rest = remaining;
         number = number.checked_add(1)?;
     }
 }
 
-/// Decrypts a file. Also returns its cost of guessing, so that it can be written again with the
-/// same.
+/// Decrypts a file. Also returns its work factor, so that it can be re-encrypted at the same
+/// strength.
 pub fn decrypt(file: &[u8], passphrase: &str) -> Result<(Zeroizing<Vec<u8>>, Work), AgeFault> {
     let header = Header::read(file).ok_or(AgeFault::Form)?;
     let work = Work::new(header.log_n).ok_or(AgeFault::Work)?;
+
     let wrapping = wrapping_key(passphrase, &header.salt, work).ok_or(AgeFault::Form)?;
     let wrap = key(&*wrapping).ok_or(AgeFault::Form)?;
     let mut body = Zeroizing::new(header.body);
-    let opened = wrap.open_in_place(part_nonce(0, false), aead::Aad::empty(), body.as_mut_slice());
+    let opened = wrap.open_in_place(chunk_nonce(0, false), aead::Aad::empty(), body.as_mut_slice());
     let file_key = Zeroizing::new(
         opened.ok().and_then(|key| <[u8; 16]>::try_from(&*key).ok()).ok_or(AgeFault::Passphrase)?,
     );
+
     let header_key = header_key(&file_key).ok_or(AgeFault::Form)?;
     hmac::verify(&header_key, header.signed, &header.tag).map_err(|_| AgeFault::Damaged)?;
 
-    let (nonce, parts) = header.payload.split_at_checked(16).ok_or(AgeFault::Damaged)?;
+    let (nonce, chunks) = header.payload.split_at_checked(16).ok_or(AgeFault::Damaged)?;
     let payload = payload_key(&file_key, nonce).ok_or(AgeFault::Damaged)?;
-    // Full size from the start, so that secrets are not copied while it grows.
-    let mut plaintext = Zeroizing::new(Vec::with_capacity(parts.len()));
-    let mut rest = parts;
+
+    // Allocate the full size up front, so that reallocation leaves no copies of secrets.
+    let mut plaintext = Zeroizing::new(Vec::with_capacity(chunks.len()));
+    let mut rest = chunks;
     let mut number = 0_u64;
     loop {
-        let (part, behind) = rest.split_at_checked(PART.saturating_add(TAG)).unwrap_or((rest, &[]));
-        let last = behind.is_empty();
-        let mut opened = Zeroizing::new(part.to_vec());
+        let (chunk, remaining) =
+            rest.split_at_checked(CHUNK_SIZE.saturating_add(TAG_SIZE)).unwrap_or((rest, &[]));
+        let last = remaining.is_empty();
+        let mut opened = Zeroizing::new(chunk.to_vec());
         let opened = payload.open_in_place(
-            part_nonce(number, last),
+            chunk_nonce(number, last),
             aead::Aad::empty(),
             opened.as_mut_slice(),
         );
         let opened = opened.map_err(|_| AgeFault::Damaged)?;
-        // Only an empty file has an empty part.
+
+        // An empty chunk is allowed only if the whole plaintext is empty.
         if opened.is_empty() && number > 0 {
             return Err(AgeFault::Damaged);
         }
+
         plaintext.extend_from_slice(opened);
         if last {
             return Ok((plaintext, work));
         }
-        rest = behind;
+        rest = remaining;
         number = number.checked_add(1).ok_or(AgeFault::Damaged)?;
     }
 }
 
-/// The parts of a file's head, and the payload after it.
+/// A parsed header and the payload that follows it.
 struct Header<'f> {
     salt: [u8; 16],
     log_n: u8,
     /// The file key, encrypted.
     body: [u8; 32],
-    /// Up to and with "---".
+    /// The bytes covered by the HMAC, up to and including "---".
     signed: &'f [u8],
     tag: [u8; 32],
     payload: &'f [u8],
@@ -181,9 +191,11 @@ impl<'f> Header<'f> {
         let (stanza, rest) = line(rest)?;
         let (salt, log_n) = stanza.split_once(' ')?;
         let (body, rest) = line(rest)?;
+
         let footer = rest.strip_prefix(FOOTER.as_bytes())?;
         let signed = file.get(..file.len().checked_sub(footer.len())?)?;
         let (tag, payload) = line(footer.strip_prefix(b" ")?)?;
+
         Some(Self {
             salt: base64(salt)?,
             log_n: decimal(log_n)?,
@@ -195,7 +207,7 @@ impl<'f> Header<'f> {
     }
 }
 
-/// A line of the head, none of which is longer than 64 characters, and what follows it.
+/// Splits off one header line of at most 64 characters.
 fn line(bytes: &[u8]) -> Option<(&str, &[u8])> {
     let end = bytes.iter().take(65).position(|byte| *byte == b'\n')?;
     let (line, rest) = bytes.split_at_checked(end)?;
@@ -240,8 +252,8 @@ fn payload_key(file_key: &[u8; 16], nonce: &[u8]) -> Option<aead::LessSafeKey> {
     key(&*derive(file_key, nonce, b"payload")?)
 }
 
-/// 11 bytes with the part's number and one that says whether it is the last.
-fn part_nonce(number: u64, last: bool) -> aead::Nonce {
+/// Builds a nonce from an 11-byte chunk counter and a last-chunk flag.
+fn chunk_nonce(number: u64, last: bool) -> aead::Nonce {
     let mut nonce = [0; aead::NONCE_LEN];
     let (_, counter) = nonce.split_at_mut(3);
     if let Some((flag, counter)) = counter.split_last_mut() {
@@ -270,23 +282,27 @@ mod tests {
 
     #[test]
     fn plaintext_of_any_length_round_trips() {
-        for length in [0, 1, PART - 1, PART, PART + 1, 2 * PART, 3 * PART + 7] {
+        for length in
+            [0, 1, CHUNK_SIZE - 1, CHUNK_SIZE, CHUNK_SIZE + 1, 2 * CHUNK_SIZE, 3 * CHUNK_SIZE + 7]
+        {
             let plaintext: Vec<u8> = (0..length).map(|i| u8::try_from(i % 251).unwrap()).collect();
             let (opened, work) = decrypt(&sealed(&plaintext), PASSPHRASE).unwrap();
             assert!(*opened == plaintext, "{length}");
             assert_eq!(work, Work(2));
         }
+
         assert_eq!(decrypt(&sealed(b"x"), "业主大会 8 号楼"), Err(AgeFault::Passphrase));
         assert_eq!(decrypt(&sealed(b"x"), ""), Err(AgeFault::Passphrase));
     }
 
-    /// Made by the `age` crate 0.12.1 with N = 2^10; what this file makes was opened by it.
+    /// The fixtures were created by the `age` crate 0.12.1 with N = 2^10. That crate also decrypted
+    /// this module's output.
     #[test]
     fn decrypts_files_from_another_implementation() {
         for (file, length) in [
             (include_bytes!("../../../tests/vectors/age/short.age").as_slice(), 12),
             (include_bytes!("../../../tests/vectors/age/two-parts.age"), 70_000),
-            (include_bytes!("../../../tests/vectors/age/full-part.age"), PART),
+            (include_bytes!("../../../tests/vectors/age/full-part.age"), CHUNK_SIZE),
             (include_bytes!("../../../tests/vectors/age/empty.age"), 0),
         ] {
             let (opened, work) = decrypt(file, PASSPHRASE).unwrap();
@@ -295,8 +311,8 @@ mod tests {
         }
     }
 
-    /// The head of a file, its lines changed by `change`.
-    fn with_head(change: impl Fn(&str) -> String) -> Vec<u8> {
+    /// Returns an encrypted file with `change` applied to its header.
+    fn with_header(change: impl Fn(&str) -> String) -> Vec<u8> {
         let file = sealed(b"secret");
         let end = file.windows(4).position(|window| window == b"--- ").unwrap() + 4 + 43 + 1;
         let head = std::str::from_utf8(&file[..end]).unwrap();
@@ -305,10 +321,10 @@ mod tests {
         [changed.as_bytes(), &file[end..]].concat()
     }
 
-    /// The names are those of the format's public test vectors.
+    /// The case names match the format's public test vectors.
     #[test]
     fn rejects_malformed_headers() {
-        let replaced = |from: &str, to: &str| with_head(|head| head.replacen(from, to, 1));
+        let replaced = |from: &str, to: &str| with_header(|head| head.replacen(from, to, 1));
         for (name, file) in [
             ("empty", Vec::new()),
             ("version_unsupported", replaced("v1\n", "v1234\n")),
@@ -317,7 +333,7 @@ mod tests {
             ("scrypt_uppercase", replaced("-> scrypt ", "-> Scrypt ")),
             (
                 "stanza_missing_body",
-                with_head(|head| head.lines().take(2).map(|l| format!("{l}\n")).collect()),
+                with_header(|head| head.lines().take(2).map(|l| format!("{l}\n")).collect()),
             ),
             ("scrypt_extra_argument", replaced(" 2\n", " 2 2\n")),
             ("scrypt_work_factor_missing", replaced(" 2\n", "\n")),
@@ -328,38 +344,39 @@ mod tests {
             ("scrypt_work_factor_negative", replaced(" 2\n", " -2\n")),
             ("scrypt_work_factor_overflow", replaced(" 2\n", " 258\n")),
             ("scrypt_work_factor_zero", replaced(" 2\n", " 0\n")),
-            ("scrypt_salt_missing", with_head(|head| head.replacen(&head[32..55], "", 1))),
-            ("scrypt_salt_short", with_head(|head| head.replacen(&head[32..36], "", 1))),
+            ("scrypt_salt_missing", with_header(|head| head.replacen(&head[32..55], "", 1))),
+            ("scrypt_salt_short", with_header(|head| head.replacen(&head[32..36], "", 1))),
             (
                 "scrypt_salt_long",
-                with_head(|head| head.replacen(&head[32..36], &head[32..36].repeat(2), 1)),
+                with_header(|head| head.replacen(&head[32..36], &head[32..36].repeat(2), 1)),
             ),
             (
                 "scrypt_double",
-                with_head(|head| {
+                with_header(|head| {
                     head.replacen("---", &format!("{}---", &head[22..head.find("---").unwrap()]), 1)
                 }),
             ),
             (
                 "hmac_missing",
-                with_head(|head| format!("{}\n", &head[..head.find("--- ").unwrap() + 3])),
+                with_header(|head| format!("{}\n", &head[..head.find("--- ").unwrap() + 3])),
             ),
             ("hmac_no_space", replaced("--- ", "---")),
             ("hmac_extra_space", replaced("--- ", "---  ")),
-            ("hmac_trailing_space", with_head(|head| format!("{} \n", head.trim_end()))),
-            ("hmac_truncated", with_head(|head| format!("{}\n", &head[..head.len() - 5]))),
+            ("hmac_trailing_space", with_header(|head| format!("{} \n", head.trim_end()))),
+            ("hmac_truncated", with_header(|head| format!("{}\n", &head[..head.len() - 5]))),
         ] {
             assert_eq!(fault(&file), AgeFault::Form, "{name}");
         }
+
         for log_n in [21, 23, 63, 255] {
             assert_eq!(fault(&replaced(" 2\n", &format!(" {log_n}\n"))), AgeFault::Work);
         }
-        // Another cost gives another key.
+        // A different work factor derives a different key.
         assert_eq!(fault(&replaced(" 2\n", " 3\n")), AgeFault::Passphrase);
     }
 
     #[test]
-    fn a_changed_or_shortened_file_is_never_opened() {
+    fn rejects_modified_or_truncated_files() {
         let file = sealed(b"secret");
         for at in 0..file.len() {
             let mut changed = file.clone();
@@ -369,20 +386,20 @@ mod tests {
         }
         assert_eq!(fault(&[file.as_slice(), b"\n"].concat()), AgeFault::Damaged);
 
-        let long = sealed(&vec![7; 2 * PART]);
-        let start = long.len() - 2 * (PART + TAG);
-        let part = PART + TAG;
-        let first = &long[start..start + part];
-        let second = &long[start + part..];
+        let long = sealed(&vec![7; 2 * CHUNK_SIZE]);
+        let start = long.len() - 2 * (CHUNK_SIZE + TAG_SIZE);
+        let chunk = CHUNK_SIZE + TAG_SIZE;
+        let first = &long[start..start + chunk];
+        let second = &long[start + chunk..];
         let head = &long[..start];
-        for (name, parts) in [
+        for (name, chunks) in [
             ("stream_no_final_full", vec![first]),
             ("stream_two_final_chunks", vec![first, second, second]),
             ("stream_chunks_exchanged", vec![second, first]),
-            ("stream_missing_tag", vec![first, &second[..PART]]),
+            ("stream_missing_tag", vec![first, &second[..CHUNK_SIZE]]),
             ("stream_no_chunks", vec![]),
         ] {
-            assert_eq!(fault(&[head, &parts.concat()].concat()), AgeFault::Damaged, "{name}");
+            assert_eq!(fault(&[head, &chunks.concat()].concat()), AgeFault::Damaged, "{name}");
         }
     }
 }

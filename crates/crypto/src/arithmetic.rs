@@ -13,8 +13,8 @@ pub trait Arithmetic: Copy + Sync {
     /// A point of the prime-order subgroup.
     type Point: Copy;
 
-    /// [`Encoding::decode_times_eight`] of each. The error is the index of the first that is not on
-    /// the curve.
+    /// Applies [`Encoding::decode_times_eight`] to each encoding. The error is the index of the
+    /// first one that is not on the curve.
     fn decode_times_eight(self, eighths: &[Encoding]) -> Result<Vec<Self::Point>, usize>;
 
     /// Converts `point` to the library's type. `eighth` is the encoding that it was decoded from.
@@ -28,7 +28,7 @@ pub trait Arithmetic: Copy + Sync {
     /// `Σ scalar · point`.
     fn weighted_sum(self, terms: &[(Scalar, &Self::Point)]) -> Self::Point;
 
-    /// The encodings of what [`recompute`] gives.
+    /// Returns the encoded results of [`recompute`].
     fn encode_commitments(self, y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Encoding>;
 }
 
@@ -66,7 +66,7 @@ pub fn recompute(y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Point> {
     commitments
 }
 
-/// The arithmetic of the curve's library.
+/// The portable implementation, backed by curve25519-dalek.
 #[derive(Clone, Copy)]
 pub struct Library;
 
@@ -103,19 +103,19 @@ impl Arithmetic for Library {
     }
 }
 
-/// The arithmetic on vectors, if this processor has it and it is faster than [`Library`].
+/// Returns the SIMD implementation if the CPU supports it and it is faster than [`Library`].
 ///
-/// It is slower in a debug build, which optimises the library but not our own code; a fuzzer
-/// optimises both. A build that names one of the library's other backends gets `None` too: that is
-/// how to audit with the library alone.
+/// It is slower in debug builds, which optimise the library but not our code. Fuzzing builds
+/// optimise both. Selecting the library's `simd` or `serial` backend also disables it, which lets
+/// an auditor rely on the library alone.
 pub fn find_vectors() -> Option<impl Arithmetic> {
     let is_optimised = cfg!(any(not(debug_assertions), fuzzing));
-    let is_declined =
+    let is_disabled =
         cfg!(any(curve25519_dalek_backend = "simd", curve25519_dalek_backend = "serial"));
-    detect_vectors().filter(|_| is_optimised && !is_declined)
+    detect_vectors().filter(|_| is_optimised && !is_disabled)
 }
 
-/// The arithmetic on vectors, if this processor has it.
+/// Returns the SIMD implementation if the CPU supports it.
 pub fn detect_vectors() -> Option<impl Arithmetic> {
     #[cfg(target_arch = "x86_64")]
     return super::avx512::Vectors::detect();

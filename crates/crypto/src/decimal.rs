@@ -1,21 +1,23 @@
 //! Converts 256-bit numbers to and from decimal text, the form of scalars in JSON.
 //!
-//! Why our own: a general big-integer crate accepts signs, underscores and leading zeros,
-//! allocates, and is measurably slower on a ballot with a hundred of these numbers.
+//! A general big-integer crate would accept signs, underscores and leading zeros. It would also
+//! allocate, which is measurably slower on a ballot containing a hundred of these numbers.
 
 /// Decimal digits that fit one 64-bit limb.
 const CHUNK: usize = 19;
 /// 10^19.
 const CHUNK_VALUE: u64 = 10_000_000_000_000_000_000;
 
-/// The number that `text` writes, little-endian, or `None` unless `text` is one or more ASCII
-/// digits without leading zeros and the number is below 2^256.
+/// Parses a decimal number into little-endian bytes. Returns `None` unless `text` is one or more
+/// ASCII digits without leading zeros and the value is below 2^256.
 pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
     if matches!(text.as_bytes(), [] | [b'0', _, ..]) {
         return None;
     }
+
     let mut digits = [b'0'; 80];
     digits.get_mut(80_usize.checked_sub(text.len())?..)?.copy_from_slice(text.as_bytes());
+
     let mut limbs = [0_u64; 4];
     for eight in digits.as_chunks().0 {
         let mut carry = parse_eight(*eight)?;
@@ -27,6 +29,7 @@ pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
             return None;
         }
     }
+
     let mut bytes = [0; 32];
     for (eight, limb) in bytes.chunks_exact_mut(8).zip(limbs) {
         eight.copy_from_slice(&limb.to_le_bytes());
@@ -34,14 +37,16 @@ pub(crate) fn parse(text: &str) -> Option<[u8; 32]> {
     Some(bytes)
 }
 
-/// The value of eight digits, all handled in one word: a ballot has eight thousand digits.
+/// Parses eight digits at once in a single word. Speed matters because a ballot has about 8,000
+/// digits.
 fn parse_eight(digits: [u8; 8]) -> Option<u64> {
     let ones = u64::from_le_bytes(digits) ^ 0x3030_3030_3030_3030;
-    // A digit is now below 16, and stays so if 6 is added.
+    // A valid digit is now below 16, even after adding 6.
     if (ones | ones.wrapping_add(0x0606_0606_0606_0606)) & 0xf0f0_f0f0_f0f0_f0f0 != 0 {
         return None;
     }
-    // Each step joins neighbours; the first digit is the lowest byte.
+
+    // Each step merges adjacent groups of digits. The first digit is in the lowest byte.
     let twos = ones.wrapping_mul(10).wrapping_add(ones >> 8) & 0x00ff_00ff_00ff_00ff;
     let fours = twos.wrapping_mul(100).wrapping_add(twos >> 16) & 0x0000_ffff_0000_ffff;
     Some(fours.wrapping_mul(10_000).wrapping_add(fours >> 32) & 0xffff_ffff)
@@ -58,13 +63,14 @@ pub(crate) struct Text {
 const CHUNKS: usize = 5;
 
 impl Text {
-    /// The text of a little-endian number, without leading zeros.
+    /// Formats a little-endian number without leading zeros.
     pub(crate) fn of(bytes: &[u8; 32]) -> Self {
         let mut limbs = [0_u64; 4];
         for (limb, eight) in limbs.iter_mut().zip(bytes.as_chunks().0) {
             *limb = u64::from_le_bytes(*eight);
         }
-        // Divide by 10^19 again and again; the remainders are the chunks from the right.
+
+        // Repeatedly divide by 10^19. The remainders are the chunks, from right to left.
         let mut digits = [b'0'; CHUNK * CHUNKS];
         for chunk in digits.rchunks_mut(CHUNK) {
             let mut remainder = 0_u64;
@@ -74,6 +80,7 @@ impl Text {
                 (*limb, _) = split(wide.checked_div(value).unwrap_or_default());
                 (remainder, _) = split(wide.checked_rem(value).unwrap_or_default());
             }
+
             for digit in chunk.iter_mut().rev() {
                 *digit = b'0'.wrapping_add(u8::try_from(remainder % 10).unwrap_or_default());
                 remainder /= 10;
@@ -82,6 +89,7 @@ impl Text {
                 break;
             }
         }
+
         let start = digits.iter().position(|digit| *digit != b'0').unwrap_or(CHUNK * CHUNKS - 1);
         Self { digits, start }
     }
@@ -94,7 +102,7 @@ impl Text {
     }
 }
 
-/// The low and the high half.
+/// Splits a number into its low and high 64 bits.
 fn split(wide: u128) -> (u64, u64) {
     #[expect(
         clippy::as_conversions,
@@ -125,10 +133,12 @@ mod tests {
         ] {
             assert_eq!(Text::of(&parse(text).unwrap()).as_str(), text);
         }
+
         assert_eq!(parse(max), Some([0xff; 32]));
         let mut two_to_64 = [0; 32];
         two_to_64[8] = 1;
         assert_eq!(parse("18446744073709551616"), Some(two_to_64));
+
         let too_large =
             "115792089237316195423570985008687907853269984665640564039457584007913129639936";
         for wrong in [
@@ -164,7 +174,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn every_number_is_read_back(bytes: [u8; 32]) {
+        fn arbitrary_numbers_round_trip(bytes: [u8; 32]) {
             prop_assert_eq!(parse(Text::of(&bytes).as_str()), Some(bytes));
         }
     }

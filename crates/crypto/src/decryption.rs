@@ -1,5 +1,5 @@
-//! Partial decryption: a trustee's factor `f = x·alpha` with the proof that it was made with the
-//! key behind X.
+//! Partial decryption. A trustee publishes the factor `f = x·alpha` and proves that x is the secret
+//! key for X.
 //!
 //! Belenios version 1 hashes neither alpha nor f (`c = Hq("decrypt|" ‖ φ ‖ "|" ‖ X ‖ "|" ‖ A,B)`,
 //! `A = t·G + c·X`, `B = t·alpha + c·f`): a weak Fiat–Shamir challenge (Bernhard, Pereira,
@@ -17,8 +17,8 @@ fn prefix(phi: &str, x: &Encoding) -> String {
     format!("decrypt|{phi}|{x}|")
 }
 
-/// A trustee's factor of one ciphertext's alpha, and its proof. The nonce w must be fresh and
-/// uniform.
+/// Computes a trustee's decryption factor for `alpha`, with a proof. The nonce w must be fresh and
+/// uniformly random.
 pub fn decrypt(phi: &str, x: &Scalar, alpha: &Point, w: &Zeroizing<Scalar>) -> (Point, Proof) {
     let public = Point::generator_times(x).encode();
     let commitments = [Point::generator_times(w).encode(), alpha.times(w).encode()];
@@ -27,7 +27,8 @@ pub fn decrypt(phi: &str, x: &Scalar, alpha: &Point, w: &Zeroizing<Scalar>) -> (
     (alpha.times(x), Proof { challenge, response: **w - *x * challenge })
 }
 
-/// Whether `factor` is `x·alpha` for the x behind the public key X, as far as version 1 proves it.
+/// Verifies the version 1 proof that `factor` is `x·alpha`, where x is the secret key for X. See
+/// the module documentation for its weakness.
 pub fn verify(phi: &str, x: &Point, alpha: &Point, factor: &Point, proof: &Proof) -> bool {
     let Proof { challenge: c, response: t } = proof;
     let commitments =
@@ -41,13 +42,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_factor_of_another_key_is_refused() {
+    fn proof_fails_for_a_different_election_factor_ciphertext_or_key() {
         let x = Scalar::from(5);
         let alpha = Point::generator_times(&Scalar::from(8));
         let base = Point::generator_times(&x);
         let (factor, proof) = decrypt("phi", &x, &alpha, &Zeroizing::new(Scalar::from(77)));
         assert_eq!(factor, Point::generator_times(&Scalar::from(40)));
         assert!(verify("phi", &base, &alpha, &factor, &proof));
+
         assert!(!verify("psi", &base, &alpha, &factor, &proof));
         assert!(!verify("phi", &base, &alpha, &(factor + Point::generator()), &proof));
         assert!(!verify("phi", &base, &factor, &factor, &proof));

@@ -1,65 +1,71 @@
-//! Finds small discrete logarithms by baby steps and giant steps (Shanks 1971).
+//! Finds small discrete logarithms with the baby-step giant-step algorithm (Shanks 1971).
 //!
 //! Decryption gives a total m as the point `m·G`; m is at most the total weight. With b baby steps
 //! there are `bound / 2b` giant steps: a point and its negative have the same y coordinate, so one
 //! look-up answers for both sides of a giant step.
 //!
-//! Why b = 3·√bound: a poll opens some twenty totals with one table, and table and searches
-//! together cost least at `√(bound·totals/2)`. At the largest bound that is 16 MiB of table.
-//! Figures: `benches/README.md`.
+//! We use b = 3·√bound because a poll decrypts about twenty totals with one table, and the combined
+//! cost of building and searching is lowest at `√(bound·totals/2)`. The table takes 16 MiB at the
+//! largest bound. See `benches/README.md` for measurements.
 
 use rayon::prelude::*;
 
 use super::group::{Encoding, Point, Scalar};
 
-/// The largest logarithm that is looked for: 10^11, five thousand estates of 6,000 homes at 0.01
-/// m².
+/// The largest supported logarithm. In units of 0.01 m², 10^11 is a billion square metres, far more
+/// than any community.
 pub const MAX: u64 = 100_000_000_000;
 
-/// Points whose coordinates are made affine with one inversion.
+/// The number of points that share one field inversion when they are encoded.
 const BATCH: u64 = 256;
 
 /// Baby steps for each unit of √bound.
-const BABY: u64 = 3;
+const BABY_STEP_FACTOR: u64 = 3;
 
-/// Baby steps that one processor makes at a time.
-const PART: u64 = 1 << 14;
+/// The number of baby steps computed by one parallel task.
+const STEPS_PER_TASK: u64 = 1 << 14;
 
-/// The multiples 0..=b of the generator by their y coordinate, made once for many logarithms up to
-/// the same bound.
+/// A lookup table of the generator's multiples 0..=b, keyed by y coordinate. It can be reused for
+/// any logarithm up to the same bound.
 pub struct Table {
-    /// A hash table with open addressing. A slot holds 32 bits of the y coordinate of i·G above the
-    /// 32 bits of i + 1, or 0. Two steps may have the same bits by chance; both are stored, and
-    /// every match is verified.
+    /// An open-addressed hash table. A slot's high half holds 32 bits of the y coordinate of i·G,
+    /// and its low half holds i + 1. Empty slots are 0. Colliding steps are all stored, and every
+    /// match is verified.
     slots: Vec<u64>,
-    /// b.
+    /// The number of baby steps, b.
     steps: u64,
     bound: u64,
 }
 
 impl Table {
-    /// A table for logarithms in `0..=bound`; `bound` is cut to [`MAX`].
+    /// Builds a table for logarithms in `0..=bound`. The bound is capped at [`MAX`].
     pub fn new(bound: u64) -> Self {
         let bound = bound.min(MAX);
-        let steps =
-            bound.isqrt().saturating_add(1).saturating_mul(BABY).min(bound.saturating_add(1));
-        // Half of the slots or more stay empty, so that a search ends soon.
+        let steps = bound
+            .isqrt()
+            .saturating_add(1)
+            .saturating_mul(BABY_STEP_FACTOR)
+            .min(bound.saturating_add(1));
+
+        // Keep at least half of the slots empty, so that probes stay short.
         let length = steps.saturating_add(2).saturating_mul(2).next_power_of_two();
         let mut table =
             Self { slots: vec![0; usize::try_from(length).unwrap_or(usize::MAX)], steps, bound };
-        let parts = 0..=steps.checked_div(PART).unwrap_or_default();
+
+        let parts = 0..=steps.checked_div(STEPS_PER_TASK).unwrap_or_default();
         let keys = |part: u64| {
-            let first = part.saturating_mul(PART);
+            let first = part.saturating_mul(STEPS_PER_TASK);
             let mut next = Point::generator_times(&Scalar::from(first));
             let mut keys = Vec::new();
-            let mut left = PART.min(steps.saturating_add(1).saturating_sub(first));
+            let mut left = STEPS_PER_TASK.min(steps.saturating_add(1).saturating_sub(first));
             while left > 0 {
                 let count = BATCH.min(left);
-                keys.extend(run(&mut next, Point::generator(), count).iter().map(key));
+                keys.extend(encode_sequence(&mut next, Point::generator(), count).iter().map(key));
                 left = left.saturating_sub(count);
             }
             keys
         };
+
         let keys: Vec<Vec<u64>> = parts.into_par_iter().map(keys).collect();
         for (index, key) in (1_u64..).zip(keys.into_iter().flatten()) {
             table.insert(key, index);
@@ -67,30 +73,30 @@ impl Table {
         table
     }
 
-    /// Puts a baby step into the first free slot from its own on.
+    /// Inserts a baby step, using linear probing.
     fn insert(&mut self, key: u64, index: u64) {
         let mut at = key;
         while let Some(slot) =
-            place(at, self.slots.len()).and_then(|place| self.slots.get_mut(place))
+            slot_index(at, self.slots.len()).and_then(|position| self.slots.get_mut(position))
         {
             if *slot == 0 {
-                *slot = (key & HIGH) | index;
+                *slot = (key & KEY_MASK) | index;
                 return;
             }
             at = at.wrapping_add(1);
         }
     }
 
-    /// The baby steps whose y coordinate may be this one.
+    /// Returns the baby steps that may match this key.
     fn steps_at(&self, key: u64) -> impl Iterator<Item = u64> {
         let slot = move |at: u64| {
-            place(at, self.slots.len()).and_then(|place| self.slots.get(place)).copied()
+            slot_index(at, self.slots.len()).and_then(|position| self.slots.get(position)).copied()
         };
-        let from_here =
+        let probed =
             (0..).map_while(move |offset| slot(key.wrapping_add(offset)).filter(|slot| *slot != 0));
-        from_here
-            .filter(move |slot| slot & HIGH == key & HIGH)
-            .map(|slot| (slot & !HIGH).saturating_sub(1))
+        probed
+            .filter(move |slot| slot & KEY_MASK == key & KEY_MASK)
+            .map(|slot| (slot & !KEY_MASK).saturating_sub(1))
     }
 
     /// The m in `0..=bound` with `m·G = point`, or `None` if there is none.
@@ -98,12 +104,13 @@ impl Table {
         // m = k·stride ± i with i ≤ steps: giant steps of 2·steps + 1 cover every number once.
         let stride = self.steps.saturating_mul(2).saturating_add(1);
         let back = -Point::generator().times_public(&Scalar::from(stride));
-        let giants = self.bound.checked_div(stride)?.saturating_add(1);
+        let giant_steps = self.bound.checked_div(stride)?.saturating_add(1);
+
         let mut next = *point;
         let mut first = 0_u64;
-        while first <= giants {
-            let count = BATCH.min(giants.saturating_sub(first).saturating_add(1));
-            for (k, encoding) in (first..).zip(run(&mut next, back, count)) {
+        while first <= giant_steps {
+            let count = BATCH.min(giant_steps.saturating_sub(first).saturating_add(1));
+            for (k, encoding) in (first..).zip(encode_sequence(&mut next, back, count)) {
                 for i in self.steps_at(key(&encoding)) {
                     let middle = k.saturating_mul(stride);
                     for m in [middle.checked_add(i), middle.checked_sub(i)].into_iter().flatten() {
@@ -121,8 +128,8 @@ impl Table {
     }
 }
 
-/// `next, next + step, …`: the encodings of `count` points; moves `next` behind them.
-fn run(next: &mut Point, step: Point, count: u64) -> Vec<Encoding> {
+/// Encodes `count` points, `next, next + step, …`, and advances `next` past them.
+fn encode_sequence(next: &mut Point, step: Point, count: u64) -> Vec<Encoding> {
     let points: Vec<Point> = (0..count)
         .map(|_| {
             let point = *next;
@@ -133,8 +140,8 @@ fn run(next: &mut Point, step: Point, count: u64) -> Vec<Encoding> {
     Encoding::of_all(&points)
 }
 
-/// The bits of a slot with the y coordinate; the others are the step's number.
-const HIGH: u64 = !0xffff_ffff;
+/// The mask for a slot's y-coordinate bits. The remaining bits hold the step number.
+const KEY_MASK: u64 = !0xffff_ffff;
 
 /// Eight bytes of the y coordinate. The sign bit is in the last byte and left out, so P and −P have
 /// the same key.
@@ -145,7 +152,7 @@ fn key(encoding: &Encoding) -> u64 {
 
 /// The slot where a search begins. It is chosen by the low bits, because the high ones are stored
 /// in the slot. The length is a power of two.
-fn place(at: u64, length: usize) -> Option<usize> {
+fn slot_index(at: u64, length: usize) -> Option<usize> {
     let mask = u64::try_from(length).ok()?.checked_sub(1)?;
     usize::try_from(at & mask).ok()
 }
@@ -155,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_number_up_to_the_bound_is_found_and_none_beyond() {
+    fn finds_logarithms_only_up_to_the_bound() {
         for bound in [0, 1, 2, 3, 10, 300] {
             let table = Table::new(bound);
             for m in 0..=bound {
@@ -171,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn the_largest_weights_are_found() {
+    fn finds_logarithms_up_to_the_maximum_weight() {
         let table = Table::new(u64::MAX);
         for m in [0, 1, 1 << 30, 99_999_999_999, MAX] {
             assert_eq!(table.find(&Point::generator_times(&Scalar::from(m))), Some(m));

@@ -1,14 +1,14 @@
-//! Ed25519 signatures (RFC 8032), made by the service and its cosigners; by `ring`.
+//! Ed25519 signatures (RFC 8032) for the service and its cosigners, implemented with `ring`.
 //!
-//! Why a second kind of signature besides [`super::signature`]: checkpoints, receipts and
-//! certificates are read by programs that do not know Belenios, and all of them know Ed25519.
+//! These are needed in addition to [`super::signature`] because checkpoints, receipts and
+//! certificates are read by tools that support Ed25519 but not Belenios.
 //!
-//! Decision on edge cases, where programs differ (Chalkias, Garillot, Nikolaenko, "Taming the many
-//! EdDSAs", SSR 2020): a key must be the canonical encoding of a point of prime order other than
-//! the identity, which `ring` alone does not check. With such a key nobody can make one signature
-//! fit two messages. `ring` uses the equation without cofactor, s < q, and compares R as bytes, so
-//! every signature that is valid here is valid everywhere. A test checks it against the public test
-//! data.
+//! Implementations disagree on edge cases (Chalkias, Garillot, Nikolaenko, "Taming the many
+//! EdDSAs", SSR 2020). We require a key to be the canonical encoding of a prime-order point other
+//! than the identity, which `ring` does not check. With such a key, one signature cannot be valid
+//! for two messages. `ring` uses the cofactorless equation, requires s < q and compares R as bytes,
+//! so any signature accepted here is accepted everywhere. A test checks this against the public
+//! test vectors.
 
 use std::fmt;
 use std::str::FromStr;
@@ -20,27 +20,27 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::group::{Encoding, NotAPoint};
 
-/// A public key. Its text ([`fmt::Display`], [`FromStr`], serde) is the base64 of its 32 bytes, 44
-/// characters with the `=`, which nobody confuses with a point or a digest in hexadecimal.
+/// A public key. [`fmt::Display`], [`FromStr`] and serde use 44 characters of padded base64, which
+/// cannot be confused with a hex point or digest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct VerifyingKey([u8; 32]);
 
-/// Why a text or bytes are not a public key.
+/// Why a public key is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum KeyFault {
     /// Not 44 characters of base64.
     #[error("not the base64 of 32 bytes")]
     Text,
-    /// Not the one encoding of a point of prime order.
+    /// Not the canonical encoding of a prime-order point.
     #[error("not a key: {0}")]
     Point(#[from] NotAPoint),
-    /// The identity: everybody can sign for it.
+    /// The key is the identity, for which anyone can sign.
     #[error("not a key: the identity")]
     Identity,
 }
 
 impl VerifyingKey {
-    /// The key with these bytes, as RFC 8032 section 5.1.5 writes them.
+    /// Parses and validates a key encoded as in RFC 8032 section 5.1.5.
     pub fn from_bytes(bytes: [u8; 32]) -> Result<Self, KeyFault> {
         if Encoding::from_bytes(bytes).decode()?.is_identity() {
             return Err(KeyFault::Identity);
@@ -48,7 +48,7 @@ impl VerifyingKey {
         Ok(Self(bytes))
     }
 
-    /// The key whose [`Self::as_bytes`] these are. Saves checking the point again, which costs as
+    /// Restores a key from the output of [`Self::as_bytes`]. This skips validation, which costs as
     /// much as a signature.
     #[cfg(feature = "service")]
     #[doc(hidden)]
@@ -56,12 +56,12 @@ impl VerifyingKey {
         Self(bytes)
     }
 
-    /// The 32 bytes of RFC 8032.
+    /// The 32-byte RFC 8032 encoding.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
 
-    /// Whether `signature` (64 bytes, R then s) is one of `message` by this key.
+    /// Verifies a 64-byte signature (R, then s) on `message`.
     pub fn verify(&self, message: &[u8], signature: &[u8]) -> bool {
         UnparsedPublicKey::new(&ED25519, self.0).verify(message, signature).is_ok()
     }
@@ -110,8 +110,8 @@ pub struct SigningKey(Ed25519KeyPair);
 pub struct SeedRefused;
 
 impl SigningKey {
-    /// The key of a seed: the 32 secret bytes of RFC 8032 section 5.1.5, which must be fresh and
-    /// uniform.
+    /// Derives a key from a 32-byte seed (RFC 8032 section 5.1.5), which must be fresh and
+    /// uniformly random.
     pub fn from_seed(seed: &[u8; 32]) -> Result<Self, SeedRefused> {
         Ed25519KeyPair::from_seed_unchecked(seed).map(Self).map_err(|_| SeedRefused)
     }
@@ -126,7 +126,7 @@ impl SigningKey {
         VerifyingKey(bytes)
     }
 
-    /// The signature of `message`: R and s. The same message gives the same signature.
+    /// Signs `message` deterministically, returning R followed by s.
     pub fn sign(&self, message: &[u8]) -> [u8; 64] {
         let mut bytes = [0; 64];
         for (to, from) in bytes.iter_mut().zip(self.0.sign(message).as_ref()) {
@@ -167,11 +167,13 @@ mod tests {
             format!("{key:?}"),
             "SigningKey(of PUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=)"
         );
+
         let signature = key.sign(&[0x72]);
         assert_eq!(
             hex::encode(signature),
             "92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00"
         );
+
         assert!(public.verify(&[0x72], &signature));
         assert!(!public.verify(&[0x73], &signature));
         assert!(!public.verify(&[0x72], &signature[..63]));
@@ -191,6 +193,7 @@ mod tests {
         ] {
             assert_eq!(wrong.parse::<VerifyingKey>(), Err(KeyFault::Text), "{wrong}");
         }
+
         let mut identity = [0; 32];
         identity[0] = 1;
         assert_eq!(VerifyingKey::from_bytes(identity), Err(KeyFault::Identity));

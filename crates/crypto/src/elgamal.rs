@@ -1,5 +1,5 @@
-//! Exponential ElGamal: encryption of small numbers whose ciphertexts can be added, also with
-//! weights.
+//! Exponential ElGamal encryption of small numbers. Ciphertexts can be added together, with or
+//! without weights.
 
 use std::iter::Sum;
 use std::ops::{Add, Neg};
@@ -58,7 +58,7 @@ impl Sum for Ciphertext {
     }
 }
 
-/// A ciphertext as JSON writes it: `{"alpha":…,"beta":…}`, the bytes not yet known to be points.
+/// A ciphertext in its JSON form, `{"alpha":…,"beta":…}`. The points have not been validated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EncodedCiphertext {
@@ -75,7 +75,7 @@ impl EncodedCiphertext {
         Self::from_pairs(&Encoding::of_all(&points))
     }
 
-    /// `alpha, beta, alpha, beta, …` as ciphertexts.
+    /// Groups a flat `alpha, beta, alpha, beta, …` list into ciphertexts.
     pub fn from_pairs(encodings: &[Encoding]) -> Vec<Self> {
         encodings
             .as_chunks()
@@ -90,7 +90,7 @@ impl EncodedCiphertext {
         Ok(Ciphertext { alpha: self.alpha.decode()?, beta: self.beta.decode()? })
     }
 
-    /// The texts of both points, as the challenges hash them.
+    /// Both encodings, in the order that challenges hash them.
     pub const fn encodings(&self) -> [&Encoding; 2] {
         [&self.alpha, &self.beta]
     }
@@ -99,7 +99,7 @@ impl EncodedCiphertext {
 /// Bits of a weight that one window of [`WeightedSum`] covers.
 const WINDOW: u32 = 4;
 
-/// The growing sum `Σ weight_i · ciphertext_i`: ciphertexts are sorted into buckets by the digits
+/// The running sum `Σ weight_i · ciphertext_i`: ciphertexts are sorted into buckets by the digits
 /// of their weights in base 16, so that adding one costs an addition for each non-zero digit
 /// instead of a multiplication (Pippenger's method, streamed). Memory does not grow with the number
 /// of ciphertexts.
@@ -160,7 +160,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn encryptions_add_up() {
+    fn sum_of_ciphertexts_decrypts_to_the_sum_of_plaintexts() {
         let x = Scalar::from(1234);
         let y = SecretBase::new(&Point::generator_times(&x));
         let sum: Ciphertext = [(5_u64, 2_u64), (6, 3)]
@@ -185,6 +185,7 @@ mod tests {
                 let w = Scalar::from(*w);
                 Ciphertext { alpha: c.alpha.times(&w), beta: c.beta.times(&w) }
             }).sum();
+
             let mut sum = WeightedSum::default();
             for (i, w) in weights.iter().enumerate() {
                 sum.add(*w, &ciphertext(i));

@@ -1,11 +1,11 @@
-//! The group: the prime-order subgroup of edwards25519, its points, its scalars and their texts.
+//! Points, scalars and their encodings for the prime-order subgroup of edwards25519.
 //!
 //! This is the only file that uses curve25519-dalek. That library accepts points of other orders,
 //! and several encodings of one point. [`Encoding::decode`] returns only points of the subgroup,
 //! from their canonical encoding.
 //!
-//! Texts (Belenios 3.x, group "Ed25519"): a point is 64 lower-case hexadecimal digits, the RFC 8032
-//! string with its bytes reversed; a scalar is its decimal number.
+//! The text formats follow Belenios 3.x (group "Ed25519"). A point is its RFC 8032 encoding,
+//! byte-reversed, in 64 lower-case hex digits. A scalar is written in decimal.
 
 use std::borrow::Borrow;
 use std::collections::HashMap;
@@ -57,21 +57,21 @@ impl Scalar {
 
     /// The 64 bytes as a big-endian integer, reduced mod q: uniform up to a bias of 2^-259.
     ///
-    /// They may be a secret, so they are reversed and read in place and no copy stays behind.
+    /// The bytes may be secret, so they are reversed in place to avoid leaving a copy.
     pub fn from_wide_bytes(big_endian: &mut [u8; 64]) -> Self {
         big_endian.reverse();
         Self(DalekScalar::from_bytes_mod_order_wide(big_endian))
     }
 
-    /// A uniform scalar.
+    /// Generates a uniformly random scalar.
     pub fn random<R: CryptoRng + ?Sized>(rng: &mut R) -> Self {
         let mut bytes = Zeroizing::new([0; 64]);
         rng.fill_bytes(bytes.as_mut_slice());
         Self::from_wide_bytes(&mut bytes)
     }
 
-    /// A uniform scalar below 2^128: a weight for a batch of equations. Half the length is half the
-    /// work, and a false equation still survives with probability 2^-128 only.
+    /// Generates a random 128-bit weight for batch verification. The shorter length halves the
+    /// work, and a false equation still passes with probability only 2^-128.
     pub fn random_128<R: CryptoRng + ?Sized>(rng: &mut R) -> Self {
         let mut low = [0; 16];
         rng.fill_bytes(&mut low);
@@ -89,7 +89,7 @@ impl Scalar {
         self.0.as_bytes()
     }
 
-    /// `yes` where the choice is set, else `no`, in constant time.
+    /// Returns `yes` if `choice` is set and `no` otherwise, in constant time.
     #[doc(hidden)]
     pub fn select(no: Self, yes: Self, choice: Choice) -> Self {
         Self(DalekScalar::conditional_select(&no.0, &yes.0, choice))
@@ -131,7 +131,7 @@ impl Serialize for Scalar {
 
 impl<'de> Deserialize<'de> for Scalar {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        text(deserializer)
+        deserialize_from_str(deserializer)
     }
 }
 
@@ -179,12 +179,12 @@ impl Point {
         Self(ED25519_BASEPOINT_POINT)
     }
 
-    /// The neutral element.
+    /// The identity element.
     pub fn identity() -> Self {
         Self(EdwardsPoint::identity())
     }
 
-    /// Whether this is the neutral element.
+    /// Whether this is the identity element.
     pub fn is_identity(&self) -> bool {
         self.0.is_identity()
     }
@@ -213,7 +213,8 @@ impl Point {
         Self(EdwardsPoint::vartime_double_scalar_mul_basepoint(&s.0, &self.0, &g.0))
     }
 
-    /// `Σ scalars[i] · points[i]` in variable time; the shorter of the two decides the length.
+    /// Computes `Σ scalars[i] · points[i]` in variable time, stopping at the end of the shorter
+    /// slice.
     pub fn weighted_sum<P: Borrow<Self>>(scalars: &[Scalar], points: &[P]) -> Self {
         let both = || scalars.iter().zip(points);
         Self(EdwardsPoint::vartime_multiscalar_mul(
@@ -222,7 +223,7 @@ impl Point {
         ))
     }
 
-    /// The canonical encoding. Several points are cheaper together: [`Encoding::of_all`].
+    /// Returns the canonical encoding. [`Encoding::of_all`] is faster for multiple points.
     pub fn encode(&self) -> Encoding {
         Encoding(self.0.compress().to_bytes())
     }
@@ -261,7 +262,7 @@ impl Sum for Point {
     }
 }
 
-/// A base point that many public equations share, with a table for it. Variable time.
+/// A base point with a precomputed table for variable-time multiplication by public scalars.
 pub struct PublicBase {
     point: Point,
     table: VartimeEdwardsPrecomputation,
@@ -284,7 +285,7 @@ impl PublicBase {
     }
 }
 
-/// A base point that is multiplied by many secrets, with a table for it. Constant time.
+/// A base point with a precomputed table for constant-time multiplication by secret scalars.
 pub struct SecretBase(Box<EdwardsBasepointTable>);
 
 impl SecretBase {
@@ -299,9 +300,9 @@ impl SecretBase {
     }
 }
 
-/// The 32 bytes of a point by RFC 8032, not yet checked to be one.
+/// A 32-byte RFC 8032 point encoding that has not been validated.
 ///
-/// Its text is the bytes reversed, in 64 lower-case hexadecimal digits.
+/// As text, the bytes are reversed and written as 64 lower-case hex digits.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Zeroize)]
 pub struct Encoding([u8; 32]);
 
@@ -311,7 +312,7 @@ pub enum NotAPoint {
     /// No point of the curve has this y coordinate.
     #[error("not on the curve")]
     NotOnCurve,
-    /// A second encoding of a point: y is not below 2^255 − 19, or x is 0 with the sign bit set.
+    /// The encoding is non-canonical: y ≥ 2^255 − 19, or x is 0 with the sign bit set.
     #[error("not the canonical encoding of a point")]
     NotCanonical,
     /// The point has a component of order 2, 4 or 8.
@@ -325,7 +326,7 @@ pub enum NotAPoint {
 pub struct NotAnEncoding;
 
 impl Encoding {
-    /// The canonical encoding of the neutral element: y is 1.
+    /// The canonical encoding of the identity element: y is 1.
     #[doc(hidden)]
     pub const IDENTITY: Self = {
         let mut bytes = [0; 32];
@@ -333,12 +334,12 @@ impl Encoding {
         Self(bytes)
     };
 
-    /// The 32 bytes as RFC 8032 orders them.
+    /// Wraps 32 bytes in RFC 8032 order.
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
-    /// The 32 bytes as RFC 8032 orders them.
+    /// Returns the 32 bytes in RFC 8032 order.
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
@@ -349,7 +350,7 @@ impl Encoding {
         EdwardsPoint::compress_batch_alloc(&inner).into_iter().map(|c| Self(c.to_bytes())).collect()
     }
 
-    /// The point of the prime-order subgroup with this canonical encoding.
+    /// Decodes the point, checking that it is canonical and in the prime-order subgroup.
     pub fn decode(&self) -> Result<Point, NotAPoint> {
         self.decompress().and_then(check_order)
     }
@@ -366,7 +367,7 @@ impl Encoding {
         on_curve.into_par_iter().map(|point| point.and_then(check_order)).collect()
     }
 
-    /// The point of the whole curve with this canonical encoding.
+    /// Decodes a canonical curve point without checking its order.
     fn decompress(&self) -> Result<EdwardsPoint, NotAPoint> {
         if !self.is_canonical() {
             return Err(NotAPoint::NotCanonical);
@@ -374,8 +375,8 @@ impl Encoding {
         CompressedEdwardsY(self.0).decompress().ok_or(NotAPoint::NotOnCurve)
     }
 
-    /// `8·P` for the point P of the whole curve that these bytes encode, canonical or not. The
-    /// result is always in the subgroup. Used for hints.
+    /// Decodes any curve point P, canonical or not, and returns `8·P`, which is always in the
+    /// subgroup. This is used for ballot hints.
     pub fn decode_times_eight(&self) -> Result<Point, NotAPoint> {
         let point = CompressedEdwardsY(self.0).decompress().ok_or(NotAPoint::NotOnCurve)?;
         Ok(Point(point.mul_by_cofactor()))
@@ -435,7 +436,7 @@ impl Serialize for Encoding {
 
 impl<'de> Deserialize<'de> for Encoding {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        text(deserializer)
+        deserialize_from_str(deserializer)
     }
 }
 
@@ -481,7 +482,7 @@ fn check_order(point: EdwardsPoint) -> Result<Point, NotAPoint> {
 /// Smaller sets are checked point by point, because a batch costs 128 individual checks plus its
 /// additions.
 const MIN_BATCH: usize = 256;
-/// Rounds of a batch, with eight subsets each.
+/// The number of rounds in a batch check. Each round tests eight subsets.
 const ROUNDS: u8 = 16;
 
 /// Whether all points are in the subgroup, judged by the sums of 128 random subsets. `seed` must be
@@ -517,8 +518,8 @@ fn draw_bytes(seed: hash::Digest, round: u8) -> impl Iterator<Item = u8> {
         .flat_map(move |block| hash::Digest::of_parts(&[&seed.0, &[round], &block.to_le_bytes()]).0)
 }
 
-/// For each bit of a byte, highest first, the sum of the points whose byte has it set: eight sums
-/// for one addition a point.
+/// Computes eight subset sums with one addition per point. Each bit of a point's byte, highest
+/// first, selects whether it belongs to one subset.
 fn sum_subsets(points: &[&EdwardsPoint], bytes: impl Iterator<Item = u8>) -> [EdwardsPoint; 8] {
     let mut buckets = vec![EdwardsPoint::identity(); 256];
     for (point, byte) in points.iter().zip(bytes) {
@@ -528,16 +529,16 @@ fn sum_subsets(points: &[&EdwardsPoint], bytes: impl Iterator<Item = u8>) -> [Ed
     }
 
     std::array::from_fn(|_| {
-        // The upper half has the highest bit. Added to the lower half, it leaves the buckets of the
-        // other bits.
+        // The upper half holds the buckets with the highest bit set. Folding it into the lower half
+        // leaves the buckets for the remaining bits.
         let upper = buckets.split_off(buckets.len() / 2);
         buckets.iter_mut().zip(&upper).for_each(|(lower, upper)| *lower += upper);
         upper.iter().sum()
     })
 }
 
-/// Reads a value from its text.
-fn text<'de, D: Deserializer<'de>, T: FromStr<Err: fmt::Display>>(
+/// Deserialises a value from a string, using `FromStr`.
+fn deserialize_from_str<'de, D: Deserializer<'de>, T: FromStr<Err: fmt::Display>>(
     deserializer: D,
 ) -> Result<T, D::Error> {
     struct Text<T>(std::marker::PhantomData<T>);
@@ -601,7 +602,7 @@ mod tests {
         }
     }
 
-    /// Enough points of the subgroup for a batch.
+    /// Returns enough subgroup points to trigger the batch check.
     fn batch(first: u64) -> Vec<Point> {
         let first = Point::generator_times(&Scalar::from(first));
         std::iter::successors(Some(first), |point| Some(*point + Point::generator()))
@@ -653,7 +654,7 @@ mod tests {
     /// This has to be tested directly: even with far fewer subsets, the other tests would almost
     /// never see an invalid point pass.
     #[test]
-    fn there_are_128_subsets_and_all_change_with_any_point() {
+    fn changing_one_point_changes_all_128_subsets() {
         let mut encodings = Encoding::of_all(&batch(1));
         let mut halves = std::collections::BTreeSet::new();
         for index in [0, 100, MIN_BATCH + 8] {
@@ -689,7 +690,7 @@ mod tests {
         }
 
         #[test]
-        fn buckets_give_the_plain_sums_of_subsets(
+        fn bucketed_subset_sums_match_naive_sums(
             first: u64,
             bytes in prop::collection::vec(any::<u8>(), 0..MIN_BATCH)
         ) {
@@ -711,7 +712,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_bytes_decode_to_the_point_they_encode_or_to_none(bytes: [u8; 32]) {
+        fn arbitrary_bytes_either_round_trip_or_fail_to_decode(bytes: [u8; 32]) {
             let encoding = Encoding(bytes);
             match encoding.decode() {
                 Ok(point) => prop_assert_eq!(point.encode(), encoding),
@@ -727,6 +728,7 @@ mod tests {
             let c = scalar(c);
             let p = Point::generator_times(&a);
             let r = Point::generator_times(&b);
+
             prop_assert_eq!(p.times(&c), p.times_public(&c));
             prop_assert_eq!(SecretBase::new(&p).times(&c), p.times(&c));
             prop_assert_eq!(PublicBase::new(p).times_plus(&b, &c, &r), p.times(&b) + r.times(&c));

@@ -1,5 +1,5 @@
-//! SHA-256 digests with their two texts (hexadecimal and base64), and the hash to a scalar that
-//! every Fiat–Shamir challenge uses.
+//! SHA-256 digests, their hex and base64 encodings, and the hash-to-scalar function used for
+//! Fiat–Shamir challenges.
 
 use std::fmt;
 use std::str::FromStr;
@@ -22,31 +22,31 @@ impl Digest {
         Self(Sha256::digest(bytes).into())
     }
 
-    /// SHA-256 of the parts one after another.
+    /// SHA-256 of the concatenated parts.
     pub fn of_parts(parts: &[&[u8]]) -> Self {
         let hash = parts.iter().fold(Sha256::new(), Sha256::chain_update);
         Self(hash.finalize().into())
     }
 
     /// Hashes two messages with a common prefix, processing the prefix only once.
-    pub fn of_two(beginning: &[u8], ends: [&[u8]; 2]) -> [Self; 2] {
-        let prefix_hash = Sha256::new_with_prefix(beginning);
-        ends.map(|end| Self(prefix_hash.clone().chain_update(end).finalize().into()))
+    pub fn of_two(prefix: &[u8], suffixes: [&[u8]; 2]) -> [Self; 2] {
+        let prefix_hash = Sha256::new_with_prefix(prefix);
+        suffixes.map(|suffix| Self(prefix_hash.clone().chain_update(suffix).finalize().into()))
     }
 
-    /// Standard-alphabet base64 of the 32 bytes without the one `=`: 43 characters. The form of
-    /// fingerprints and trackers.
+    /// Encodes the digest as 43 characters of unpadded standard base64, as used for fingerprints
+    /// and trackers.
     pub fn to_base64(self) -> String {
         STANDARD_NO_PAD.encode(self.0)
     }
 
-    /// Reads the text of [`Self::to_base64`].
+    /// Parses the output of [`Self::to_base64`].
     pub fn from_base64(text: &str) -> Option<Self> {
         STANDARD_NO_PAD.decode(text).ok()?.try_into().ok().map(Self)
     }
 
-    /// The first 16 bytes as a number of 39 decimal digits, in groups of three with a space
-    /// between: to be read out and compared on the telephone. Digits, because letters are misheard.
+    /// Formats the first 16 bytes as 39 decimal digits in groups of three, for comparing over the
+    /// phone. Digits are less easily misheard than letters.
     pub fn spoken(self) -> String {
         let number = self.0.first_chunk().map_or(0, |bytes| u128::from_be_bytes(*bytes));
         let mut groups = String::with_capacity(51);
@@ -65,12 +65,12 @@ impl Digest {
 pub struct Hasher(Sha256);
 
 impl Hasher {
-    /// The next piece.
+    /// Feeds more bytes to the hasher.
     pub fn update(&mut self, bytes: &[u8]) {
         self.0.update(bytes);
     }
 
-    /// The digest of all pieces.
+    /// Returns the digest of all input.
     pub fn finish(self) -> Digest {
         Digest(self.0.finalize().into())
     }
@@ -101,7 +101,7 @@ impl FromStr for Digest {
     }
 }
 
-/// 32 bytes from exactly 64 lower-case hexadecimal digits. `hex` would also take upper case.
+/// Parses exactly 64 lower-case hex digits. The `hex` crate would also accept upper case.
 pub(crate) fn lower_hex_32(text: &str) -> Option<[u8; 32]> {
     // This avoids branches, which would be unpredictable here. Invalid characters also produce a
     // value, but the final comparison rejects them.
@@ -138,12 +138,12 @@ impl<'de> Deserialize<'de> for Digest {
     }
 }
 
-/// A growing text to be hashed to a challenge: `Hq(prefix ‖ A_0 ‖ "," ‖ B_0 ‖ "," ‖ …)`.
+/// Accumulates the input to a challenge hash: `Hq(prefix ‖ A_0 ‖ "," ‖ B_0 ‖ "," ‖ …)`.
 #[derive(Clone)]
 pub struct Transcript(Sha256);
 
 impl Transcript {
-    /// Begins with `prefix`.
+    /// Starts a transcript with `prefix`.
     pub fn new(prefix: &[u8]) -> Self {
         Self(Sha256::new_with_prefix(prefix))
     }
@@ -155,7 +155,7 @@ impl Transcript {
         self
     }
 
-    /// Appends the points' texts, separated by commas.
+    /// Appends the points in hex, separated by commas.
     pub fn points<'a>(mut self, points: impl IntoIterator<Item = &'a Encoding>) -> Self {
         for (index, point) in points.into_iter().enumerate() {
             if index > 0 {
@@ -192,6 +192,7 @@ mod tests {
         assert_eq!(digest.to_string(), text);
         assert_eq!(text.parse(), Ok(digest));
         assert_eq!(digest.to_base64(), "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU");
+
         for wrong in
             ["", "e3b0", &text.to_uppercase(), &format!("{text}00"), &text.replace('e', "+")]
         {

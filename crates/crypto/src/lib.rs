@@ -1,10 +1,10 @@
-//! The cryptography: encryption, proofs and signatures on one group, edwards25519, as Belenios
-//! version 1 defines them.
+//! Encryption, proofs and signatures over edwards25519, as defined by version 1 of the Belenios
+//! protocol.
 //!
-//! Why one group and no generic parameter: the wire format fixes it, and a reader who compares the
-//! equations with the papers should not have to follow type parameters. Why our own proofs: Yepiao
-//! exists for them. The arithmetic on the curve is curve25519-dalek's, used in [`group`] only.
-//! Where the processor has AVX-512, `avx512` computes the public part of a ballot's check.
+//! The code is not generic over the group. The wire format fixes it, and concrete types make the
+//! equations easier to compare with the papers. We implement the proofs ourselves because they are
+//! the core of Yepiao. Curve arithmetic comes from curve25519-dalek, which is used only in
+//! [`group`]. On CPUs with AVX-512, the `avx512` module accelerates ballot verification.
 //!
 //! | module | what it does | source |
 //! |---|---|---|
@@ -14,18 +14,18 @@
 //! | `arithmetic`, `avx512` | checks such proofs on eight points at once | RFC 8032 |
 //! | [`signature`] | signs ballots and trustees' messages | Schnorr |
 //! | [`decryption`], [`strong`] | a trustee's share of the decryption, and the proof that binds it | Chaum, Pedersen |
-//! | [`threshold`] | joint keys, of which some members suffice | Shamir, Pedersen |
-//! | [`dlog`] | finds the number behind a decrypted point | Shanks |
+//! | [`threshold`] | joint keys with threshold decryption | Shamir, Pedersen |
+//! | [`dlog`] | recovers the total from a decrypted point | Shanks |
 //! | [`seed`] | derives a ballot's randomness | HKDF |
 //! | [`channel`], [`age`], [`ed25519`] | sealed messages, encrypted files, the service's signatures | Belenios, C2SP, RFC 8032 |
 //!
-//! Notation, used in every comment: points are written additively; `G` is the generator, `q` its
-//! order, `y` the election's public key, `H` SHA-256, `Hq` SHA-256 read as a big-endian integer and
-//! reduced mod `q`, `‖` concatenation of texts.
+//! Comments write the group additively. `G` is the generator, `q` is its order and `y` is the
+//! election's public key. `H` is SHA-256, `Hq` is SHA-256 read as a big-endian integer mod `q`, and
+//! `‖` is concatenation.
 //!
 //! This crate is internal to Yepiao. Other programs should use `yepiao::crypto`, which is stable.
 
-// Clippy's own switches exempt tests from the lints on panics; these two have none.
+// Clippy has settings to allow the panic lints in tests, but not these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 #![warn(missing_docs)]
 

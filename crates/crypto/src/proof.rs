@@ -1,10 +1,10 @@
 //! Proves that one of several ciphertexts encrypts 0, without revealing which.
 //!
-//! The disjunction of Cramer, Damgård and Schoenmakers (CRYPTO 1994) over Chaum and Pedersen's
-//! proof of equal logarithms (CRYPTO 1992), made non-interactive by hashing everything claimed
-//! (strong Fiat–Shamir: Bernhard, Pereira, Warinschi, ASIACRYPT 2012); the texts that are hashed
-//! are Belenios's (specification 3.x, "Proofs of interval membership" and "Proofs of possibly-blank
-//! votes").
+//! This is the disjunctive proof of Cramer, Damgård and Schoenmakers (CRYPTO 1994), applied to
+//! Chaum and Pedersen's proof of equal logarithms (CRYPTO 1992). It is made non-interactive by
+//! hashing the whole statement (strong Fiat–Shamir: Bernhard, Pereira, Warinschi, ASIACRYPT 2012).
+//! The hash inputs follow the Belenios 3.x specification, "Proofs of interval membership" and
+//! "Proofs of possibly-blank votes".
 //!
 //! A claim has branches j = 0..k, each a ciphertext `(alpha_j, beta_j)`. It holds if
 //! `beta_j = x·alpha_j` for at least one j, that is, if that ciphertext encrypts 0. "Encrypts M" is
@@ -21,13 +21,13 @@ use super::elgamal::Ciphertext;
 use super::group::{Encoding, Point, PublicBase, Scalar, SecretBase};
 use super::hash::Transcript;
 
-/// A challenge c and a response t: `{"challenge":…,"response":…}`, decimal texts.
+/// A challenge and a response, serialised as decimal strings: `{"challenge":…,"response":…}`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Proof {
-    /// c.
+    /// The challenge c.
     pub challenge: Scalar,
-    /// t.
+    /// The response t.
     pub response: Scalar,
 }
 
@@ -44,7 +44,7 @@ pub fn challenges_add_up(prefix: &[u8], commitments: &[Encoding], proofs: &[Proo
     sum == Transcript::new(prefix).points(commitments).challenge()
 }
 
-/// The prover's secrets of one branch.
+/// The prover's secrets for one branch.
 pub struct Secret {
     /// Randomness of the branch's ciphertext.
     pub randomness: Zeroizing<Scalar>,
@@ -52,7 +52,7 @@ pub struct Secret {
     pub excess: Zeroizing<Scalar>,
 }
 
-/// Where a proof's randomness comes from, by branch. Each value is asked for once.
+/// A source of randomness for each branch of a proof. Each value is requested once.
 pub trait Nonces {
     /// Simulated challenge of a false branch.
     fn challenge(&mut self, branch: usize) -> Zeroizing<Scalar>;
@@ -62,7 +62,7 @@ pub trait Nonces {
     fn commitment(&mut self, branch: usize) -> Zeroizing<Scalar>;
 }
 
-/// A branch that lacks only its final challenge and response.
+/// A branch whose final challenge and response are still to be computed.
 struct PartialProof<'a> {
     is_true: Choice,
     challenge: Zeroizing<Scalar>,
@@ -71,7 +71,7 @@ struct PartialProof<'a> {
     randomness: &'a Scalar,
 }
 
-/// Proves that one of the branches encrypts 0; `true_branch` does.
+/// Proves that one of the branches encrypts 0. `true_branch` is the index of that branch.
 ///
 /// Every branch is computed by the same operations, so that the time does not reveal which one is
 /// true: `A_j = a_j·G`, `B_j = a_j·y + d_j·G` with `a_j = t_j + c_j·r_j` and `d_j = c_j·excess_j`

@@ -1,5 +1,4 @@
-//! Derives scalars from one secret seed. If the seed is revealed, another program can repeat all of
-//! them.
+//! Derives scalars from a secret seed. Revealing the seed lets another program reproduce them.
 
 use std::fmt;
 
@@ -20,7 +19,8 @@ use super::group::Scalar;
 pub struct Seed([u8; 32]);
 
 impl Seed {
-    /// Takes uniform secret bytes, e.g. of a ballot that is being checked instead of cast.
+    /// Wraps uniformly random secret bytes, such as the seed of a ballot that is being audited
+    /// instead of cast.
     pub const fn new(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
@@ -36,7 +36,7 @@ impl Seed {
     /// bytes, or an empty one): 64 bytes, big-endian, mod q.
     pub fn scalar(&self, info: &str) -> Zeroizing<Scalar> {
         let mut bytes = Zeroizing::new([0; 64]);
-        // 64 bytes are one block of SHA-512, far below the 255 blocks that HKDF gives.
+        // This cannot fail, because 64 bytes is one SHA-512 output and HKDF allows up to 255.
         let _ = Hkdf::<Sha512>::new(None, &self.0).expand(info.as_bytes(), bytes.as_mut_slice());
         Zeroizing::new(Scalar::from_wide_bytes(&mut bytes))
     }

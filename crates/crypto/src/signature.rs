@@ -1,8 +1,8 @@
-//! Schnorr's proof of knowledge of a logarithm (Journal of Cryptology 1991), as a signature over
-//! the text before the commitment: `c = Hq(text ‖ A)`, `A = t·G + c·X`, `t = w − x·c`.
+//! Schnorr signatures (Journal of Cryptology 1991). The message is hashed before the commitment: `c
+//! = Hq(text ‖ A)`, `A = t·G + c·X`, `t = w − x·c`.
 //!
-//! The text must name what is signed and, where the verifier does not fix it already, the public
-//! key X. Belenios's texts: `sig|hash|` for ballots, `pok|Ed25519|X|` for trustees' keys,
+//! The message must identify what is being signed, and include the public key X unless the verifier
+//! already fixes it. Belenios uses `sig|hash|` for ballots, `pok|Ed25519|X|` for trustees' keys and
 //! `sigmsg|message|` for their messages.
 
 use zeroize::Zeroizing;
@@ -23,8 +23,8 @@ pub fn verify(x: &Point, text: &str, proof: &Proof) -> bool {
     verify_transcript(x, Transcript::new(text.as_bytes()), proof)
 }
 
-/// As [`verify`], for a text that was hashed already, because many signatures may share a long
-/// beginning.
+/// Like [`verify`], but takes a transcript, so that a long prefix shared by many signatures is
+/// hashed only once.
 pub fn verify_transcript(x: &Point, text: Transcript, proof: &Proof) -> bool {
     let commitment = x.times_plus_generator_times(&proof.challenge, &proof.response).encode();
     proof.challenge == text.points([&commitment]).challenge()
@@ -35,11 +35,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_signature_binds_text_and_key() {
+    fn verification_fails_if_the_message_key_or_signature_changes() {
         let x = Scalar::from(99);
         let public = Point::generator_times(&x);
         let good = sign(&x, "sig|hash|", &Zeroizing::new(Scalar::from(1234)));
         assert!(verify(&public, "sig|hash|", &good));
+
         assert!(!verify(&public, "sig|hasH|", &good));
         assert!(!verify(&Point::generator(), "sig|hash|", &good));
         assert!(!verify(

@@ -1,13 +1,12 @@
 //! The strong decryption proof: one proof that binds a trustee's factors of both tallies to the
 //! ciphertexts, the election and the trustee.
 //!
-//! Why: the challenge of a version-1 decryption proof hashes neither alpha nor the factor
-//! ([`super::decryption`]), so a trustee who works with the last voter can prove a false factor
-//! (Bernhard, Pereira, Warinschi, ASIACRYPT 2012, on Helios). Here every input is hashed before
-//! anything random is chosen (strong Fiat–Shamir), and N proofs of equal logarithms (Chaum and
-//! Pedersen, CRYPTO 1992) become one by weights that the hash fixes (small-exponent batching:
-//! Bellare, Garay, Rabin, EUROCRYPT 1998, with full-length weights). Yepiao protocol, Part I
-//! section 8:
+//! A version 1 decryption proof hashes neither alpha nor the factor ([`super::decryption`]), so a
+//! trustee colluding with the last voter can prove a false factor (Bernhard, Pereira, Warinschi,
+//! ASIACRYPT 2012, on Helios). This proof hashes every input before any random choice (strong
+//! Fiat–Shamir). It combines N proofs of equal logarithms (Chaum and Pedersen, CRYPTO 1992) into
+//! one, using full-length weights derived from the hash (batching as in Bellare, Garay, Rabin,
+//! EUROCRYPT 1998). The Yepiao protocol defines it in Part I, section 8:
 //!
 //! ```text
 //! T   = "yepiao/decrypt/v1|" ‖ φ ‖ "|" ‖ hP ‖ "|" ‖ hA ‖ "|" ‖ owner ‖ "|" ‖ X ‖ "|" ‖ N ‖ "|" ‖ α_1 ‖ "," ‖ f_1 ‖ "," ‖ … ‖ f_N
@@ -18,8 +17,9 @@
 //! c   = Hq("yepiao/decrypt-proof/v1|" ‖ e ‖ "|" ‖ A ‖ "," ‖ B)      t = w − x·c
 //! ```
 //!
-//! Verifier: `A = t·G + c·X`, `B = t·α* + c·f*`, and c is the hash. If one `f_i ≠ x·α_i`, then
-//! `f* = x·α*` for a fraction 1/q of the weights only, and otherwise one c in q has a response.
+//! The verifier computes `A = t·G + c·X` and `B = t·α* + c·f*`, and checks that c is their hash. If
+//! any `f_i ≠ x·α_i`, then `f* = x·α*` holds for only 1/q of the weights. For all other weights,
+//! only one of the q challenges has a valid response.
 
 use zeroize::Zeroizing;
 
@@ -33,23 +33,24 @@ pub struct Statement<'a> {
     pub phi: &'a str,
     /// hP: digest of the EncryptedTally event's JSON in `people.bel`.
     pub people: Digest,
-    /// hA: the same in `area.bel`.
+    /// hA: digest of the EncryptedTally event's JSON in `area.bel`.
     pub area: Digest,
-    /// The trustee's number, counted from 1 through all items.
+    /// The trustee's one-based number in the full trustee list.
     pub owner: usize,
-    /// X: the Single's public key, or the member's verification key.
+    /// The key X: a single trustee's public key, or a joint-key member's verification key.
     pub key: Point,
-    /// `(α_i, f_i)` of the people's tally, then of the area's, in question and answer order.
+    /// The pairs `(α_i, f_i)` for the people tally and then the area tally, in question and answer
+    /// order.
     pub pairs: &'a [(Point, Point)],
 }
 
 /// The statement reduced to one pair of points.
 struct Reduced {
-    /// e.
+    /// The statement's digest, e.
     digest: Digest,
-    /// α*.
+    /// The weighted sum of the alphas, α*.
     alpha: Point,
-    /// f*.
+    /// The weighted sum of the factors, f*.
     factor: Point,
 }
 
@@ -96,7 +97,7 @@ impl Statement<'_> {
 }
 
 impl Reduced {
-    /// c over the commitments A, B.
+    /// Computes the challenge c from the commitments A and B.
     fn challenge(&self, a: &Point, b: &Point) -> Scalar {
         let prefix = format!("yepiao/decrypt-proof/v1|{}|", self.digest);
         Transcript::new(prefix.as_bytes()).points(&[a.encode(), b.encode()]).challenge()
@@ -126,24 +127,27 @@ mod tests {
         // Two errors that would cancel out if the weights were equal.
         let mut two_false = false_factor.clone();
         two_false[2].1 = two_false[2].1 - Point::generator();
-        let of = |pairs| Statement { pairs, ..statement };
+
+        let with_pairs = |pairs| Statement { pairs, ..statement };
         for (other, why) in [
             (Statement { phi: "psi", ..statement }, "phi"),
             (Statement { people: area, area: people, ..statement }, "tallies exchanged"),
             (Statement { owner: 3, ..statement }, "owner"),
             (Statement { key: point(1235), ..statement }, "key"),
-            (of(&exchanged), "order"),
-            (of(&pairs[..3]), "length"),
-            (of(&false_factor), "factor"),
-            (of(&two_false), "factors"),
+            (with_pairs(&exchanged), "order"),
+            (with_pairs(&pairs[..3]), "length"),
+            (with_pairs(&false_factor), "factor"),
+            (with_pairs(&two_false), "factors"),
         ] {
             assert!(!other.verify(&proof), "{why}");
         }
+
         for false_pairs in [&false_factor, &two_false] {
-            let statement = of(false_pairs);
+            let statement = with_pairs(false_pairs);
             assert!(!statement.verify(&statement.prove(&x, &Zeroizing::new(Scalar::from(99)))));
         }
-        let none = of(&[]);
+
+        let none = with_pairs(&[]);
         assert!(none.verify(&none.prove(&x, &Zeroizing::new(Scalar::from(7)))));
         assert!(!statement.verify(&Proof { response: proof.response + Scalar::ONE, ..proof }));
     }

@@ -9,7 +9,8 @@ use zeroize::Zeroizing;
 
 use super::group::{Point, Scalar};
 
-/// `f(at) = Σ_k at^k·a_k` of the secret coefficients `a_0, a_1, …`, in constant time (Horner).
+/// Evaluates `f(at) = Σ_k at^k·a_k` from the secret coefficients in constant time, using Horner's
+/// rule.
 pub fn evaluate(coefficients: &[Scalar], at: u64) -> Zeroizing<Scalar> {
     let at = Scalar::from(at);
     Zeroizing::new(coefficients.iter().rev().fold(Scalar::ZERO, |value, a| value * at + *a))
@@ -24,9 +25,10 @@ pub fn evaluate_in_exponent(coefficients: &[Point], at: u64) -> Point {
     Point::weighted_sum(&powers, coefficients)
 }
 
-/// Lagrange's coefficients: `lambda_i = Π_{k ≠ i} (k − at) / (k − i)`, so that
-/// `f(at) = Σ lambda_i·f(i)` over `indices` for every polynomial of lower degree than there are
-/// indices. `at` = 0 gives the secret.
+/// Computes the Lagrange coefficients `lambda_i = Π_{k ≠ i} (k − at) / (k − i)`.
+///
+/// Then `f(at) = Σ lambda_i·f(i)` for any polynomial whose degree is less than the number of
+/// indices. Interpolating at 0 gives the secret.
 ///
 /// `None` unless the indices are distinct.
 pub fn lagrange(indices: &[u64], at: u64) -> Option<Vec<Scalar>> {
@@ -37,6 +39,7 @@ pub fn lagrange(indices: &[u64], at: u64) -> Option<Vec<Scalar>> {
         let denominator = others().fold(Scalar::ONE, |product, k| product * (k - Scalar::from(i)));
         Some(numerator * denominator.invert()?)
     };
+
     let distinct = indices.iter().collect::<std::collections::BTreeSet<_>>().len() == indices.len();
     distinct.then(|| indices.iter().copied().map(coefficient).collect())?
 }
@@ -55,7 +58,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_large_enough_subset_finds_the_secret(
+        fn threshold_number_of_shares_reconstructs_the_secret(
             a in prop::collection::vec(any::<u64>(), 1..5),
             skip in 1..9_u64
         ) {
@@ -66,15 +69,18 @@ mod tests {
             let shares: Vec<Point> = indices.iter().map(
                 |i| evaluate_in_exponent(&coefficients, *i)
             ).collect();
+
             prop_assert_eq!(
                 Point::weighted_sum(&lagrange(&indices, 0).unwrap(), &shares),
                 coefficients[0]
             );
+
             let elsewhere = evaluate_in_exponent(&coefficients, 99);
             prop_assert_eq!(
                 Point::weighted_sum(&lagrange(&indices, 99).unwrap(), &shares),
                 elsewhere
             );
+
             let secrets: Vec<Scalar> = a.iter().map(|a| Scalar::from(*a)).collect();
             let in_secret = |i: &u64| Point::generator_times(&evaluate(&secrets, *i));
             prop_assert_eq!(indices.iter().map(in_secret).collect::<Vec<_>>(), shares.clone());

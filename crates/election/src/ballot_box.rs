@@ -18,7 +18,7 @@ use super::parameters::{Election, Question};
 pub struct Countable {
     /// The voter's public credential.
     pub credential: Encoding,
-    /// All ciphertexts, questions one after another.
+    /// The ciphertexts of all questions, flattened.
     choices: Vec<Ciphertext>,
     encoded: Box<[EncodedCiphertext]>,
 }
@@ -36,7 +36,7 @@ pub struct BallotBox {
     /// The ciphertexts of each voter's latest ballot, indexed by position in the credential list.
     /// They are stored encoded, which takes a fifth of the memory.
     latest: Vec<Option<Box<[EncodedCiphertext]>>>,
-    /// By position in a ballot, questions one after another.
+    /// One running sum for each ciphertext position in a ballot.
     sums: Vec<WeightedSum>,
     /// Ciphertexts with weights, not added to the sums yet.
     pending: Vec<(u64, Vec<Ciphertext>)>,
@@ -62,8 +62,8 @@ impl BallotBox {
         }
     }
 
-    /// Counts a ballot for the credential at `position` in the list, in place of the one that
-    /// counted before.
+    /// Counts a ballot for the credential at `position`, replacing any earlier ballot from that
+    /// voter.
     pub fn count(&mut self, position: usize, weight: u64, ballot: Countable) {
         let Some(latest) = self.latest.get_mut(position) else { return };
         match latest.replace(ballot.encoded) {
@@ -72,8 +72,8 @@ impl BallotBox {
                 self.weight = self.weight.saturating_add(weight);
             }
             Some(earlier) => {
-                // It was decoded once already, so it decodes again; subtracting is adding the
-                // negative.
+                // Subtract the earlier ballot by adding its negation. It has been decoded before,
+                // so decoding cannot fail.
                 let earlier =
                     earlier.iter().filter_map(|c| c.decode().ok()).map(Neg::neg).collect();
                 self.pending.push((weight, earlier));
@@ -82,8 +82,8 @@ impl BallotBox {
         self.pending.push((weight, ballot.choices));
     }
 
-    /// Adds the pending ciphertexts to the sums, column by column in parallel; efficient for many
-    /// ballots at once.
+    /// Adds the pending ciphertexts to the sums. Columns are processed in parallel, so this is most
+    /// efficient for large batches.
     pub fn settle(&mut self) {
         let pending = std::mem::take(&mut self.pending);
         self.sums.par_iter_mut().enumerate().for_each(|(column, sum)| {

@@ -1,8 +1,8 @@
-//! Weights and sums of weights: whole numbers with one canonical text each.
+//! The canonical encoding of weights and their sums.
 //!
-//! Belenios 3.x archive format, "small integers and weights": a JSON number up to 2³⁰ − 1, from
-//! there on a JSON string of decimal digits. The lists of credentials write the same number as
-//! plain decimal digits after a comma.
+//! The Belenios 3.x archive format ("small integers and weights") uses a JSON number up to 2³⁰ − 1,
+//! and a string of decimal digits for larger values. Credential lists write the weight as plain
+//! digits after a comma.
 
 use std::fmt;
 use std::str::FromStr;
@@ -25,7 +25,7 @@ impl FromStr for Count {
     type Err = NotACount;
 
     fn from_str(text: &str) -> Result<Self, NotACount> {
-        // `u64::from_str` alone would also take a leading `+` or zeros.
+        // `u64::from_str` alone would also accept a leading `+` or zeros.
         let canonical = text == "0" || text.starts_with(|first: char| matches!(first, '1'..='9'));
         canonical.then(|| text.parse().ok().map(Self)).flatten().ok_or(NotACount)
     }
@@ -95,6 +95,7 @@ mod tests {
             assert_eq!(to_canonical(&Count(number)).unwrap(), json.as_bytes());
             assert_eq!(from_canonical(json.as_bytes()), Ok(Count(number)), "{json}");
         }
+
         for wrong in [
             "1073741824",
             "\"1073741823\"",
@@ -117,6 +118,7 @@ mod tests {
         for number in [0, 1, 9_873, u64::MAX] {
             assert_eq!(number.to_string().parse(), Ok(Count(number)));
         }
+
         for wrong in
             ["", "00", "007", "+1", "-1", "0x2a", "1_000", " 1", "1 ", "１", "18446744073709551616"]
         {

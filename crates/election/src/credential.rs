@@ -56,13 +56,14 @@ impl PrivateCredential {
         Self(text)
     }
 
-    /// The text, for the slip.
+    /// Returns the secret text to print on the slip.
     pub fn expose(&self) -> &str {
         &self.0
     }
 
-    /// The secret key x in the election `uuid`: two SHA-256 digests, `derive_credential|uuid|0|c`
-    /// and `…|1|c`, read together as one big-endian number of 512 bits mod q.
+    /// Derives the secret key x for the election `uuid`. The SHA-256 digests of
+    /// `derive_credential|uuid|0|c` and `…|1|c` are concatenated, read as a big-endian integer and
+    /// reduced mod q.
     pub fn secret(&self, uuid: &str) -> Zeroizing<Scalar> {
         let half = |index: u8| {
             let text = Zeroizing::new(format!("derive_credential|{uuid}|{index}|{}", self.0));
@@ -116,7 +117,7 @@ pub struct CredentialList {
 /// Why the list of credentials is refused.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CredentialsFault {
-    /// Not the canonical JSON of an array of texts.
+    /// Not the canonical JSON of an array of strings.
     #[error("{0}")]
     Json(#[from] JsonFault),
     /// The entries are, on average, too short to be points.
@@ -152,10 +153,10 @@ pub enum CredentialsFault {
     /// The same credential is listed twice.
     #[error("[{index}]: the same credential as an entry before")]
     Duplicate {
-        /// Position of the second, from 0.
+        /// The zero-based position of the duplicate.
         index: usize,
     },
-    /// The weights together exceed what can be counted.
+    /// The total weight is too large.
     #[error("the weights together exceed 2^63 − 1")]
     TotalTooLarge,
 }
@@ -169,8 +170,8 @@ impl CredentialList {
     /// Reads the bytes of a list. Returns the valid entries and every fault, so that an audit can
     /// continue.
     pub fn parse(bytes: &[u8]) -> (Self, Vec<CredentialsFault>) {
-        // Every entry has two quotation marks and 64 digits between them. Millions of shorter ones
-        // would only fill the memory.
+        // A valid entry has at least 64 digits between two quotation marks. Reject a long list of
+        // shorter entries before parsing it, to limit memory use.
         let quotes = bytes.iter().filter(|byte| **byte == b'"').count();
         if quotes > SMALL_LIST_QUOTES && quotes.saturating_mul(33) > bytes.len() {
             return (Self::default(), vec![CredentialsFault::TooShort]);
@@ -304,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn weights_are_read_and_added() {
+    fn parses_weights_and_computes_their_total() {
         let (list, faults) = CredentialList::parse(format!("[\"{A},12050\",\"{B}\"]").as_bytes());
         assert_eq!(faults, []);
         assert_eq!(list.total_weight(), 12051);
@@ -322,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn every_wrong_entry_is_named_and_the_others_kept() {
+    fn reports_each_invalid_entry_and_keeps_the_valid_ones() {
         let upper = A.to_uppercase();
         let identity = format!("{}1", "0".repeat(63));
         let order_2 = "7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec";

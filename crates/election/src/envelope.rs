@@ -1,34 +1,36 @@
-//! Notes on envelopes that did not come the usual way: from a proxy or a guardian, filled in with
-//! help, or entered afterwards, from a box that was sealed in time or from the form that tellers
-//! keep while the network is down.
+//! Notes on paper ballots that were cast by a proxy or guardian, completed with assistance, or
+//! entered late. Late entries come from a box that was sealed on time, or from the form that
+//! tellers use during a network outage.
 //!
-//! A note is canonical JSON. The log has its SHA-256 as a `notice`, so the trustees sign it with
-//! the log, and `envelopes.jsonl` of the record has the notes (protocol.md Part I, 19).
+//! A note is canonical JSON. Its SHA-256 is logged as a `notice`, so the trustees' signatures on
+//! the log cover it. The notes themselves are in the record's `envelopes.jsonl` (protocol.md Part
+//! I, 19).
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-/// How the envelope of one `paper` leaf came.
+/// Describes how one paper ballot was submitted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EnvelopeNote {
-    /// The `paper` leaf.
+    /// The index of the `paper` log entry.
     pub index: u64,
-    /// 委托: signed by a proxy.
+    /// Set if a proxy signed the envelope.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proxy: Option<Representation>,
-    /// 监护: signed by a guardian.
+    /// Set if a guardian signed the envelope.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub guardian: Option<Representation>,
-    /// 帮扶: filled in at home with help.
+    /// Set if the ballot was completed at home with assistance.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub help: Option<Help>,
-    /// 补录: entered afterwards.
+    /// Set if the envelope was entered late.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub afterwards: Option<LaterEntry>,
 }
 
-/// A line of `envelopes.jsonl`: an [`EnvelopeNote`], which is closed, and the box.
+/// A line of `envelopes.jsonl`. It adds the ballot box to [`EnvelopeNote`], which is public API and
+/// cannot gain fields.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[doc(hidden)]
@@ -42,21 +44,21 @@ pub struct Note {
     pub help: Option<Help>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub afterwards: Option<LaterEntry>,
-    /// 票箱: the box in which the envelope lay. `afterwards` then says when that was sealed, and
-    /// who confirmed it.
+    /// The ballot box that held the envelope. If set, `afterwards` records when the box was sealed
+    /// and who confirmed it.
     #[serde(rename = "box", skip_serializing_if = "Option::is_none")]
     pub ballot_box: Option<String>,
 }
 
 impl Note {
-    /// The note as reports have it.
+    /// Converts the note to the type used in reports.
     pub(crate) fn without_box(self) -> EnvelopeNote {
         let Self { index, proxy, guardian, help, afterwards, .. } = self;
         EnvelopeNote { index, proxy, guardian, help, afterwards }
     }
 }
 
-/// Somebody voted in the voter's place.
+/// Details of a vote cast on the voter's behalf.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Representation {
@@ -65,31 +67,32 @@ pub struct Representation {
     pub agent: Digest,
     /// The items on which the agent may vote, by position from 0, ascending.
     pub items: Vec<usize>,
-    /// SHA-256 of each scan of the authority.
+    /// SHA-256 of each scan of the authorisation.
     pub scans: Vec<Digest>,
 }
 
-/// The voter decided, and two people watched.
+/// Details of an assisted vote, in which the voter chose in front of two witnesses.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Help {
-    /// Their names.
+    /// The witnesses' names.
     pub witnesses: Vec<String>,
-    /// SHA-256 of each scan of what they signed.
+    /// SHA-256 of each scan of their signed statement.
     pub scans: Vec<Digest>,
 }
 
-/// Two tellers entered the same line of their form, or confirmed the box.
+/// A late entry. Two tellers either entered the same row of their offline form or confirmed the
+/// ballot box.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LaterEntry {
-    /// When the envelope came or its box was sealed, Unix milliseconds UTC.
+    /// When the envelope was received or its box was sealed, in Unix milliseconds.
     pub received: u64,
-    /// Their names.
+    /// The tellers' names.
     pub tellers: Vec<String>,
 }
 
-/// How many envelopes came in each unusual way.
+/// The number of envelopes with each kind of note.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct EnvelopeCounts {
     /// From proxies.

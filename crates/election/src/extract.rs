@@ -1,17 +1,18 @@
-//! Extracts (参加证明): the service's signed word that a ballot of one voter was counted in a poll.
+//! An extract is a proof of participation (参加证明), in which the service attests that a voter's
+//! ballot was counted.
 //!
 //! ```text
 //! yepiao/extract/v1
 //! <origin>
 //! <SHA-256 of certificate.jws>
 //! <the voter's number in roll.json>
-//! <the voter's flats, a JSON array of texts>
+//! <the voter's flats, a JSON array of strings>
 //! 这一户有一张表决票计入了结果。A ballot of this household was counted.
 //! ```
 //!
-//! as a [`Note`] signed with the receipt key of the opening. It names no entry of the log, because
-//! that would tell the channel, and the totals of a small channel can show a choice. So a record
-//! confirms who signed an extract, but not that it is true.
+//! This text is a [`Note`] signed with the poll's receipt key. It does not identify a log entry,
+//! because that would reveal the channel, and a small channel's totals can reveal a choice. A
+//! record can therefore confirm who signed an extract, but not that it is true.
 
 use yepiao_crypto::hash::Digest;
 
@@ -30,7 +31,7 @@ pub struct Extract {
     /// The digest of the certificate of the result in which the ballot was counted.
     pub certificate: Digest,
     pub voter: u64,
-    /// The voter's units that count, such as `3栋-2单元-501室`.
+    /// The voter's eligible units, such as `3栋-2单元-501室`.
     pub flats: Vec<String>,
 }
 
@@ -58,6 +59,7 @@ impl Extract {
         let Self { origin, certificate, voter, flats } = self;
         let flats = crate::jcs::to_jcs(flats).ok().and_then(|json| String::from_utf8(json).ok());
         let flats = flats.ok_or(ExtractFault::Form)?;
+
         let mut note = Note::new(format!(
             "{FIRST_LINE}\n{origin}\n{certificate}\n{voter}\n{flats}\n{STATEMENT}\n"
         ))?;
@@ -65,7 +67,8 @@ impl Extract {
         Ok(note)
     }
 
-    /// Reads an extract of the record that has this opening and this digest of `certificate.jws`.
+    /// Parses an extract and verifies it against a record's opening statement and `certificate.jws`
+    /// digest.
     pub fn open(
         note: &Note,
         opening: &Opening,
@@ -76,6 +79,7 @@ impl Extract {
         note.verify_by(
             &key.filter(|key| key.name() == extract.origin).ok_or(ExtractFault::OtherPoll)?,
         )?;
+
         if certificate == Some(extract.certificate) {
             Ok(extract)
         } else {
@@ -88,6 +92,7 @@ impl Extract {
         let [FIRST_LINE, origin, certificate, voter, flats, STATEMENT, ""] = lines[..] else {
             return None;
         };
+
         let Count(voter) = voter.parse().ok()?;
         Some(Self {
             origin: origin.to_owned(),

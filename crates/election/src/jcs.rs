@@ -1,11 +1,12 @@
-//! Canonical JSON by RFC 8785, for everything that Yepiao itself signs, hashes and logs
+//! Canonical JSON (RFC 8785), for everything that Yepiao itself signs, hashes and logs
 //! (protocol.md Part I section 0).
 //!
-//! It differs from [`super::json`], the form of the archives, in two ways. Fields are sorted by
-//! name, whatever the order of declaration, so that a program in any language writes the same text.
-//! And the only numbers are integers below 2⁵³ in magnitude, so that no parser rounds one. Why not
-//! a crate: the hard part of RFC 8785 is the text of floats, and every crate for it writes them,
-//! whereas here a float must be refused; what remains is a sort.
+//! It differs from the archives' format ([`super::json`]) in two ways. Fields are sorted by name,
+//! so that programs in any language produce the same text. Numbers must be integers below 2⁵³ in
+//! magnitude, so that no parser rounds them.
+//!
+//! We do not use a crate for this. The hard part of RFC 8785 is formatting floats, which existing
+//! crates accept and we must reject. The rest is just sorting.
 
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -31,7 +32,7 @@ pub fn to_jcs<T: Serialize>(value: &T) -> Result<Vec<u8>, JsonFault> {
     Ok(text.into_inner())
 }
 
-/// Parses `bytes` and demands that they are the canonical JSON of the value.
+/// Parses `bytes`, rejecting them unless they are canonical JSON.
 pub fn from_jcs<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Result<T, JsonFault> {
     json::reread(bytes, to_jcs)
 }
@@ -54,19 +55,19 @@ impl io::Write for Text<'_> {
     }
 }
 
-/// The position of a field of an object in the text.
+/// The byte offsets of an object's field in the output.
 struct Member {
-    begins: usize,
-    name_ends: usize,
-    ends: usize,
+    start: usize,
+    name_end: usize,
+    end: usize,
 }
 
-/// serde_json's compact form, whose escapes are those of RFC 8785, 3.2.2.2. The fields of an object
-/// are put in order when it ends, in the text itself: a tree of the whole value would take ten
-/// times the text's memory, which is megabytes for a large roll.
+/// serde_json's compact format, whose escapes match RFC 8785, 3.2.2.2. Each object's fields are
+/// sorted in the output buffer when the object closes. Building a tree instead would take ten times
+/// the memory of the text, which is megabytes for a large roll.
 struct Canonical<'t> {
     text: &'t RefCell<Vec<u8>>,
-    /// The objects that have begun and not ended.
+    /// The stack of objects that are still open.
     open: Vec<Vec<Member>>,
 }
 
@@ -95,61 +96,66 @@ impl Formatter for Canonical<'_> {
         if !first {
             writer.write_all(b",")?;
         }
-        let begins = self.length();
+
+        let start = self.length();
         if let Some(members) = self.open.last_mut() {
-            members.push(Member { begins, name_ends: begins, ends: begins });
+            members.push(Member { start, name_end: start, end: start });
         }
         Ok(())
     }
 
     fn end_object_key<W: io::Write + ?Sized>(&mut self, _: &mut W) -> io::Result<()> {
-        let name_ends = self.length();
+        let name_end = self.length();
         if let Some(member) = self.member() {
-            member.name_ends = name_ends;
+            member.name_end = name_end;
         }
         Ok(())
     }
 
     fn end_object_value<W: io::Write + ?Sized>(&mut self, _: &mut W) -> io::Result<()> {
-        let ends = self.length();
+        let end = self.length();
         if let Some(member) = self.member() {
-            member.ends = ends;
+            member.end = end;
         }
         Ok(())
     }
 
     fn end_object<W: io::Write + ?Sized>(&mut self, writer: &mut W) -> io::Result<()> {
         let members = self.open.pop().unwrap_or_default();
-        put_in_order(&mut self.text.borrow_mut(), &members)?;
+        sort_fields(&mut self.text.borrow_mut(), &members)?;
         writer.write_all(b"}")
     }
 
     fn write_u64<W: io::Write + ?Sized>(&mut self, writer: &mut W, value: u64) -> io::Result<()> {
-        if value > MAX_MAGNITUDE { Err(no_number(value)) } else { write!(writer, "{value}") }
+        if value > MAX_MAGNITUDE {
+            Err(unsupported_number(value))
+        } else {
+            write!(writer, "{value}")
+        }
     }
 
     fn write_i64<W: io::Write + ?Sized>(&mut self, writer: &mut W, value: i64) -> io::Result<()> {
         if value.unsigned_abs() > MAX_MAGNITUDE {
-            Err(no_number(value))
+            Err(unsupported_number(value))
         } else {
             write!(writer, "{value}")
         }
     }
 
     fn write_u128<W: io::Write + ?Sized>(&mut self, writer: &mut W, value: u128) -> io::Result<()> {
-        self.write_u64(writer, u64::try_from(value).map_err(|_| no_number(value))?)
+        self.write_u64(writer, u64::try_from(value).map_err(|_| unsupported_number(value))?)
     }
 
     fn write_i128<W: io::Write + ?Sized>(&mut self, writer: &mut W, value: i128) -> io::Result<()> {
-        self.write_i64(writer, i64::try_from(value).map_err(|_| no_number(value))?)
+        self.write_i64(writer, i64::try_from(value).map_err(|_| unsupported_number(value))?)
     }
 
     fn write_f32<W: io::Write + ?Sized>(&mut self, _: &mut W, value: f32) -> io::Result<()> {
-        Err(no_number(value))
+        Err(unsupported_number(value))
     }
 
     fn write_f64<W: io::Write + ?Sized>(&mut self, _: &mut W, value: f64) -> io::Result<()> {
-        Err(no_number(value))
+        Err(unsupported_number(value))
     }
 
     /// Refuses a number given as raw digits, which may have any size.
@@ -158,7 +164,7 @@ impl Formatter for Canonical<'_> {
         _: &mut W,
         value: &str,
     ) -> io::Result<()> {
-        Err(no_number(value))
+        Err(unsupported_number(value))
     }
 
     /// Refuses raw JSON, which need not be canonical.
@@ -167,48 +173,54 @@ impl Formatter for Canonical<'_> {
     }
 }
 
-fn no_number(value: impl std::fmt::Display) -> io::Error {
+fn unsupported_number(value: impl std::fmt::Display) -> io::Error {
     io::Error::other(format!("the number {value} is not an integer below 2^53"))
 }
 
-/// Sorts the fields of the object that ends with the text.
-fn put_in_order(text: &mut Vec<u8>, members: &[Member]) -> io::Result<()> {
-    let Some(begins) = members.first().map(|first| first.begins) else { return Ok(()) };
+/// Sorts the fields of the object at the end of `text`.
+fn sort_fields(text: &mut Vec<u8>, members: &[Member]) -> io::Result<()> {
+    let Some(start) = members.first().map(|first| first.start) else { return Ok(()) };
     let mut named = Vec::with_capacity(members.len());
     for member in members {
         named.push((
-            to_sort_key(text.get(member.begins..member.name_ends).unwrap_or_default())?,
+            to_sort_key(text.get(member.start..member.name_end).unwrap_or_default())?,
             member,
         ));
     }
-    let ascend = |named: &[(Cow<'_, [u8]>, &Member)]| named.is_sorted_by(|(a, _), (b, _)| a < b);
-    if ascend(&named) {
+
+    let is_strictly_sorted =
+        |named: &[(Cow<'_, [u8]>, &Member)]| named.is_sorted_by(|(a, _), (b, _)| a < b);
+    if is_strictly_sorted(&named) {
         return Ok(());
     }
+
     named.sort_by(|(a, _), (b, _)| a.cmp(b));
-    if !ascend(&named) {
+    if !is_strictly_sorted(&named) {
         return Err(io::Error::other("a name stands twice"));
     }
-    let mut again = Vec::with_capacity(text.len().saturating_sub(begins));
+
+    let mut sorted = Vec::with_capacity(text.len().saturating_sub(start));
     for (index, (_, member)) in named.iter().enumerate() {
         if index > 0 {
-            again.push(b',');
+            sorted.push(b',');
         }
-        again.extend_from_slice(text.get(member.begins..member.ends).unwrap_or_default());
+        sorted.extend_from_slice(text.get(member.start..member.end).unwrap_or_default());
     }
-    text.truncate(begins);
-    text.append(&mut again);
+
+    text.truncate(start);
+    text.append(&mut sorted);
     Ok(())
 }
 
-/// Bytes that order names by their UTF-16 code units (RFC 8785, 3.2.3): ASCII as it is, any other
-/// unit as 0x80 and its two bytes. So a plain name is its own key.
+/// Builds a key that sorts names by UTF-16 code unit (RFC 8785, 3.2.3). ASCII is unchanged, and any
+/// other unit becomes 0x80 followed by its two bytes, so a plain ASCII name needs no copy.
 fn to_sort_key(written: &[u8]) -> io::Result<Cow<'_, [u8]>> {
     if let [b'"', plain @ .., b'"'] = written
         && plain.iter().all(|byte| byte.is_ascii() && *byte != b'\\')
     {
         return Ok(Cow::Borrowed(plain));
     }
+
     let mut key = Vec::new();
     for unit in serde_json::from_slice::<String>(written)?.encode_utf16() {
         match unit.to_be_bytes() {
@@ -243,6 +255,7 @@ pub(super) fn parse_lines<T>(
             }
         })
     };
+
     (1..).zip(bytes.split_inclusive(|byte| *byte == b'\n')).map(read).collect()
 }
 
@@ -275,14 +288,14 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_escaped_as_the_rfc_says() {
-        // The string of RFC 8785, 3.2.4, and the delete character, which stands unescaped.
+    fn strings_are_escaped_according_to_rfc_8785() {
+        // The example string from RFC 8785, 3.2.4, and the DEL character, which is not escaped.
         assert_eq!(text(&"\u{20ac}$\u{f}\nA'B\"\\\\\"/"), "\"€$\\u000f\\nA'B\\\"\\\\\\\\\\\"/\"");
         assert_eq!(text(&"\u{7f}\u{8}\t\u{c}\r\u{1f}"), "\"\u{7f}\\b\\t\\f\\r\\u001f\"");
     }
 
     #[test]
-    fn numbers_are_exact_integers() {
+    fn accepts_only_safe_integers() {
         assert_eq!(
             text(&json!([true, null, 0, -1, 9_007_199_254_740_991_u64])),
             "[true,null,0,-1,9007199254740991]"
@@ -305,15 +318,18 @@ mod tests {
                 && to_jcs(&-(1_i128 << 70)).is_err()
                 && to_jcs(&0.5_f32).is_err()
         );
+
         #[derive(serde::Serialize)]
-        struct Twice {
+        struct Flattened {
             #[serde(flatten)]
             first: std::collections::BTreeMap<&'static str, u8>,
             a: u8,
         }
-        let once = |name| Twice { first: [(name, 1)].into(), a: 2 };
-        assert_eq!(text(&once("b")), r#"{"a":2,"b":1}"#);
-        assert!(matches!(to_jcs(&once("a")), Err(JsonFault::Shape { .. })));
+
+        let with_extra_key = |name| Flattened { first: [(name, 1)].into(), a: 2 };
+        assert_eq!(text(&with_extra_key("b")), r#"{"a":2,"b":1}"#);
+        assert!(matches!(to_jcs(&with_extra_key("a")), Err(JsonFault::Shape { .. })));
+
         let raw = serde_json::value::RawValue::from_string("1e3".into()).unwrap();
         assert!(to_jcs(&raw).is_err());
     }
@@ -336,17 +352,17 @@ mod tests {
         })
     }
 
-    /// The same by a sort of every object of the tree.
-    fn by_the_tree(value: &Value) -> String {
+    /// A simple reference implementation that recursively sorts every object.
+    fn reference_jcs(value: &Value) -> String {
         match value {
             Value::Array(items) => {
-                format!("[{}]", items.iter().map(by_the_tree).collect::<Vec<_>>().join(","))
+                format!("[{}]", items.iter().map(reference_jcs).collect::<Vec<_>>().join(","))
             }
             Value::Object(fields) => {
                 let mut fields: Vec<_> = fields.iter().collect();
                 fields.sort_by_key(|(name, _)| name.encode_utf16().collect::<Vec<_>>());
                 let fields = fields.into_iter().map(|(name, field)| {
-                    format!("{}:{}", Value::from(name.as_str()), by_the_tree(field))
+                    format!("{}:{}", Value::from(name.as_str()), reference_jcs(field))
                 });
                 format!("{{{}}}", fields.collect::<Vec<_>>().join(","))
             }
@@ -357,7 +373,7 @@ mod tests {
     proptest! {
         #[test]
         fn nested_objects_are_sorted_like_the_reference_implementation(value in values()) {
-            prop_assert_eq!(text(&value), by_the_tree(&value));
+            prop_assert_eq!(text(&value), reference_jcs(&value));
             prop_assert_eq!(from_jcs::<Value>(text(&value).as_bytes()).unwrap(), value);
         }
     }
@@ -370,8 +386,10 @@ mod tests {
             time: u64,
             index: u64,
         }
+
         let leaf = Leaf { time: 2, index: 1 };
         assert_eq!(from_jcs(br#"{"index":1,"time":2}"#), Ok(leaf));
+
         for (wrong, at) in [
             (r#"{"time":2,"index":1}"#, 2),
             (r#"{"index":1, "time":2}"#, 11),
@@ -383,6 +401,7 @@ mod tests {
                 "{wrong}"
             );
         }
+
         for wrong in [
             r#"{"index":1,"index":1,"time":2}"#,
             r#"{"index":1,"time":2,"x":0}"#,
@@ -394,7 +413,9 @@ mod tests {
                 "{wrong}"
             );
         }
-        // Without fixed fields the writing again is what refuses.
+
+        // An untyped value parses successfully, but is rejected when it is re-serialised and
+        // compared.
         assert!(from_jcs::<Value>(br#"{"a":1,"a":1}"#).is_err());
         assert!(from_jcs::<Value>(b"1e3").is_err());
     }

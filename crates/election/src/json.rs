@@ -1,10 +1,10 @@
 //! Canonical JSON of the archives: exactly the text that the independent tool writes for a value.
 //!
-//! Why: if a value had two texts, one could be replaced by the other without changing the meaning,
-//! and trackers and digests would no longer identify the ballot that was cast. So every text is
-//! parsed into a type with fixed fields and written again, and the bytes must be the same. This one
-//! comparison refuses white space, reordered, unknown and duplicate fields, upper-case hex, signs
-//! and leading zeros (protocol.md Part I section 9, Part II section 1).
+//! If a value had two encodings, one could be swapped for the other, and trackers and digests would
+//! no longer identify the ballot that was cast. Every input is therefore parsed into a typed value,
+//! re-serialised and compared byte for byte. This single comparison rejects whitespace, reordered,
+//! unknown or duplicate fields, upper-case hex, signs and leading zeros (protocol.md Part I section
+//! 9, Part II section 1).
 
 use std::io;
 
@@ -13,18 +13,18 @@ use serde::de::DeserializeOwned;
 use serde_json::ser::{Formatter, Serializer};
 use zeroize::Zeroizing;
 
-/// Why bytes are not the canonical JSON of the type asked for.
+/// Why the input is not canonical JSON of the expected type.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum JsonFault {
-    /// Not JSON, or not of the fields, types and ranges expected there.
+    /// The input is not JSON, or has the wrong fields, types or ranges.
     #[error("{path}: {reason}")]
     Shape {
-        /// Where in the value, e.g. `answers[0].choices[2].alpha`; `.` is the whole.
+        /// The error's path, such as `answers[0].choices[2].alpha`, or `.` for the root.
         path: String,
-        /// What is wrong, in the parser's words.
+        /// The parser's error message.
         reason: String,
     },
-    /// JSON of the right shape, but not the bytes that writing it again gives.
+    /// The JSON has the right shape but is not in canonical form.
     #[error("not canonical from byte {at} on")]
     NotCanonical {
         /// Offset of the first byte that differs.
@@ -32,30 +32,32 @@ pub enum JsonFault {
     },
 }
 
-/// Parses `bytes` and demands that they are the canonical JSON of the value.
+/// Parses `bytes`, rejecting them unless they are canonical JSON.
 pub fn from_canonical<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Result<T, JsonFault> {
     reread(bytes, |value| {
-        let mut again = Vec::with_capacity(bytes.len());
-        append(value, &mut again)?;
-        Ok(again)
+        let mut canonical = Vec::with_capacity(bytes.len());
+        append(value, &mut canonical)?;
+        Ok(canonical)
     })
 }
 
-/// Parses `bytes` and demands that `write` gives the same bytes for the value.
+/// Parses `bytes` and checks that `write` reproduces them exactly.
 pub(super) fn reread<T: DeserializeOwned>(
     bytes: &[u8],
     write: impl Fn(&T) -> Result<Vec<u8>, JsonFault>,
 ) -> Result<T, JsonFault> {
-    // The plain parser first: keeping track of the path costs a fifth of the time and is needed
-    // only for a fault.
+    // Try the plain parser first. Path tracking takes a fifth of the parsing time and is needed
+    // only for errors.
     let Ok(value) = serde_json::from_slice::<T>(bytes) else {
         return Err(shape_fault::<T>(bytes));
     };
-    let again = write(&value)?;
-    if again == bytes {
+
+    let canonical = write(&value)?;
+    if canonical == bytes {
         return Ok(value);
     }
-    let same = again.iter().zip(bytes).take_while(|(a, b)| a == b).count();
+
+    let same = canonical.iter().zip(bytes).take_while(|(a, b)| a == b).count();
     Err(JsonFault::NotCanonical { at: same })
 }
 
@@ -71,33 +73,34 @@ fn shape_fault<T: DeserializeOwned>(bytes: &[u8]) -> JsonFault {
     }
 }
 
-/// Makes untrusted text safe to print: escapes characters that control a terminal or turn the
-/// writing direction (the name of a field could otherwise rewrite the report that cites it), and
-/// cuts it after [`SHOWN`] characters.
+/// Makes untrusted text safe to print. Terminal and bidirectional control characters are escaped,
+/// so that a field name cannot rewrite the report that quotes it. The text is truncated to
+/// [`MAX_QUOTED_CHARS`] characters.
 pub(super) fn shown(text: &str) -> String {
-    let steers = |c: char| {
+    let needs_escaping = |c: char| {
         c.is_control()
             || matches!(
                 c,
                 '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}'
             )
     };
+
     let mut safe = String::new();
     for (index, c) in text.chars().enumerate() {
         match c {
-            _ if index >= SHOWN => {
+            _ if index >= MAX_QUOTED_CHARS => {
                 safe.push('…');
                 break;
             }
-            c if steers(c) => safe.extend(c.escape_unicode()),
+            c if needs_escaping(c) => safe.extend(c.escape_unicode()),
             c => safe.push(c),
         }
     }
     safe
 }
 
-/// How many characters of an untrusted text a message repeats.
-const SHOWN: usize = 200;
+/// The maximum number of untrusted characters quoted in a message.
+const MAX_QUOTED_CHARS: usize = 200;
 
 /// The canonical JSON of `value`: compact, fields in declaration order, escapes as the independent
 /// tool writes them.
@@ -112,34 +115,36 @@ fn append<T: Serialize>(value: &T, bytes: &mut Vec<u8>) -> Result<(), JsonFault>
     written.map_err(|error| JsonFault::Shape { path: ".".into(), reason: error.to_string() })
 }
 
-/// As [`to_canonical`], for a value that holds secrets: no copy of the text stays in freed memory.
+/// Like [`to_canonical`], but leaves no copy of a secret value in freed memory.
 pub fn to_canonical_secret<T: Serialize>(value: &T) -> Result<Zeroizing<Vec<u8>>, JsonFault> {
     let fault =
         |error: serde_json::Error| JsonFault::Shape { path: ".".into(), reason: error.to_string() };
-    // Measured first, so that the bytes never move to a larger place.
-    let mut length = Length(0);
+
+    // Measure the output first, so that the buffer is never reallocated.
+    let mut length = ByteCounter(0);
     value.serialize(&mut Serializer::with_formatter(&mut length, Canonical)).map_err(fault)?;
+
     let mut bytes = Zeroizing::new(Vec::with_capacity(length.0));
     value.serialize(&mut Serializer::with_formatter(&mut *bytes, Canonical)).map_err(fault)?;
     Ok(bytes)
 }
 
-/// As [`from_canonical`], for a value that holds secrets and wipes itself. Copies that the parser
-/// makes of texts with escapes are not wiped.
+/// Like [`from_canonical`], for a secret value that zeroises itself. The parser's temporary copies
+/// of escaped strings are not zeroised.
 pub fn from_canonical_secret<T: Serialize + DeserializeOwned>(
     bytes: &[u8],
 ) -> Result<T, JsonFault> {
-    // No path and no reason in a fault: the parser's words may cite what it read.
+    // Omit the path and reason, because the parser's message could quote the secret.
     let shape = || JsonFault::Shape { path: ".".into(), reason: "not of the form expected".into() };
     let value = serde_json::from_slice::<T>(bytes).map_err(|_| shape())?;
-    let again = to_canonical_secret(&value)?;
-    if again.as_slice() == bytes { Ok(value) } else { Err(shape()) }
+    let canonical = to_canonical_secret(&value)?;
+    if canonical.as_slice() == bytes { Ok(value) } else { Err(shape()) }
 }
 
-/// Counts what is written.
-struct Length(usize);
+/// A writer that only counts bytes.
+struct ByteCounter(usize);
 
-impl io::Write for Length {
+impl io::Write for ByteCounter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0 = self.0.saturating_add(bytes.len());
         Ok(bytes.len())
@@ -162,6 +167,7 @@ impl Formatter for Canonical {
         if !fragment.as_bytes().contains(&0x7f) {
             return writer.write_all(fragment.as_bytes());
         }
+
         let mut parts = fragment.split('\u{7f}');
         writer.write_all(parts.next().unwrap_or_default().as_bytes())?;
         for part in parts {
@@ -204,6 +210,7 @@ mod tests {
                 "{wrong}"
             );
         }
+
         for wrong in [
             r#"{"title":"a","title":"a"}"#,
             r#"{"title":"a","author":"b"}"#,
@@ -216,11 +223,12 @@ mod tests {
             let fault = from_canonical::<Paper>(wrong.as_bytes()).unwrap_err();
             assert!(matches!(fault, JsonFault::Shape { .. }), "{wrong}: {fault}");
         }
-        let steering =
+
+        let hostile =
             format!("{{\"title\":\"a\",\"\\u001b[2J\\nvalid\u{202e}{}\":1}}", "x".repeat(9_999));
-        let Err(JsonFault::Shape { reason, .. }) = from_canonical::<Paper>(steering.as_bytes())
+        let Err(JsonFault::Shape { reason, .. }) = from_canonical::<Paper>(hostile.as_bytes())
         else {
-            panic!("{steering}")
+            panic!("{hostile}")
         };
         assert!(
             reason.len() < 300
@@ -228,6 +236,7 @@ mod tests {
                 && !reason.contains('\u{202e}'),
             "{reason}"
         );
+
         let not_utf8 = from_canonical::<Paper>(b"{\"title\":\"\xff\"}");
         assert!(matches!(not_utf8, Err(JsonFault::Shape { .. })));
         let deep = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));

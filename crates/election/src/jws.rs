@@ -1,23 +1,22 @@
-//! Signed documents of the service: compact JWS (RFC 7515) of canonical JSON, by Ed25519 (RFC
-//! 8037), in one form only.
+//! The service's signed documents, in a strict form of compact JWS (RFC 7515) with canonical JSON
+//! and Ed25519 (RFC 8037).
 //!
-//! The sheet of the paper ballots and the certificate of the result are read by courts and auditors
-//! with their own tools, and every language has one for this format. The format is dangerous if a
-//! reader trusts the header. This reader does not: for a purpose and a key there is exactly one
-//! header,
+//! Courts and auditors read the paper tally sheet and the result certificate with their own tools,
+//! and every language has a JWS library. JWS is dangerous if a reader trusts the header, so we
+//! accept exactly one header for each purpose and key:
 //!
 //! ```text
 //! {"alg":"EdDSA","kid":"<RFC 7638 thumbprint of the key>","typ":"yepiao-certificate-v1+jws"}
 //! ```
 //!
-//! and a document with any other header is refused: another algorithm or none, another purpose (RFC
-//! 8725 section 3.11), a key of its own (`jwk`, `jku`, `x5c`), extensions (`crit`, `b64`), members
-//! twice, in another order or with spaces. The payload is canonical JSON too, base64url has no
-//! padding and no spare bits set, and there are exactly three parts. So a document has exactly one
-//! text, and its digest identifies it.
+//! This rules out a different or missing algorithm, a different purpose (RFC 8725 section 3.11),
+//! embedded keys (`jwk`, `jku`, `x5c`), extensions (`crit`, `b64`), whitespace, and duplicate or
+//! reordered members. The payload must also be canonical JSON, the base64url must have no padding
+//! or spare bits set, and there must be exactly three parts. Each document therefore has a unique
+//! encoding and can be identified by its digest.
 //!
-//! `alg` is `EdDSA`, as tools know it today; RFC 9864 now also names it `Ed25519`. With one fixed
-//! key of one kind both say the same.
+//! `alg` is `EdDSA` because that is what current tools recognise. RFC 9864 adds the name `Ed25519`,
+//! but the two are equivalent when the key is fixed.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -30,20 +29,20 @@ use super::jcs::{from_jcs, to_jcs};
 use super::json::JsonFault;
 
 /// Length of a signature in base64url.
-const SIGNATURE_TEXT: usize = 86;
+const SIGNATURE_BASE64_LEN: usize = 86;
 
-/// The kind of a document. Each kind has a `typ` and, by the opening, a key of its own (protocol.md
-/// Part I, 4).
+/// The kind of document. Each kind has its own `typ`, and its own key in the opening statement
+/// (protocol.md Part I, 4).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Purpose {
     /// The certificate of the result (protocol.md Part I, 14).
     Certificate,
-    /// The sheet of the paper ballots (protocol.md Part I, 13).
+    /// The paper tally sheet (protocol.md Part I, 13).
     Paper,
 }
 
 impl Purpose {
-    /// Both.
+    /// All purposes.
     pub const ALL: [Self; 2] = [Self::Certificate, Self::Paper];
 
     /// The header's `typ`. If the meaning of the payload ever changes, it gets a new `typ`.
@@ -54,8 +53,9 @@ impl Purpose {
         }
     }
 
-    /// The longest document that is read, in bytes: twice the size for the largest possible ballot
-    /// ([`super::parameters::MAX_BALLOT`]). A sheet takes some thirty times its size in memory.
+    /// The maximum document size in bytes. It is twice the size needed for the largest ballot
+    /// ([`super::parameters::MAX_BALLOT`]). A parsed tally sheet takes about thirty times its size
+    /// in memory.
     pub const fn max_bytes(self) -> usize {
         match self {
             Self::Certificate => 64 << 20,
@@ -64,32 +64,32 @@ impl Purpose {
     }
 }
 
-/// Why bytes are not the document they should be.
+/// Why a signed document was rejected.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum JwsFault {
     /// Longer than [`Purpose::max_bytes`].
     #[error("longer than {0} bytes")]
     TooLong(usize),
-    /// Not three parts of base64url with points between.
+    /// The document does not have three dot-separated parts.
     #[error("not three parts with points between")]
     Parts,
-    /// A part is not base64url without padding, or has a second spelling.
+    /// A part is not canonical, unpadded base64url.
     #[error("{part}: not canonical base64url without padding")]
     Base64 {
         /// Which part.
         part: &'static str,
     },
-    /// The header is not the only one that is allowed.
+    /// The header differs from the expected one.
     #[error("the header is not the only one of this purpose and key ({member})")]
     Header {
-        /// The first of `alg`, `typ` and `kid` that differs; `.` if there is more in it, less, or
-        /// another spelling.
+        /// The first of `alg`, `typ` and `kid` that differs, or `.` if members are added, missing
+        /// or encoded differently.
         member: &'static str,
     },
-    /// The signature is not by the key.
+    /// The signature does not match the key.
     #[error("the signature is false")]
     Signature,
-    /// The payload is not the canonical JSON of what the purpose asks for.
+    /// The payload is not canonical JSON of the expected type.
     #[error("payload: {0}")]
     Json(#[from] JsonFault),
 }
@@ -107,13 +107,13 @@ impl Header {
         Self { alg: "EdDSA".into(), kid: key_id(key), typ: purpose.typ().into() }
     }
 
-    /// The header's text in a document.
+    /// Encodes the header as base64url.
     fn text(&self) -> Result<String, JsonFault> {
         Ok(URL_SAFE_NO_PAD.encode(to_jcs(self)?))
     }
 
     /// The first member in which `found` differs from this header.
-    fn differs(&self, found: &[u8]) -> &'static str {
+    fn first_mismatch(&self, found: &[u8]) -> &'static str {
         let Ok(found) = serde_json::from_slice::<Self>(found) else { return "." };
         match () {
             () if found.alg != self.alg => "alg",
@@ -124,9 +124,10 @@ impl Header {
     }
 }
 
-/// A key's name, `kid`: the thumbprint of RFC 7638 of its JWK, SHA-256 of
-/// `{"crv":"Ed25519","kty":"OKP","x":"…"}` in base64url (RFC 8037 appendix A.3). It only helps to
-/// find the key; which key signs is fixed by the opening.
+/// Returns a key's `kid`, which is its RFC 7638 thumbprint.
+///
+/// This is the SHA-256 of `{"crv":"Ed25519","kty":"OKP","x":"…"}` in base64url (RFC 8037 appendix
+/// A.3). It only helps readers find the key. The opening statement determines which key is trusted.
 pub fn key_id(key: &VerifyingKey) -> String {
     let x = URL_SAFE_NO_PAD.encode(key.as_bytes());
     let jwk = format!(r#"{{"crv":"Ed25519","kty":"OKP","x":"{x}"}}"#);
@@ -147,7 +148,7 @@ pub fn sign<T: Serialize>(
     Ok(text)
 }
 
-/// Reads a document of this purpose signed by this key.
+/// Verifies a document's purpose and signature, and parses its payload.
 pub fn open<T: Serialize + DeserializeOwned>(
     purpose: Purpose,
     key: &VerifyingKey,
@@ -156,7 +157,7 @@ pub fn open<T: Serialize + DeserializeOwned>(
     Ok(from_jcs(&payload(purpose, key, bytes)?)?)
 }
 
-/// The payload of a document of this purpose signed by this key, not parsed yet.
+/// Verifies a document's purpose and signature, and returns its raw payload.
 pub(super) fn payload(
     purpose: Purpose,
     key: &VerifyingKey,
@@ -165,6 +166,7 @@ pub(super) fn payload(
     if bytes.len() > purpose.max_bytes() {
         return Err(JwsFault::TooLong(purpose.max_bytes()));
     }
+
     let text = std::str::from_utf8(bytes).map_err(|_| JwsFault::Parts)?;
     let (signed, signature) = text.rsplit_once('.').ok_or(JwsFault::Parts)?;
     let (header, payload) = signed
@@ -174,12 +176,15 @@ pub(super) fn payload(
     let decode =
         |part, text: &str| URL_SAFE_NO_PAD.decode(text).map_err(|_| JwsFault::Base64 { part });
 
-    let only = Header::new(purpose, key);
-    if header != only.text()? {
-        return Err(JwsFault::Header { member: only.differs(&decode("header", header)?) });
+    let expected = Header::new(purpose, key);
+    if header != expected.text()? {
+        return Err(JwsFault::Header {
+            member: expected.first_mismatch(&decode("header", header)?),
+        });
     }
-    // The length first: a text that is not of 64 bytes is refused without decoding it.
-    let signature = if signature.len() == SIGNATURE_TEXT {
+
+    // A signature of the wrong length is rejected without being decoded.
+    let signature = if signature.len() == SIGNATURE_BASE64_LEN {
         decode("signature", signature)?
     } else {
         Vec::new()
@@ -187,6 +192,7 @@ pub(super) fn payload(
     if !key.verify(signed.as_bytes(), &signature) {
         return Err(JwsFault::Signature);
     }
+
     decode("payload", payload)
 }
 
@@ -210,7 +216,7 @@ mod tests {
         URL_SAFE_NO_PAD.encode(text)
     }
 
-    /// Parts as they are, signed by the right key: what a careless or dishonest service could sign.
+    /// Signs arbitrary parts with the right key, as a buggy or dishonest service might.
     fn signed(header: &str, payload: &str) -> String {
         let text = format!("{header}.{payload}");
         let signature = URL_SAFE_NO_PAD.encode(key().sign(text.as_bytes()));
@@ -232,10 +238,12 @@ mod tests {
             "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"
         );
         assert_eq!(key_id(&key.verifying_key()), "kPrK_qmxVWaYVA9wwBF6Iuo3vVzz7TxHCTwXBygrS4k");
+
         let signed = "eyJhbGciOiJFZERTQSJ9.RXhhbXBsZSBvZiBFZDI1NTE5IHNpZ25pbmc";
         let signature = "hgyY0il_MGCjP0JzlnLWG1PPOt7-09PGcvMg3AIbQR6dWbhijcNR4ki4iylGjg5BhVsPt9g7sVvpAr_MuM0KAg";
         assert_eq!(URL_SAFE_NO_PAD.encode(key.sign(signed.as_bytes())), signature);
-        // Valid by the RFC, and refused here: its header says nothing of a purpose and a key.
+
+        // The RFC's example is rejected because its header has no `typ` or `kid`.
         let text = format!("{signed}.{signature}");
         let fault = open::<Value>(PURPOSE, &key.verifying_key(), text.as_bytes());
         assert_eq!(fault, Err(JwsFault::Header { member: "." }));
@@ -245,6 +253,7 @@ mod tests {
     fn signed_documents_round_trip_in_canonical_form() {
         let text = sign(PURPOSE, &key(), &payload()).unwrap();
         assert_eq!(read(&text), Ok(payload()));
+
         let parts: Vec<&str> = text.split('.').collect();
         let header = String::from_utf8(URL_SAFE_NO_PAD.decode(parts[0]).unwrap()).unwrap();
         let kid = key_id(&key().verifying_key());
@@ -257,7 +266,7 @@ mod tests {
             r#"{"a":true,"b":[1,{"业":"票"}]}"#.as_bytes()
         );
 
-        // Every change of one character, every one left out, doubled or put in.
+        // Try deleting, doubling, replacing and inserting a character at every position.
         for at in 0..text.len() {
             let (before, after) = text.split_at(at);
             let (this, rest) = after.split_at(1);
@@ -273,6 +282,7 @@ mod tests {
                 assert!(read(&other).is_err(), "{other}");
             }
         }
+
         for end in ["A", "=", "==", ".", "\n", " ", "\0"] {
             assert!(
                 read(&format!("{text}{end}")).is_err() && read(&format!("{end}{text}")).is_err(),
@@ -287,6 +297,7 @@ mod tests {
         let good = format!(r#"{{"alg":"EdDSA","kid":"{kid}","typ":"yepiao-certificate-v1+jws"}}"#);
         let body = URL_SAFE_NO_PAD.encode(to_jcs(&payload()).unwrap());
         assert_eq!(read(&signed(&encode(&good), &body)), Ok(payload()));
+
         let x = URL_SAFE_NO_PAD.encode(key().verifying_key().as_bytes());
         let with = |more: &str| good.replacen('{', &format!("{{{more},"), 1);
         let replaced = |from: &str, to: &str| good.replacen(from, to, 1);
@@ -340,7 +351,8 @@ mod tests {
                 "{name}"
             );
         }
-        // The same header with a spelling of its own.
+
+        // The right header in non-canonical base64url.
         for header in [format!("{}=", encode(&good)), format!("{} ", encode(&good))] {
             assert_eq!(
                 read(&signed(&header, &body)),
@@ -351,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn a_payload_is_canonical_or_refused() {
+    fn rejects_non_canonical_payloads() {
         let header = Header::new(PURPOSE, &key().verifying_key()).text().unwrap();
         for payload in [
             r#"{"b":1,"a":2}"#,
@@ -366,6 +378,7 @@ mod tests {
             let refused = read(&signed(&header, &encode(payload)));
             assert!(matches!(refused, Err(JwsFault::Json(_))), "{payload}: {refused:?}");
         }
+
         // `[1]` is WzFd; `[]` is W10, whose last character has two spare bits.
         assert_eq!(read(&signed(&header, "W10")), Ok(json!([])));
         for payload in ["W11", "W10=", "W1 0", "W1", "W10A", "W+0", "W/0"] {
@@ -375,6 +388,7 @@ mod tests {
                 "{payload}: {refused:?}"
             );
         }
+
         let deep = format!("{}{}", "[".repeat(50_000), "]".repeat(50_000));
         assert!(matches!(read(&signed(&header, &encode(&deep))), Err(JwsFault::Json(_))));
     }
@@ -386,27 +400,30 @@ mod tests {
         let other = SigningKey::from_seed(&[8; 32]).unwrap();
         let by_other = URL_SAFE_NO_PAD.encode(other.sign(signed.as_bytes()));
         let bytes = URL_SAFE_NO_PAD.decode(signature).unwrap();
-        // s + q: the same equation, another number.
-        let mut greater = bytes.clone();
+
+        // s + q satisfies the same equation but is not canonical.
+        let mut unreduced = bytes.clone();
         let q = hex::decode("edd3f55c1a631258d69cf7a2def9de1400000000000000000000000000000010")
             .unwrap();
         let mut carry = 0_u16;
-        for (byte, add) in greater[32..].iter_mut().zip(q) {
+        for (byte, add) in unreduced[32..].iter_mut().zip(q) {
             let sum = u16::from(*byte) + u16::from(add) + carry;
             *byte = u8::try_from(sum & 0xff).unwrap();
             carry = sum >> 8;
         }
+
         for (name, wrong) in [
             ("none", String::new()),
             ("of another key", by_other),
-            ("s not reduced", URL_SAFE_NO_PAD.encode(&greater)),
+            ("s not reduced", URL_SAFE_NO_PAD.encode(&unreduced)),
             ("a byte too short", URL_SAFE_NO_PAD.encode(&bytes[1..])),
             ("a byte too long", URL_SAFE_NO_PAD.encode([&bytes[..], &[0]].concat())),
             ("zeros", URL_SAFE_NO_PAD.encode([0; 64])),
         ] {
             assert_eq!(read(&format!("{signed}.{wrong}")), Err(JwsFault::Signature), "{name}");
         }
-        // The last character has four spare bits; they are zero.
+
+        // The last character's four spare bits must be zero.
         let (body, last) = signature.split_at(signature.len() - 1);
         assert!("AQgw".contains(last));
         for spare in ["B", "R", "h", "x"] {
@@ -444,6 +461,7 @@ mod tests {
         let general =
             json!({"payload": body, "signatures": [{"protected": header, "signature": signature}]})
                 .to_string();
+
         for other in [
             &flat,
             &general,
@@ -457,14 +475,16 @@ mod tests {
         ] {
             assert!(read(other).is_err(), "{other}");
         }
+
         assert_eq!(read(&format!("{header}.{body}")), Err(JwsFault::Parts));
         assert_eq!(read(&format!("{text}.{signature}")), Err(JwsFault::Parts));
         assert_eq!(
             open::<Value>(PURPOSE, &key().verifying_key(), b"\xff.\xff.\xff"),
             Err(JwsFault::Parts)
         );
-        let most = PURPOSE.max_bytes();
-        assert_eq!(read(&"A".repeat(most)), Err(JwsFault::Parts));
-        assert_eq!(read(&"A".repeat(most + 1)), Err(JwsFault::TooLong(most)));
+
+        let limit = PURPOSE.max_bytes();
+        assert_eq!(read(&"A".repeat(limit)), Err(JwsFault::Parts));
+        assert_eq!(read(&"A".repeat(limit + 1)), Err(JwsFault::TooLong(limit)));
     }
 }

@@ -1,21 +1,21 @@
-//! The two languages of the program, and texts that exist in both.
+//! The two supported languages, and bilingual text.
 
 /// A text in both languages: `[chinese, english]`. `Text<String>` is for texts that contain values.
 ///
 /// It is an array and not a struct, because released functions of the library return such arrays.
 pub type Text<S = &'static str> = [S; 2];
 
-/// The language of a text. Where a result is announced, the Chinese text is the one that counts.
+/// A supported language. In an announced result, the Chinese text is authoritative.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Language {
-    /// 中文.
+    /// Chinese.
     Chinese,
     /// English.
     English,
 }
 
 impl Language {
-    /// Returns this language's half of a text.
+    /// Returns the version of a text in this language.
     #[doc(hidden)]
     pub fn select<S>(self, [chinese, english]: Text<S>) -> S {
         match self {

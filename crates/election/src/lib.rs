@@ -1,8 +1,8 @@
-//! Everything that a record of an election proves, and the audit that checks it.
+//! The election record and the audit that verifies it.
 //!
-//! Why a layer without files, clock or network: to believe a result, an auditor reads this crate
-//! and [`yepiao_crypto`], and nothing else. Randomness and time are parameters, so every test is a
-//! calculation.
+//! This crate has no access to files, the clock or the network. To trust a result, an auditor needs
+//! to read only this crate and [`yepiao_crypto`]. Randomness and time are passed in as parameters,
+//! so tests can control both.
 //!
 //! `docs/develop/architecture.md` says which files an auditor has to read, in which order, and
 //! which the audit does not use.
@@ -16,13 +16,13 @@
 //! | the count | [`ballot_box`], [`tally`], [`strong`], [`outcome`] (民法典 278), [`certificate`] |
 //! | the files | [`archive`] (`.bel`, for every Belenios program), [`record`] (`record.zip`, everything) |
 //! | the checks | [`audit`] (one archive), [`record::audit()`] (the whole record) |
-//! | lists and the board | `evidence` (`evidence.zip`, with its count and its audit) |
-//! | texts | [`json`] (canonical as the independent tool writes it), [`jcs`] (RFC 8785, for everything that Yepiao itself signs or hashes), [`jws`] (signed documents) |
+//! | consultations and the notice board | `evidence` (`evidence.zip`, with its count and its audit) |
+//! | encodings | [`json`] (canonical as the independent tool writes it), [`jcs`] (RFC 8785, for everything that Yepiao itself signs or hashes), [`jws`] (signed documents) |
 //! | used by every layer above | `language` (Chinese and English texts), `time` (minute, hour and day) |
 //!
 //! This crate is internal to Yepiao. Other programs should use `yepiao::election`, which is stable.
 
-// Clippy's own switches exempt tests from the lints on panics; these two have none.
+// Clippy has settings to allow the panic lints in tests, but not these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 #![warn(missing_docs)]
 

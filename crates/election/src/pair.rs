@@ -1,10 +1,10 @@
 //! Writes two archives of the same ballots: `people.bel` counts every voter once, `area.bel` by
 //! area in 0.01 m².
 //!
-//! Why two: the law asks for a majority of people and of area (民法典 278), and a ballot does not
-//! depend on weights. Election, trustees, credential points, ballots and their order are the same
-//! bytes in both; each has its own Setup event, chain, encrypted tally, shares and result, and can
-//! be verified alone.
+//! Article 278 of the Civil Code requires majorities of both people and area. A ballot does not
+//! depend on weights, so it can be counted in both archives. They share the election, trustees,
+//! credential points and ballots, in the same order. Each has its own Setup event, chain, encrypted
+//! tally, shares and result, and can be verified independently.
 
 use std::collections::HashSet;
 use std::io::Write;
@@ -25,8 +25,8 @@ use super::tally::{
 };
 use super::trustees::Trustees;
 
-/// The files that both archives share, and the two lists of credentials: the same points in the
-/// same order, with their weights.
+/// The setup files for both archives. The two credential lists must have the same points in the
+/// same order.
 pub struct PairFiles<'a> {
     /// `election.json`.
     pub election: &'a [u8],
@@ -41,7 +41,7 @@ pub struct PairFiles<'a> {
 /// Why the pair cannot be written.
 #[derive(Debug, thiserror::Error)]
 pub enum PairFault {
-    /// The archives cannot be continued.
+    /// Writing to an archive failed.
     #[error("{0}")]
     Write(#[from] WriteError),
     /// A value could not be written as JSON.
@@ -65,7 +65,7 @@ pub enum PairFault {
     /// Writing one of the two archives failed earlier, so the pair cannot be continued.
     #[error("the two archives are no longer the same, because writing one of them failed")]
     Uneven,
-    /// There is no such trustee, or the tally is not made yet.
+    /// The trustee is unknown or has already submitted a share.
     #[error("there is no trustee {0} whose share could be taken now")]
     Trustee(usize),
     /// A share is invalid.
@@ -79,7 +79,7 @@ pub enum PairFault {
     TooLarge,
 }
 
-/// The pair being written.
+/// A writer for both archives.
 pub struct Pair<W> {
     election: Election,
     trustees: Trustees,
@@ -98,7 +98,7 @@ struct Side<W> {
     ballots: BallotBox,
     /// Empty until voting has ended.
     tally: Vec<Vec<Ciphertext>>,
-    /// SHA-256 of the event EncryptedTally.
+    /// SHA-256 of the EncryptedTally event.
     tally_event: Option<Digest>,
     shares: Shares,
 }
@@ -223,7 +223,7 @@ impl<W: Write> Pair<W> {
         [&self.people.tally, &self.area.tally]
     }
 
-    /// The SHA-256 of both events EncryptedTally, people first, for the trustees' closing
+    /// The digests of both EncryptedTally events, people first, for the trustees' closing
     /// statement.
     pub fn tally_events(&self) -> Option<[Digest; 2]> {
         Some([self.people.tally_event?, self.area.tally_event?])
@@ -239,7 +239,8 @@ impl<W: Write> Pair<W> {
         self.people.credentials.find(credential).is_some()
     }
 
-    /// Checks and appends a trustee's shares of both tallies: both or neither.
+    /// Verifies and appends a trustee's shares of both tallies. Neither is appended unless both are
+    /// valid.
     pub fn share(
         &mut self,
         owner: usize,
@@ -274,7 +275,7 @@ impl<W: Write> Pair<W> {
         })
     }
 
-    /// Opens both tallies and publishes the results; returns them, people first.
+    /// Decrypts both tallies, then appends and returns the results, people first.
     pub fn result(&mut self) -> Result<[ElectionResult; 2], PairFault> {
         let open = |side: &Side<W>| {
             let opened = combine(&self.trustees, &side.tally, &side.shares)?;
@@ -291,7 +292,7 @@ impl<W: Write> Pair<W> {
         Ok(results)
     }
 
-    /// Gives back the two outputs, people first.
+    /// Returns the two underlying writers, people first.
     pub fn into_inner(self) -> [W; 2] {
         [self.people.writer.into_inner(), self.area.writer.into_inner()]
     }

@@ -1,5 +1,4 @@
-//! The election: its JSON with questions and public key, and the same prepared for checking
-//! ballots.
+//! Parses the election's questions and public key, and prepares them for checking ballots.
 //!
 //! The fingerprint φ is the digest of the exact bytes; every ballot and every decryption names it.
 //! It covers the questions and the key, but not trustees, credentials or weights: the archive's
@@ -11,7 +10,7 @@ use yepiao_crypto::hash::Digest;
 
 use super::json::{self, JsonFault};
 
-/// `election.json`, fields in the order they are written.
+/// The contents of `election.json`. The fields are in serialisation order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Parameters {
@@ -23,7 +22,7 @@ pub struct Parameters {
     pub name: String,
     /// Always `Ed25519`.
     pub group: String,
-    /// y: the sum of all trustees' keys.
+    /// The election key y, which is the sum of the trustees' keys.
     pub public_key: Encoding,
     /// The items in order.
     pub questions: Vec<Question>,
@@ -32,11 +31,11 @@ pub struct Parameters {
     /// Free text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub administrator: Option<String>,
-    /// Free text; in our elections the digest of the opening.
+    /// Free text. Yepiao stores the digest of the opening statement here.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub credential_authority: Option<String>,
-    /// Language code and writing direction, e.g. `["zh","ltr"]`. Versions before 3.3 of the
-    /// independent tool do not know it.
+    /// The language code and writing direction, such as `["zh","ltr"]`. The independent tool
+    /// supports this only from version 3.3.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub language: Option<(String, String)>,
 }
@@ -50,9 +49,9 @@ pub struct Question {
     /// Whether a blank vote is possible. Absent and `false` mean the same.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub blank: Option<bool>,
-    /// The least number of answers in a vote that is not blank.
+    /// The minimum number of selections in a non-blank vote.
     pub min: u32,
-    /// The greatest number of answers.
+    /// The maximum number of selections.
     pub max: u32,
     /// Text of the question.
     pub question: String,
@@ -64,8 +63,8 @@ impl Question {
         self.blank == Some(true)
     }
 
-    /// Ciphertexts in an answer: one for each answer, and a leading one for "blank" where that is
-    /// possible.
+    /// The number of ciphertexts for this question: one per answer, plus a leading one if blank
+    /// votes are allowed.
     pub fn ciphertexts(&self) -> usize {
         self.answers.len().saturating_add(usize::from(self.allows_blank()))
     }
@@ -77,9 +76,11 @@ impl Question {
     }
 }
 
-/// The most ciphertexts and branches of overall proofs in one ballot. The format has no bound, so a
-/// few bytes could demand gigabytes: millions of empty answers to add up, `"max":4294967295`
-/// branches to prove. A ballot of this size has some 6 MB.
+/// The maximum number of ciphertexts plus overall-proof branches in one ballot, which is then about
+/// 6 MB.
+///
+/// The format sets no limit, so a small file could otherwise demand gigabytes of memory by using
+/// millions of empty answers or `"max":4294967295`.
 pub const MAX_BALLOT: u64 = 1 << 14;
 
 /// Why an election is refused.
@@ -94,7 +95,7 @@ pub enum ParametersFault {
     /// A group that is not Ed25519.
     #[error("group: `{0}` is not supported, only `Ed25519`")]
     Group(String),
-    /// Not at least 14 characters of Base58.
+    /// The uuid is not a Base58 string of at least 14 characters.
     #[error("uuid: not at least 14 characters of Base58")]
     Uuid,
     /// The public key is not a point of the group.
@@ -103,10 +104,10 @@ pub enum ParametersFault {
     /// The public key is the identity: every ballot could be read by everybody.
     #[error("public_key: the identity")]
     PublicKeyIdentity,
-    /// More ciphertexts and branches of overall proofs in a ballot than [`MAX_BALLOT`].
+    /// A ballot would exceed [`MAX_BALLOT`].
     #[error("questions: {0} answers and numbers of answers together, more than {MAX_BALLOT}")]
     TooLarge(u64),
-    /// A question that nobody can answer.
+    /// A question's minimum number of selections exceeds its maximum.
     #[error("questions[{0}]: min is greater than max")]
     MinAboveMax(usize),
 }
@@ -132,13 +133,16 @@ impl Election {
         if !is_uuid(&parameters.uuid) {
             return Err(ParametersFault::Uuid);
         }
+
         let public_key = parameters.public_key.decode()?;
         if public_key.is_identity() {
             return Err(ParametersFault::PublicKeyIdentity);
         }
+
         if let Some(index) = parameters.questions.iter().position(|q| q.min > q.max) {
             return Err(ParametersFault::MinAboveMax(index));
         }
+
         let size = |q: &Question| {
             u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches())
         };
@@ -146,6 +150,7 @@ impl Election {
         if size > MAX_BALLOT {
             return Err(ParametersFault::TooLarge(size));
         }
+
         let fingerprint = Digest::of(bytes);
         Ok(Self {
             parameters,
@@ -165,12 +170,12 @@ impl Election {
         self.fingerprint
     }
 
-    /// The fingerprint as ballots name it, φ: 43 characters of base64.
+    /// The fingerprint φ as it appears in ballots, in 43 base64 characters.
     pub fn phi(&self) -> &str {
         &self.phi
     }
 
-    /// y.
+    /// The election's public key y.
     pub const fn public_key(&self) -> &PublicBase {
         &self.public_key
     }
@@ -228,6 +233,7 @@ mod tests {
                 Election::parse(GOOD.replacen(from, to, 1).as_bytes()).err().unwrap().to_string();
             assert!(message.is_empty() || fault == message, "{fault}");
         }
+
         let identity = format!("{}1", "0".repeat(63));
         let text = GOOD
             .replace("946b748c056f9370afd522808e279024658302eb5cc33d7abc2656d96b68d646", &identity);

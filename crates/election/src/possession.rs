@@ -1,5 +1,5 @@
-//! The proof that opens a voting session: the voter has the slip's credential (protocol.md Part I,
-//! 11).
+//! Proves that a voter holds the slip's credential, in order to open a voting session (protocol.md
+//! Part I, 11).
 //!
 //! It is a Schnorr signature with the credential's key over `yepiao/session/v1|` weborigin `|` φ
 //! `|` credential `|` nonce `|`, with a fresh nonce. The page's origin is included, so that a page
@@ -15,11 +15,11 @@ use zeroize::Zeroizing;
 pub struct Possession<'p> {
     /// `https://host[:port]`.
     pub weborigin: &'p str,
-    /// φ of the election.
+    /// The election's fingerprint φ.
     pub phi: &'p str,
     /// The public credential.
     pub credential: &'p Encoding,
-    /// The server's 32 bytes, as 64 lower-case hexadecimal digits.
+    /// The server's 32-byte nonce, in lower-case hex.
     pub nonce: &'p str,
 }
 
@@ -29,12 +29,12 @@ impl Possession<'_> {
         format!("yepiao/session/v1|{weborigin}|{phi}|{credential}|{nonce}|")
     }
 
-    /// Proves it with the secret x; w must be fresh and uniform.
+    /// Creates a proof with the secret key x. The nonce w must be fresh and uniformly random.
     pub fn prove(&self, x: &Scalar, w: &Zeroizing<Scalar>) -> Proof {
         signature::sign(x, &self.text(), w)
     }
 
-    /// Whether `proof` proves it; `point` is the credential, of prime order.
+    /// Verifies `proof`. `point` is the decoded credential, which must have prime order.
     pub fn holds(&self, point: &Point, proof: &Proof) -> bool {
         signature::verify(point, &self.text(), proof)
     }
@@ -50,22 +50,24 @@ mod tests {
         let point = Point::generator_times(&x);
         let credential = point.encode();
         let other = Point::generator().encode();
-        let proved = Possession {
+        let statement = Possession {
             weborigin: "https://vote.example.cn",
             phi: "phi",
             credential: &credential,
             nonce: "00",
         };
-        let proof = proved.prove(&x, &Zeroizing::new(Scalar::from(5)));
-        assert!(proved.holds(&point, &proof));
+
+        let proof = statement.prove(&x, &Zeroizing::new(Scalar::from(5)));
+        assert!(statement.holds(&point, &proof));
+
         for wrong in [
-            Possession { weborigin: "https://vote.example.com", ..proved },
-            Possession { phi: "phj", ..proved },
-            Possession { credential: &other, ..proved },
-            Possession { nonce: "01", ..proved },
+            Possession { weborigin: "https://vote.example.com", ..statement },
+            Possession { phi: "phj", ..statement },
+            Possession { credential: &other, ..statement },
+            Possession { nonce: "01", ..statement },
         ] {
             assert!(!wrong.holds(&point, &proof));
         }
-        assert!(!proved.holds(&Point::generator(), &proof));
+        assert!(!statement.holds(&Point::generator(), &proof));
     }
 }

@@ -1,13 +1,15 @@
 //! The serial of a slip: 8 characters that can be printed, read aloud on the telephone and typed on
 //! an old phone.
 //!
-//! The alphabet is Crockford's base 32 (no I, L, O, U). Seven characters are random (35 bits, so
-//! that serials cannot be found by trying; a serial alone opens nothing), the eighth is a check
-//! character. Why not Crockford's own check: it adds five characters (`* ~ $ = U`) that nobody can
-//! say on a telephone. Ours uses the same 32: with d_0 … d_7 as elements of GF(2⁵) (polynomial x⁵ +
-//! x² + 1, the value's bits as coefficients), the sum of d_i·x^(7−i) is 0. It finds every single
-//! wrong character and every two swapped characters, because the powers of x are distinct and
-//! not 0. Vector: `tests/vectors/serial-v1.json`.
+//! The alphabet is Crockford's base 32, which omits I, L, O and U. Seven characters are random (35
+//! bits), so serials are hard to guess, although a serial alone grants no access. The eighth is a
+//! check character.
+//!
+//! Crockford's own checksum adds five symbols (`* ~ $ = U`) that are awkward to say over the phone,
+//! so ours uses the same 32 characters. Treating d_0 … d_7 as elements of GF(2⁵) (polynomial x⁵ +
+//! x² + 1, with each value's bits as coefficients), the sum of d_i·x^(7−i) must be 0. This detects
+//! any single wrong character and any swap of two characters, because the powers of x are distinct
+//! and non-zero. Test vectors are in `tests/vectors/serial-v1.json`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -21,34 +23,35 @@ use crate::text::is_hidden;
 #[doc(hidden)]
 pub const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
-/// Characters of a serial, the check character among them.
+/// The length of a serial number, including the check character.
 const LENGTH: usize = 8;
 
-/// A serial, correct by its check character. The text is 8 characters; [`Serial::grouped`] is how
-/// it is printed.
+/// An eight-character serial number with a valid checksum. Use [`Serial::grouped`] for the printed
+/// form.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Serial([u8; LENGTH]);
 
 /// Why a text is not a serial.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum SerialFault {
-    /// Not 8 characters beside spaces and hyphens.
+    /// There are not exactly 8 characters, ignoring spaces and hyphens.
     #[error("{0} characters instead of 8")]
     Length(usize),
-    /// A character that no serial has.
+    /// A character is not in the alphabet.
     #[error("contains a character that is not used in serial numbers")]
     Character,
-    /// The check character does not fit: something was misread.
+    /// The checksum is wrong, so a character was misread or mistyped.
     #[error("a character was misread")]
     Check,
 }
 
 impl Serial {
-    /// A fresh one.
+    /// Generates a random serial number.
     pub fn random<R: CryptoRng + ?Sized>(rng: &mut R) -> Self {
         let mut bytes = [0; LENGTH];
         rng.fill_bytes(&mut bytes);
         let mut digits = bytes.map(|byte| byte & 31);
+
         let [.., check] = &mut digits;
         *check = 0;
         let sum = checksum(&digits);
@@ -57,15 +60,16 @@ impl Serial {
         Self(digits)
     }
 
-    /// Reads what a person typed: any case, with spaces or hyphens anywhere, in half or full width,
-    /// and with the letters that look like digits (I and L for 1, O for 0).
+    /// Parses user input. Accepts either case, full-width characters, spaces, hyphens and lookalike
+    /// letters (I and L for 1, O for 0).
     pub fn parse(text: &str) -> Result<Self, SerialFault> {
         let typed = || typed_characters(text);
-        // Counted only up to a bound, because untrusted text may be long.
+        // Cap the count, because untrusted input may be very long.
         let count = typed().take(LENGTH.saturating_mul(2)).count();
         if count != LENGTH {
             return Err(SerialFault::Length(count));
         }
+
         let mut digits = [0; LENGTH];
         for (digit, c) in digits.iter_mut().zip(typed()) {
             *digit = value(c).ok_or(SerialFault::Character)?;
@@ -73,7 +77,7 @@ impl Serial {
         if checksum(&digits) == 0 { Ok(Self(digits)) } else { Err(SerialFault::Check) }
     }
 
-    /// As printed: `K7P4-92XD`.
+    /// Formats the serial number for printing, such as `K7P4-92XD`.
     pub fn grouped(&self) -> String {
         let text = self.to_string();
         let (first, second) = text.split_at(LENGTH.div_euclid(2));
@@ -91,7 +95,7 @@ impl fmt::Display for Serial {
 impl FromStr for Serial {
     type Err = SerialFault;
 
-    /// Only the exact 8 characters: for machines. People's texts are for [`Serial::parse`].
+    /// Accepts only the canonical 8 characters. Use [`Serial::parse`] for user input.
     fn from_str(text: &str) -> Result<Self, SerialFault> {
         let serial = Self::parse(text)?;
         if serial.to_string() == text { Ok(serial) } else { Err(SerialFault::Character) }
@@ -115,7 +119,7 @@ fn checksum(digits: &[u8; LENGTH]) -> u8 {
     digits.iter().fold(0, |sum, digit| times_x(sum) ^ digit)
 }
 
-/// Times x in GF(2⁵) modulo x⁵ + x² + 1.
+/// Multiplies by x in GF(2⁵), modulo x⁵ + x² + 1.
 const fn times_x(value: u8) -> u8 {
     let doubled = value << 1;
     if doubled & 32 == 0 { doubled } else { doubled ^ 0b10_0101 }
@@ -132,14 +136,14 @@ pub fn value(c: char) -> Option<u8> {
     u8::try_from(position).ok()
 }
 
-/// The characters of a typed code, in half width and without spaces, hyphens and the invisible
-/// marks of chat programs.
+/// Normalises a typed code to half-width characters, dropping spaces, hyphens and the invisible
+/// characters that chat apps insert.
 #[doc(hidden)]
 pub fn typed_characters(text: &str) -> impl Iterator<Item = char> {
     text.chars().map(half_width).filter(|c| !c.is_whitespace() && !is_hyphen(*c) && !is_hidden(*c))
 }
 
-/// A Chinese keyboard types `Ｋ７` as easily as `K7`.
+/// Converts full-width ASCII, because Chinese input methods often produce `Ｋ７` for `K7`.
 fn half_width(c: char) -> char {
     match c {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(c).saturating_sub(0xfee0)).unwrap_or(c),
@@ -158,19 +162,20 @@ mod tests {
 
     use super::*;
 
-    fn some() -> Vec<Serial> {
+    fn sample_serials() -> Vec<Serial> {
         let mut rng = ChaCha20Rng::seed_from_u64(1);
         (0..200).map(|_| Serial::random(&mut rng)).collect()
     }
 
     #[test]
     fn printed_serials_round_trip() {
-        for serial in some() {
+        for serial in sample_serials() {
             assert_eq!(Serial::parse(&serial.grouped()), Ok(serial));
             assert_eq!(serial.to_string().parse(), Ok(serial));
             assert_eq!(serial.to_string().len(), 8);
         }
-        let mut all = some();
+
+        let mut all = sample_serials();
         all.sort_unstable();
         all.dedup();
         assert_eq!(all.len(), 200);
@@ -178,13 +183,14 @@ mod tests {
 
     #[test]
     fn accepts_lower_case_full_width_and_lookalike_characters() {
-        let serial = some()
+        let serial = sample_serials()
             .into_iter()
             .find(|serial| serial.to_string().contains('1') && serial.to_string().contains('0'))
             .unwrap();
         let text = serial.to_string();
         let full: String =
             text.chars().map(|c| char::from_u32(u32::from(c) + 0xfee0).unwrap()).collect();
+
         for typed in [
             text.to_lowercase(),
             text.replace('1', "l").replace('0', "o"),
@@ -200,24 +206,25 @@ mod tests {
 
     #[test]
     fn detects_a_mistyped_character_or_transposition() {
-        for serial in some().into_iter().take(20) {
+        for serial in sample_serials().into_iter().take(20) {
             let text: Vec<char> = serial.to_string().chars().collect();
-            for place in 0..8 {
+            for position in 0..8 {
                 for other in ALPHABET
                     .iter()
                     .map(|byte| char::from(*byte))
-                    .filter(|other| *other != text[place])
+                    .filter(|other| *other != text[position])
                 {
                     let mut wrong = text.clone();
-                    wrong[place] = other;
+                    wrong[position] = other;
                     assert_eq!(
                         Serial::parse(&wrong.iter().collect::<String>()),
                         Err(SerialFault::Check)
                     );
                 }
-                for second in (0..8).filter(|second| text[*second] != text[place]) {
+
+                for second in (0..8).filter(|second| text[*second] != text[position]) {
                     let mut wrong = text.clone();
-                    wrong.swap(place, second);
+                    wrong.swap(position, second);
                     assert_eq!(
                         Serial::parse(&wrong.iter().collect::<String>()),
                         Err(SerialFault::Check)
@@ -246,6 +253,7 @@ mod tests {
             invalid: Vec<String>,
             forgiven: Vec<[String; 2]>,
         }
+
         let vector: Vector =
             serde_json::from_str(include_str!("../../../tests/vectors/serial-v1.json")).unwrap();
         assert!(vector.valid.iter().all(|text| text.parse::<Serial>().is_ok()));

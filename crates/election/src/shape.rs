@@ -1,6 +1,7 @@
 //! The shape of a joint key: the number of members, and how many of them are needed to decrypt.
 
-/// The most members of a joint key that we make: each of them checks a message from each to each.
+/// The maximum number of members in a joint key. Each member checks the messages between every
+/// pair, so the work is quadratic.
 const MAX_MEMBERS: usize = 255;
 
 /// n members, of whom `threshold` can decrypt: n/2 < threshold < n.
@@ -16,7 +17,8 @@ pub enum ShapeFault {
     /// More members than a ceremony can have.
     #[error("a joint key has at most {MAX_MEMBERS} members")]
     TooMany,
-    /// All members would be needed, or more. If all shall be needed, use a Single key for each.
+    /// The threshold is not below the number of members. To require everyone, give each a Single
+    /// key.
     #[error("the threshold must be below the number of members")]
     TooHigh,
     /// Two groups of members could decrypt without having a member in common.
@@ -25,7 +27,7 @@ pub enum ShapeFault {
 }
 
 impl Shape {
-    /// n members and a threshold.
+    /// Validates a member count and threshold.
     pub fn new(members: usize, threshold: u32) -> Result<Self, ShapeFault> {
         let needed = usize::try_from(threshold).unwrap_or(usize::MAX);
         if members > MAX_MEMBERS {
@@ -40,17 +42,17 @@ impl Shape {
         Ok(Self { members, threshold })
     }
 
-    /// n.
+    /// The number of members.
     pub const fn members(self) -> usize {
         self.members
     }
 
-    /// How many are needed.
+    /// The number of members needed to decrypt.
     pub const fn threshold(self) -> u32 {
         self.threshold
     }
 
-    /// How many coefficients a polynomial has: as many as members are needed.
+    /// The number of coefficients in each polynomial, which equals the threshold.
     pub(super) fn coefficients(self) -> usize {
         usize::try_from(self.threshold).unwrap_or(usize::MAX)
     }

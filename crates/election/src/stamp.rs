@@ -1,8 +1,8 @@
-//! Time stamps by RFC 3161: an authority's signed word that a digest existed at a time.
+//! RFC 3161 timestamps, in which an authority attests that a digest existed at a given time.
 //!
-//! Only the way to the digest and the time is read. The authority's signature is not checked here:
-//! that takes its root certificate, which the reader has to get from the authority.
-//! [`Stamp::openssl_command`] says how to check it.
+//! Only the digest and time are extracted. The signature is not verified here, because that needs a
+//! root certificate that the user must obtain from the authority. [`Stamp::openssl_command`]
+//! returns a command that verifies it.
 
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
@@ -10,9 +10,9 @@ use yepiao_crypto::hash::Digest;
 
 use crate::der::Element;
 
-/// The longest reply that is read. One with a chain of certificates has about 6,000 bytes.
+/// The maximum reply size. A reply with a certificate chain is about 6,000 bytes.
 pub const MAX_STAMP_BYTES: usize = 64 << 10;
-/// Enough for any length in such a reply.
+/// Two bytes can encode any DER length within `MAX_STAMP_BYTES`.
 const MAX_LENGTH_BYTES: u8 = 2;
 
 const INTEGER: u8 = 0x02;
@@ -30,15 +30,15 @@ const TST_INFO: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x10\x01\x04";
 /// 2.16.840.1.101.3.4.2.1
 const SHA_256: &[u8] = b"\x60\x86\x48\x01\x65\x03\x04\x02\x01";
 
-/// The statement of a time stamp. Nobody has checked who made it.
+/// The contents of a timestamp whose signature has not been verified.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Stamp {
     pub digest: Digest,
-    /// The authority's time in Unix milliseconds, without the fraction of its second.
+    /// The authority's time in Unix milliseconds, truncated to the second.
     pub time: i64,
 }
 
-/// Why bytes are not a time stamp for a digest.
+/// Why a timestamp reply was rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum StampFault {
     #[error("not a time stamp by RFC 3161 in DER")]
@@ -49,9 +49,10 @@ pub enum StampFault {
     OtherDigest,
 }
 
-/// The `TimeStampReq` for a digest (section 2.4.1). It asks for the authority's certificate,
-/// without which the reply could not be checked alone. It has no nonce, because an older stamp of
-/// the same digest would prove more, not less.
+/// Builds the `TimeStampReq` for a digest (section 2.4.1).
+///
+/// It requests the authority's certificate so that the reply is self-contained. No nonce is needed,
+/// because a replayed, older timestamp for the same digest would only be stronger evidence.
 #[cfg(feature = "service")]
 pub fn build_request(digest: Digest) -> Vec<u8> {
     let parts: [&[u8]; 5] = [
@@ -65,18 +66,20 @@ pub fn build_request(digest: Digest) -> Vec<u8> {
 }
 
 impl Stamp {
-    /// Reads a `TimeStampResp` (section 2.4.2). A stamp by another hash function than SHA-256 is
-    /// for another digest.
+    /// Parses a `TimeStampResp` (section 2.4.2). A hash algorithm other than SHA-256 is reported as
+    /// a digest mismatch.
     pub fn parse(reply: &[u8]) -> Result<Self, StampFault> {
         let mut whole = Fields(reply);
         let mut response = whole.take(SEQUENCE)?;
         if reply.len() > MAX_STAMP_BYTES || !whole.0.is_empty() {
             return Err(StampFault::Form);
         }
-        // `granted` and `grantedWithMods`.
+
+        // The status must be `granted` or `grantedWithMods`.
         if !matches!(response.take(SEQUENCE)?.take(INTEGER)?.0, [0 | 1]) {
             return Err(StampFault::NotGranted);
         }
+
         let mut signed_data = response.take(SEQUENCE)?.into_content(SIGNED_DATA)?.take(SEQUENCE)?;
         signed_data.take(INTEGER)?;
         signed_data.take(SET)?;
@@ -85,7 +88,8 @@ impl Stamp {
             .into_content(TST_INFO)?
             .take(OCTET_STRING)?
             .take(SEQUENCE)?;
-        // The version, and the authority's policy.
+
+        // Skip the version and the authority's policy.
         info.take(INTEGER)?;
         info.take(OBJECT_IDENTIFIER)?;
         let mut imprint = info.take(SEQUENCE)?;
@@ -93,25 +97,27 @@ impl Stamp {
         let digest = <[u8; 32]>::try_from(imprint.take(OCTET_STRING)?.0)
             .ok()
             .filter(|_| algorithm == SHA_256);
-        // The serial number.
+
+        // Skip the serial number.
         info.take(INTEGER)?;
         let time = parse_time(info.take(GENERALIZED_TIME)?.0).ok_or(StampFault::Form)?;
         Ok(Self { digest: Digest(digest.ok_or(StampFault::OtherDigest)?), time })
     }
 
-    /// Reads a reply that has to be for this digest.
+    /// Parses a reply and checks that it covers this digest.
     pub fn open(reply: &[u8], digest: Digest) -> Result<Self, StampFault> {
         let stamp = Self::parse(reply)?;
         if stamp.digest == digest { Ok(stamp) } else { Err(StampFault::OtherDigest) }
     }
 
-    /// The command that checks the authority's signature on the stamp in `file`. It names the time,
-    /// because certificates expire.
+    /// Returns a command that verifies the authority's signature on `file`. It verifies as of the
+    /// timestamp's time, because certificates expire.
     pub fn openssl_command(&self, file: &str) -> String {
-        // A stranger may have named the file, and the command is pasted into a shell.
+        // The file name is untrusted, and the user will paste the command into a shell.
         let is_plain = !file.starts_with('-')
             && file.chars().all(|c| c.is_ascii_alphanumeric() || "._-/".contains(c));
         let file = if is_plain { file } else { "STAMP.tsr" };
+
         let seconds = self.time.div_euclid(1000);
         format!(
             "openssl ts -verify -in {file} -digest {} -attime {seconds} -CAfile ROOT.pem",
@@ -144,7 +150,7 @@ impl Fields<'_> {
     }
 }
 
-/// Reads `YYYYMMDDhhmmss[.s…]Z`, from 1970 on.
+/// Parses `YYYYMMDDhhmmss[.s…]Z`, rejecting times before 1970.
 fn parse_time(text: &[u8]) -> Option<i64> {
     let (digits, fraction) = text.strip_suffix(b"Z")?.split_at_checked(14)?;
     let are_digits = |part: &[u8]| !part.is_empty() && part.iter().all(u8::is_ascii_digit);
@@ -153,6 +159,7 @@ fn parse_time(text: &[u8]) -> Option<i64> {
     {
         return None;
     }
+
     let digits = std::str::from_utf8(digits).ok()?;
     let [month, day, hour, minute, second] = [4..6, 6..8, 8..10, 10..12, 12..14]
         .map(|range| digits.get(range).and_then(|part| part.parse::<i8>().ok()));
@@ -188,6 +195,7 @@ mod tests {
             Stamp::open(&decode(&vectors["reply"]), digest),
             Ok(Stamp { digest, time: vectors["time"].as_i64().unwrap() })
         );
+
         for case in vectors["refused"].as_array().unwrap() {
             let fault = match Stamp::open(&decode(&case["reply"]), digest).unwrap_err() {
                 StampFault::Form => "form",

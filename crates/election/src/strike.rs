@@ -1,13 +1,12 @@
-//! Candidates who were struck off after the meeting was announced: they withdrew, may not serve, or
-//! died.
+//! Records candidates who withdrew, became ineligible or died after the meeting was announced.
 //!
-//! By then the ballot is fixed, and perhaps printed. So the name stays on it, votes for it are
-//! counted like all others, and the count gives no seat to it: the next by rank follows.
+//! By then the ballot is final and may have been printed. The name stays on it and its votes are
+//! counted as usual, but any seat goes to the next-ranked candidate.
 //!
-//! A strike is a document of its own, canonical JSON. The log has its SHA-256 as a `notice`, and
-//! `strikes.jsonl` of the record has the documents. Only those logged before the sheet of the paper
-//! ballots count: the trustees sign the log up to there, and after it somebody who knows the totals
-//! could strike whoever won (protocol.md Part I, 18).
+//! Each strike is a canonical JSON document. Its SHA-256 is logged as a `notice`, and the document
+//! is stored in the record's `strikes.jsonl`. Only strikes logged before the paper tally sheet take
+//! effect. The trustees sign the log up to that point, and afterwards someone who knew the totals
+//! could strike off the winner (protocol.md Part I, 18).
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -18,20 +17,20 @@ use super::text::check_line;
 
 /// The value of `format`.
 const FORMAT: &str = "yepiao/strike/v1";
-/// Characters of a reason, at most.
+/// The maximum length of `reason`, in characters.
 pub const MAX_REASON: usize = 200;
-/// Characters of who decided, at most.
+/// The maximum length of `authority`, in characters.
 const MAX_AUTHORITY: usize = 100;
 
-/// A candidate struck off.
+/// The removal of a candidate from an election.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Strike {
-    /// Who decided it: for a withdrawal the candidate.
+    /// The person or body that made the decision. For a withdrawal, this is the candidate.
     pub authority: String,
     /// Position in the published order, from 0.
     pub candidate: usize,
-    /// Why, in short.
+    /// The category of the reason.
     pub cause: StrikeCause,
     /// `yepiao/strike/v1`.
     format: String,
@@ -39,7 +38,7 @@ pub struct Strike {
     pub item: usize,
     /// The name as on the ballot.
     pub name: String,
-    /// Why, in words that everybody may read. Somebody who withdraws need not say why.
+    /// A public explanation, which is optional for a withdrawal.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
     /// The poll's uuid.
@@ -50,16 +49,16 @@ pub struct Strike {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum StrikeCause {
-    /// 本人退出.
+    /// The candidate withdrew.
     Withdrew,
-    /// 不符合任职条件, for instance because the home was sold.
+    /// The candidate is no longer eligible, for example after selling their home.
     Ineligible,
-    /// 去世.
+    /// The candidate died.
     Died,
 }
 
 impl Strike {
-    /// The strike of the candidate at a position of the poll's published order.
+    /// Creates a strike for the candidate at a given position in the published order.
     pub fn new(
         uuid: &str,
         (item, candidate): (usize, usize),
@@ -81,13 +80,14 @@ impl Strike {
         if strike.format != FORMAT {
             return fault("format", format!("not {FORMAT}"));
         }
+
         let reason =
             strike.reason.as_deref().map_or(Ok(()), |reason| check_line(reason, MAX_REASON));
         for (path, checked) in
             [("reason", reason), ("authority", check_line(&strike.authority, MAX_AUTHORITY))]
         {
-            if let Err(unfit) = checked {
-                return fault(path, unfit.to_string());
+            if let Err(error) = checked {
+                return fault(path, error.to_string());
             }
         }
         Ok(strike)
@@ -98,7 +98,7 @@ impl Strike {
         to_jcs(self)
     }
 
-    /// SHA-256 of the document, as the log has it.
+    /// The document's SHA-256, as recorded in the log.
     pub fn digest(&self) -> Result<Digest, JsonFault> {
         Ok(Digest::of(&self.to_bytes()?))
     }
@@ -130,6 +130,7 @@ mod tests {
         let strike = Strike::new("oX3JHbEwRLoXJh1oX3JHbE", (0, 2), "张三", why, "张三".into());
         let bytes = to_bytes(&[strike.clone(), strike.clone()]).unwrap();
         assert_eq!(parse(&bytes).unwrap(), [strike.clone(), strike.clone()]);
+
         let text = String::from_utf8(strike.to_bytes().unwrap()).unwrap();
         for (from, to, place) in [
             ("strike/v1", "strike/v2", "line 1.format"),

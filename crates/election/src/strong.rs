@@ -20,7 +20,7 @@ use super::tally::PartialDecryption;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StrongProof {
-    /// The trustee's number, counted from 1 through all items.
+    /// The trustee's one-based number in the full trustee list.
     pub owner: usize,
     /// One proof for both tallies.
     pub proof: Proof,
@@ -33,7 +33,7 @@ pub struct Side<'a> {
     pub event: Digest,
     /// The tally, recomputed by the prover or the verifier.
     pub tally: &'a [Vec<Ciphertext>],
-    /// The trustee's share of it.
+    /// The trustee's partial decryption of the tally.
     pub share: &'a PartialDecryption,
 }
 
@@ -41,11 +41,11 @@ pub struct Side<'a> {
 /// factors.
 #[derive(Clone, Copy)]
 pub struct Decryption<'a> {
-    /// φ.
+    /// The election's fingerprint φ.
     pub phi: &'a str,
     /// The trustee's number.
     pub owner: usize,
-    /// X: the Single's public key, or the member's verification key.
+    /// The key X: a single trustee's public key, or a joint-key member's verification key.
     pub key: Point,
     /// `people.bel`.
     pub people: Side<'a>,
@@ -75,19 +75,20 @@ pub enum StrongFault {
         archive: &'static str,
         /// Index of the question.
         question: usize,
-        /// Index in it.
+        /// Index of the answer.
         answer: usize,
         /// The fault.
         fault: NotAPoint,
     },
-    /// The proof is false: a factor is not made with the trustee's key from the tally, or something
-    /// else was proved.
+    /// The proof is invalid. Either a factor was not computed from the tally with the trustee's
+    /// key, or the proof is for a different statement.
     #[error("the proof is false")]
     Proof,
 }
 
 impl Decryption<'_> {
-    /// Makes the proof with the trustee's secret key x: the Single's, or the member's S_j.
+    /// Creates the proof with the trustee's secret key x, which is the share S_j for a joint-key
+    /// member.
     ///
     /// The proof is verified before it is returned: a wrong factor or a wrong key gives an error.
     pub fn prove<R: CryptoRng + ?Sized>(

@@ -14,8 +14,8 @@ use super::count::Count;
 use super::parameters::{Election, Question};
 use super::trustees::{Group, Trustees};
 
-/// The sum of all counting ballots, each times its weight: the ciphertexts of each question,
-/// "blank" first where possible.
+/// The weighted sum of all counted ballots, with one row of ciphertexts per question. A row starts
+/// with "blank" if that is allowed.
 pub type EncryptedTally = Vec<Vec<EncodedCiphertext>>;
 
 /// A trustee's share of the decryption: a factor and a proof for each ciphertext of the tally.
@@ -28,7 +28,8 @@ pub struct PartialDecryption {
     pub decryption_proofs: Vec<Vec<Proof>>,
 }
 
-/// The decrypted totals of each question, "blank" first where possible: `{"result":[[…],…]}`.
+/// The decrypted totals, `{"result":[[…],…]}`. Each question's row starts with "blank" if that is
+/// allowed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ElectionResult {
@@ -123,10 +124,10 @@ pub fn make_share<R: rand_core::CryptoRng + ?Sized>(
     share
 }
 
-/// Too few trustees took part. A share with a false proof does not count.
+/// Too few trustees took part. A share with an invalid proof does not count.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum QuorumFault {
-    /// A trustee whose share is always needed gave no valid one.
+    /// A required trustee has not provided a valid share.
     #[error("trustee {0} must take part, and gave no valid share")]
     Missing(usize),
     /// Too few members of a joint key gave a valid share.
@@ -145,7 +146,7 @@ pub enum QuorumFault {
     },
 }
 
-/// The factors of the trustees who took part, by their numbers.
+/// The participating trustees' decryption factors, keyed by trustee number.
 pub type Shares = BTreeMap<usize, Vec<Vec<Point>>>;
 
 /// Combines checked shares: `m·G = beta − F` for every ciphertext, where F adds each Single's
@@ -156,7 +157,7 @@ pub fn combine(
     tally: &[Vec<Ciphertext>],
     shares: &Shares,
 ) -> Result<Vec<Vec<Point>>, QuorumFault> {
-    // (coefficient, factors) of all shares that enter F.
+    // The coefficient and factors of each share that contributes to F.
     let mut parts: Vec<(Scalar, &Vec<Vec<Point>>)> = Vec::new();
     for group in trustees.groups() {
         match *group {
@@ -200,7 +201,7 @@ pub fn combine(
 /// A member of a joint key who took part.
 struct Member<'s> {
     owner: usize,
-    /// Position among the members, from 1: where the polynomial was evaluated.
+    /// The member's one-based position, at which the polynomial was evaluated.
     index: u64,
     factors: &'s Vec<Vec<Point>>,
 }
@@ -229,20 +230,24 @@ pub fn check_surplus(trustees: &Trustees, shares: &Shares) -> Vec<(usize, ShareF
 
         for member in surplus {
             let Some(coefficients) = lagrange(&indices, member.index) else { continue };
-            let factor_at = |factors: &Vec<Vec<Point>>, (question, answer): (usize, usize)| {
+            let factor_at = |factors: &Vec<Vec<Point>>, question: usize, answer: usize| {
                 factors.get(question)?.get(answer).copied()
             };
-            let fits = |place| {
-                let others: Vec<Point> =
-                    used.iter().filter_map(|used| factor_at(used.factors, place)).collect();
-                factor_at(member.factors, place)
+            let fits = |question, answer| {
+                let others: Vec<Point> = used
+                    .iter()
+                    .filter_map(|used| factor_at(used.factors, question, answer))
+                    .collect();
+                factor_at(member.factors, question, answer)
                     == Some(Point::weighted_sum(&coefficients, &others))
             };
 
             let rows = member.factors.iter().enumerate();
-            let mut places = rows
+            let mut positions = rows
                 .flat_map(|(question, row)| (0..row.len()).map(move |answer| (question, answer)));
-            if let Some((question, answer)) = places.find(|place| !fits(*place)) {
+            if let Some((question, answer)) =
+                positions.find(|&(question, answer)| !fits(question, answer))
+            {
                 faults.push((member.owner, ShareFault::Differs { question, answer }));
             }
         }

@@ -4,18 +4,17 @@
 /// Why a text must not be printed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum TextFault {
-    /// Nothing, or only white space.
+    /// The text is empty or only whitespace.
     #[error("is empty")]
     Empty,
     /// Too many characters.
     #[error("has more than {0} characters")]
     TooLong(usize),
-    /// An invisible character that changes what is seen: control characters, marks that turn the
-    /// writing direction, characters without width. With them two names could look the same, or one
-    /// could read as another.
+    /// The text contains a control, bidirectional or zero-width character. These could make two
+    /// names look identical, or disguise one as another.
     #[error("has a hidden character, U+{0:04X}")]
     Hidden(u32),
-    /// White space at the beginning or the end, where nobody sees it.
+    /// The text has leading or trailing whitespace.
     #[error("begins or ends with white space")]
     Padded,
 }
@@ -35,7 +34,7 @@ impl TextFault {
     pub fn words(self) -> [String; 2] {
         let chinese = match self {
             Self::Empty => "没有填写".to_owned(),
-            Self::TooLong(most) => format!("超过 {most} 个字"),
+            Self::TooLong(max_chars) => format!("超过 {max_chars} 个字"),
             Self::Hidden(character) => format!("含有看不见的字符（U+{character:04X}）"),
             Self::Padded => "开头或结尾有空格".to_owned(),
         };
@@ -43,22 +42,26 @@ impl TextFault {
     }
 }
 
-/// One line that must not be empty: a title, a name.
-pub fn check_line(value: &str, most: usize) -> Result<(), TextFault> {
+/// Validates a non-empty single line, such as a title or name.
+pub fn check_line(value: &str, max_chars: usize) -> Result<(), TextFault> {
     if value.trim().is_empty() {
         return Err(TextFault::Empty);
     }
-    common(value, most, |_| false)
+    check_characters(value, max_chars, |_| false)
 }
 
-/// Any number of lines, possibly none.
-pub fn check_text(value: &str, most: usize) -> Result<(), TextFault> {
-    common(value, most, |c| c == '\n')
+/// Validates multi-line text, which may be empty.
+pub fn check_text(value: &str, max_chars: usize) -> Result<(), TextFault> {
+    check_characters(value, max_chars, |c| c == '\n')
 }
 
-fn common(value: &str, most: usize, allowed: impl Fn(char) -> bool) -> Result<(), TextFault> {
-    if value.chars().nth(most).is_some() {
-        return Err(TextFault::TooLong(most));
+fn check_characters(
+    value: &str,
+    max_chars: usize,
+    allowed: impl Fn(char) -> bool,
+) -> Result<(), TextFault> {
+    if value.chars().nth(max_chars).is_some() {
+        return Err(TextFault::TooLong(max_chars));
     }
     if let Some(c) = value.chars().find(|c| is_hidden(*c) && !allowed(*c)) {
         return Err(TextFault::Hidden(u32::from(c)));
@@ -66,8 +69,8 @@ fn common(value: &str, most: usize, allowed: impl Fn(char) -> bool) -> Result<()
     if value.trim() != value { Err(TextFault::Padded) } else { Ok(()) }
 }
 
-/// Control and format characters that have no place in Chinese or English text. Variation selectors
-/// stay: they choose the form of a rare character in a name.
+/// Whether `c` is a control or format character that does not belong in Chinese or English text.
+/// Variation selectors are allowed, because names use them for rare character forms.
 #[doc(hidden)]
 pub fn is_hidden(c: char) -> bool {
     c.is_control()
@@ -94,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn plain_chinese_and_english_pass() {
+    fn accepts_ordinary_chinese_and_english_text() {
         for good in [
             "张三",
             "阿卜杜拉·买买提",

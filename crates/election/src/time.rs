@@ -7,7 +7,7 @@ pub const DAY_MS: i64 = 24 * HOUR_MS;
 #[cfg(feature = "service")]
 pub const BEIJING_OFFSET_MS: i64 = 8 * HOUR_MS;
 
-/// What the clocks in Beijing show. `None` for a time beyond the calendar.
+/// Converts Unix milliseconds to Beijing local time. Returns `None` if the time is out of range.
 #[cfg(feature = "service")]
 pub fn to_beijing_time(millis: i64) -> Option<jiff::civil::DateTime> {
     let shifted = jiff::Timestamp::from_millisecond(millis.checked_add(BEIJING_OFFSET_MS)?).ok()?;

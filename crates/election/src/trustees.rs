@@ -1,9 +1,9 @@
 //! The trustees of an election: their public keys and the proofs that they were made properly.
 //!
-//! The list has items of two kinds. "Single": one key, whose owner must take part in the
-//! decryption. "Pedersen": n members made a joint key together (Pedersen, EUROCRYPT 1991) and any
-//! `threshold` of them can decrypt. The election's key is the sum of all sub-keys. Owners are
-//! numbered from 1 through all items in order, one number for each Single and for each member.
+//! The list has two kinds of item. A "Single" is one key, whose owner must take part in decryption.
+//! A "Pedersen" is a key generated jointly by n members (Pedersen, EUROCRYPT 1991), any `threshold`
+//! of whom can decrypt. The election key is the sum of all these keys. Trustees, which the format
+//! calls owners, are numbered consecutively from 1 across all items.
 //!
 //! Everything here is public and can be checked by an auditor. A standalone archive may have any
 //! threshold from 1 to n − 1, as the independent tool allows. Yepiao also requires the threshold to
@@ -23,7 +23,7 @@ use super::json::{self, JsonFault};
 /// One item of the list, written `["Single",…]` or `["Pedersen",…]`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Item {
-    /// A key by itself.
+    /// A key held by a single trustee.
     Single(TrusteeKey),
     /// A joint key.
     Pedersen(Pedersen),
@@ -33,11 +33,11 @@ pub enum Item {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TrusteeKey {
-    /// Proof of knowing the secret key: signature of `pok|Ed25519|X|`.
+    /// A proof of knowledge of the secret key, in the form of a signature on `pok|Ed25519|X|`.
     pub pok: Proof,
-    /// X.
+    /// The public key X.
     pub public_key: Encoding,
-    /// For a Pedersen member: signature of X's text with the key of the member's certificate.
+    /// For a Pedersen member, a signature on X made with their certificate's key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub signature: Option<Proof>,
     /// Free text.
@@ -58,7 +58,7 @@ impl TrusteeKey {
     }
 }
 
-/// The text that the proof of knowing a secret key signs.
+/// The message signed by a proof of knowledge.
 pub(super) fn knowledge_text(public_key: &Encoding) -> String {
     format!("pok|Ed25519|{public_key}|")
 }
@@ -67,9 +67,9 @@ pub(super) fn knowledge_text(public_key: &Encoding) -> String {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Pedersen {
-    /// How many members can decrypt.
+    /// The number of members needed to decrypt.
     pub threshold: u32,
-    /// Each member's keys for signing and for receiving messages, signed by itself.
+    /// Each member's self-signed certificate, holding their signing and encryption keys.
     pub certs: Vec<SignedMessage>,
     /// Each member's public polynomial, signed.
     pub coefexps: Vec<SignedMessage>,
@@ -79,13 +79,13 @@ pub struct Pedersen {
     pub verification_keys: Vec<TrusteeKey>,
 }
 
-/// A text with a signature of `sigmsg|text|`.
+/// A message with a signature on `sigmsg|message|`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SignedMessage {
-    /// JSON as a text.
+    /// A JSON document, embedded as a string.
     pub message: String,
-    /// By the sender's certificate key.
+    /// The signature, made with the sender's certificate key.
     pub signature: Proof,
 }
 
@@ -138,7 +138,7 @@ pub enum TrusteesFault {
         /// The trustee's number.
         owner: usize,
     },
-    /// The proof of knowing the secret key is false.
+    /// The proof of knowledge of the secret key is invalid.
     #[error("trustee {owner}: the proof of knowing the key is false")]
     Knowledge {
         /// The trustee's number.
@@ -156,21 +156,21 @@ pub enum TrusteesFault {
         /// The item's position.
         item: usize,
     },
-    /// A member's certificate is not canonical, for another joint key, without proper keys or not
-    /// signed.
+    /// A member's certificate is non-canonical, belongs to another joint key, or has invalid keys
+    /// or an invalid signature.
     #[error("joint key {item}, member {member}: the certificate is not valid")]
     Certificate {
         /// The item's position.
         item: usize,
-        /// The member's position in it.
+        /// The member's position in the joint key.
         member: usize,
     },
-    /// A member's polynomial is not canonical, has another degree, or is not signed.
+    /// A member's polynomial is not canonical, has the wrong degree, or is not signed.
     #[error("joint key {item}, member {member}: the polynomial is not valid")]
     Coefficients {
         /// The item's position.
         item: usize,
-        /// The member's position in it.
+        /// The member's position in the joint key.
         member: usize,
     },
     /// A member did not sign these certificates.
@@ -178,7 +178,7 @@ pub enum TrusteesFault {
     CertificatesSignature {
         /// The item's position.
         item: usize,
-        /// The member's position in it.
+        /// The member's position in the joint key.
         member: usize,
     },
     /// A member's key does not follow from the polynomials.
@@ -203,12 +203,12 @@ pub struct Trustees {
     joint_key: Option<Point>,
 }
 
-/// An item's part in a decryption.
+/// The trustees that one list item requires for decryption.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Group {
     /// The owner with this number must take part.
     Single(usize),
-    /// `threshold` of the members from owner number `first` on must take part.
+    /// At least `threshold` members must take part. They are numbered consecutively from `first`.
     Pedersen {
         /// Number of the first member.
         first: usize,
@@ -349,17 +349,17 @@ impl Parser {
 
             let signed = sender.zip(joint.signatures.get(member.saturating_sub(1)));
             if !signed.is_some_and(|(sender, proof)| {
-                signed_certificates(&certificates, &encodings, &sender, proof)
+                verify_certificates_signature(&certificates, &encodings, &sender, proof)
             }) {
                 self.faults.push(TrusteesFault::CertificatesSignature { item, member });
             }
             polynomials.push(Some(points));
         }
 
-        // The members' polynomials are added up once, coefficient by coefficient: evaluating each
-        // of them for each member would be cubic work for anyone who sends a long list. If one is
-        // missing, nothing can be said about the keys that follow. If the lists do not have one
-        // entry for each member, one polynomial could be followed by millions of keys.
+        // Sum the polynomials once, because evaluating each one for each member would take cubic
+        // time on a malicious list. If one is missing, the verification keys cannot be checked.
+        // They are also skipped if the list lengths differ, since one polynomial could then be
+        // followed by millions of keys.
         let polynomials: Option<Vec<Vec<Point>>> =
             polynomials.into_iter().collect::<Option<_>>().filter(|_| has_valid_shape);
         let joint_polynomial = polynomials.map(|all| {
@@ -432,7 +432,7 @@ fn certificates(certs: &[SignedMessage]) -> Option<Transcript> {
     Some(Transcript::new(b"sigmsg|certs_sig|{\"certs\":").text(&certs).text(b",\"coefexps\":"))
 }
 
-fn signed_certificates(
+fn verify_certificates_signature(
     prefix: &Option<Transcript>,
     coefexps: &[Encoding],
     sender: &Point,
@@ -474,6 +474,7 @@ impl<'de> Deserialize<'de> for Item {
             fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 f.write_str(r#"["Single",…] or ["Pedersen",…]"#)
             }
+
             fn visit_seq<A: SeqAccess<'de>>(self, mut pair: A) -> Result<Item, A::Error> {
                 let missing = |index| de::Error::invalid_length(index, &Self);
                 let kind: String = pair.next_element()?.ok_or_else(|| missing(0))?;
@@ -486,6 +487,7 @@ impl<'de> Deserialize<'de> for Item {
                 }
             }
         }
+
         deserializer.deserialize_tuple(2, Pair)
     }
 }

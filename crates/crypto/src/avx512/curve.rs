@@ -1,5 +1,5 @@
-//! Eight points of edwards25519 at once, by the formulas of RFC 8032 section 5.1. These are
-//! complete: they hold for all points of the curve, so no lane needs a case of its own.
+//! Operates on eight edwards25519 points at once, using the formulas in RFC 8032 section 5.1. The
+//! formulas are complete, so no lane needs special handling.
 
 use std::arch::x86_64::{__mmask8 as Mask, _mm512_cmplt_epi64_mask, _mm512_setzero_si512};
 
@@ -32,10 +32,10 @@ pub(super) struct Points {
 /// Eight points, prepared for being added: y + x, y − x, 2z, 2dt.
 pub(super) type Summands = [Field; 4];
 
-/// The four numbers of one point, or of one summand.
+/// The four coordinates of one point or summand.
 pub(super) type Coordinates = [Bytes; 4];
 
-/// The neutral element.
+/// The identity element.
 pub(super) const IDENTITY: Coordinates = [[0; 32], from_halves(0, 1), from_halves(0, 1), [0; 32]];
 
 impl Points {
@@ -55,7 +55,7 @@ impl Points {
         store_fields([&self.x, &self.y, &self.z, &self.t])
     }
 
-    /// Takes the points of `other` in these lanes.
+    /// Copies the selected lanes from `other`.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn copy_lanes(&mut self, lanes: Mask, other: &Self) {
         self.x = self.x.replace(lanes, &other.x);
@@ -64,8 +64,8 @@ impl Points {
         self.t = self.t.replace(lanes, &other.t);
     }
 
-    /// The points of the whole curve with these encodings, canonical or not (section 5.1.3). The
-    /// error is the first lane without a point.
+    /// Decodes eight curve points (section 5.1.3), without checking that they are canonical or in
+    /// the subgroup. The error is the first lane that is not on the curve.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn decode(encodings: &[Bytes; 8]) -> Result<Self, u32> {
         let zero = Field::of(0);
@@ -76,12 +76,14 @@ impl Points {
         let v = y2.times(&Field::from_bytes([&D; 8])).plus(&one);
         let v3 = v.square().times(&v);
         let x = u.times(&v3).times(&u.times(&v3.square().times(&v)).root_power());
+
         let vx2 = v.times(&x.square());
         let is_root = vx2.equals(&u);
         let needs_factor = vx2.equals(&zero.minus(&u));
         if is_root | needs_factor != Mask::MAX {
             return Err((is_root | needs_factor).trailing_ones());
         }
+
         let x = x.replace(!is_root, &x.times(&Field::from_bytes([&ROOT_OF_MINUS_ONE; 8])));
         let signs =
             _mm512_cmplt_epi64_mask(load_words(encodings.each_ref())[3], _mm512_setzero_si512());
@@ -89,24 +91,26 @@ impl Points {
         Ok(Self { x, y, z: one, t: x.times(&y) })
     }
 
-    /// The canonical encodings (section 5.1.2), with one inversion for all: no z is 0.
+    /// Returns the canonical encodings (section 5.1.2). Since z is never 0, all points can share
+    /// one inversion.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn encode_all(all: &[Self]) -> Vec<[Bytes; 8]> {
         let mut product = Field::of(1);
-        let mut products_before = Vec::with_capacity(all.len());
+        let mut prefix_products = Vec::with_capacity(all.len());
         for points in all {
-            products_before.push(product);
+            prefix_products.push(product);
             product = product.times(&points.z);
         }
+
         let mut inverse = product.invert();
         let mut encodings = vec![[[0; 32]; 8]; all.len()];
         for ((points, before), encodings) in
-            all.iter().zip(&products_before).zip(&mut encodings).rev()
+            all.iter().zip(&prefix_products).zip(&mut encodings).rev()
         {
-            let over_z = inverse.times(before);
+            let z_inverse = inverse.times(before);
             inverse = inverse.times(&points.z);
-            *encodings = points.y.times(&over_z).to_bytes();
-            let mut signs = points.x.times(&over_z).is_odd();
+            *encodings = points.y.times(&z_inverse).to_bytes();
+            let mut signs = points.x.times(&z_inverse).is_odd();
             for [.., highest] in encodings {
                 *highest |= signs << 7;
                 signs >>= 1;
@@ -122,24 +126,26 @@ impl Points {
         [y.plus(x), y.minus(x), z.plus(z), dt.plus(&dt)]
     }
 
-    /// Section 5.1.4, with its letters.
+    /// Adds the summands. Variable names follow RFC 8032 section 5.1.4.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn add(&mut self, [y_plus_x, y_minus_x, two_z, two_dt]: &Summands) {
         let a = &self.y.minus(&self.x).times(y_minus_x);
         let b = &self.y.plus(&self.x).times(y_plus_x);
         let c = &self.t.times(two_dt);
         let d = &self.z.times(two_z);
+
         let e = &b.minus(a);
         let f = &d.minus(c);
         let g = &d.plus(c);
         let h = &b.plus(a);
+
         self.x.set_product(e, f);
         self.y.set_product(g, h);
         self.z.set_product(f, g);
         self.t.set_product(e, h);
     }
 
-    /// Multiplies by 2^count. Section 5.1.4, with its letters.
+    /// Multiplies by 2^count. Variable names follow RFC 8032 section 5.1.4.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn double(&mut self, count: u8) {
         for left in (0..count).rev() {
@@ -150,10 +156,11 @@ impl Points {
             let g = &a.minus(b);
             let e = &h.minus(&self.x.plus(&self.y).square());
             let f = &z2.plus(z2).plus(g);
+
             self.x.set_product(e, f);
             self.y.set_product(g, h);
             self.z.set_product(f, g);
-            // A doubling does not read t.
+            // Doubling does not read t, so compute it only in the last round.
             if left == 0 {
                 self.t.set_product(e, h);
             }
@@ -161,7 +168,7 @@ impl Points {
     }
 }
 
-/// Negates the summands in these lanes: the negative has −x and −t.
+/// Negates the summands in the selected lanes by flipping the signs of x and t.
 #[inline]
 #[target_feature(enable = "avx512ifma,avx512dq")]
 pub(super) fn negate([y_plus_x, y_minus_x, _, two_dt]: &mut Summands, lanes: Mask) {
@@ -170,7 +177,7 @@ pub(super) fn negate([y_plus_x, y_minus_x, _, two_dt]: &mut Summands, lanes: Mas
     *two_dt = two_dt.replace(lanes, &Field::of(0).minus(two_dt));
 }
 
-/// The four fields of eight points or summands.
+/// Transposes eight points or summands into four coordinate vectors.
 #[target_feature(enable = "avx512ifma,avx512dq")]
 pub(super) fn load_fields([a, b, c, d, e, f, g, h]: [&Coordinates; 8]) -> [Field; 4] {
     [
@@ -188,6 +195,7 @@ pub(super) fn store_fields([a, b, c, d]: [&Field; 4]) -> [Coordinates; 8] {
     let b = b.to_bytes();
     let c = c.to_bytes();
     let d = d.to_bytes();
+
     macro_rules! lanes {
         ($($lane:literal)+) => {
             [$([a[$lane], b[$lane], c[$lane], d[$lane]]),+]

@@ -4,8 +4,8 @@
 //! ends with [`Field::carry`]. So limbs fit the multiplier, which reads 52 bits, and nothing
 //! overflows a lane.
 //!
-//! Where time counts, macros write the limbs out: their speed then does not depend on whether the
-//! compiler unrolls loops or inlines.
+//! Hot paths use macros to unroll the limbs, so that their speed does not depend on the compiler's
+//! unrolling and inlining decisions.
 
 use std::arch::x86_64::{
     __m256i, __m512i as Vector, __mmask8 as Mask, _mm256_extract_epi64 as word,
@@ -26,7 +26,7 @@ const LIMB: i64 = (1 << 51) - 1;
 #[derive(Clone, Copy)]
 pub(super) struct Field([Vector; 5]);
 
-/// `$term` for the five limbs of each field.
+/// Evaluates `$term` for each of the five limbs of the given field elements.
 macro_rules! each_limb {
     ($($limb:ident in $field:expr),+ => $term:expr) => {
         each_limb!([0 1 2 3 4] ($($limb in $field),+) $term)
@@ -40,12 +40,15 @@ macro_rules! each_limb {
     }};
 }
 
-/// A sum of products of limbs: the sum of their low 52 bits, and that of their high 52 bits.
+/// Sums products of limbs, accumulating the low and high 52 bits separately.
 macro_rules! products {
     ($($a:ident $b:ident),+) => {{
         let mut low = splat(0);
         let mut high = splat(0);
-        $((low, high) = (add_low(low, $a, $b), add_high(high, $a, $b));)+
+        $(
+            low = add_low(low, $a, $b);
+            high = add_high(high, $a, $b);
+        )+
         (low, high)
     }};
 }
@@ -67,7 +70,7 @@ macro_rules! sum_columns {
         ] = $columns;
         // A high half counts twice in the next column, which stays below 2^56.
         let column = |low, high| add(low, add(high, high));
-        // 2^255 is 19. The sums stay below 2^61.
+        // Reduce using 2^255 ≡ 19 (mod p). The sums stay below 2^61.
         Field::carry([
             add(l0, times_19(column(l5, h4))),
             add(column(l1, h0), times_19(column(l6, h5))),
@@ -78,7 +81,7 @@ macro_rules! sum_columns {
     }};
 }
 
-/// The product of two fields, column by column.
+/// Multiplies two field elements, column by column.
 macro_rules! multiply {
     ($a:expr, $b:expr) => {{
         let [a0, a1, a2, a3, a4] = $a.0;
@@ -97,7 +100,7 @@ macro_rules! multiply {
     }};
 }
 
-/// The same columns, with each product of two different limbs computed once and doubled.
+/// Like `multiply!`, but computes each cross product once and doubles it.
 macro_rules! square {
     ($a:expr) => {{
         let [a0, a1, a2, a3, a4] = $a.0;
@@ -118,14 +121,14 @@ macro_rules! square {
 }
 
 impl Field {
-    /// The same small number in all lanes.
+    /// Broadcasts a small number to all lanes.
     #[inline]
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn of(number: u8) -> Self {
         Self([splat(i64::from(number)), splat(0), splat(0), splat(0), splat(0)])
     }
 
-    /// The lower 255 bits of each.
+    /// Loads the low 255 bits of each number.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn from_bytes(numbers: [&Bytes; 8]) -> Self {
         let [a, b, c, d] = load_words(numbers);
@@ -139,7 +142,7 @@ impl Field {
         Self(each_limb!(limb in shifted => and(limb, splat(LIMB))))
     }
 
-    /// The numbers below p.
+    /// Serialises each lane, fully reduced mod p.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn to_bytes(self) -> [Bytes; 8] {
         let [a, b, c, d, e] = self.reduce();
@@ -151,15 +154,16 @@ impl Field {
         ])
     }
 
-    /// The limbs of the number below p, each below 2^51.
+    /// Fully reduces each lane mod p, leaving every limb below 2^51.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn reduce(&self) -> [Vector; 5] {
-        // The number is below 2p, and p has to be taken off exactly if adding 19 reaches 2^255.
+        // The value is below 2p. Subtract p if and only if adding 19 reaches 2^255.
         let mut carry = splat(19);
         for limb in self.0 {
             carry = right::<51>(add(limb, carry));
         }
         carry = times_19(carry);
+
         let mut limbs = self.0;
         for limb in &mut limbs {
             let sum = add(*limb, carry);
@@ -169,27 +173,27 @@ impl Field {
         limbs
     }
 
-    /// The lanes in which both are the same number.
+    /// Returns a mask of the lanes that are equal mod p.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn equals(&self, other: &Self) -> Mask {
         let [a, b, c, d, e] = self.minus(other).reduce();
         _mm512_cmpeq_epi64_mask(or(or(or(a, b), or(c, d)), e), splat(0))
     }
 
-    /// The lanes whose number below p is odd.
+    /// Returns a mask of the lanes whose reduced value is odd.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn is_odd(&self) -> Mask {
         _mm512_test_epi64_mask(self.reduce()[0], splat(1))
     }
 
-    /// `other` in these lanes, `self` in the rest.
+    /// Blends two values, taking the selected lanes from `other`.
     #[inline]
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn replace(&self, lanes: Mask, other: &Self) -> Self {
         Self(each_limb!(own in self, other in other => blend(lanes, own, other)))
     }
 
-    /// Each lane from the entry with that lane's index.
+    /// Selects a table entry for each lane, using that lane's index.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn look_up(entries: &[Self; 9], indexes: Vector) -> Self {
         let mut found = Self::of(0);
@@ -232,8 +236,8 @@ impl Field {
         square!(self)
     }
 
-    /// Moves what exceeds 51 bits to the next limb. That is at most 13 bits, and with the factor 19
-    /// at most 18.
+    /// Carries each limb's bits above 51 into the next limb. A carry has at most 13 bits, or 18
+    /// after multiplying by 19.
     #[inline]
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn carry([a, b, c, d, e]: [Vector; 5]) -> Self {
@@ -249,7 +253,7 @@ impl Field {
 
     /// `self^(2^count)`.
     #[target_feature(enable = "avx512ifma,avx512dq")]
-    fn square_often(&self, count: u8) -> Self {
+    fn square_n_times(&self, count: u8) -> Self {
         let mut power = *self;
         for _ in 0..count {
             power = square!(power);
@@ -262,19 +266,20 @@ impl Field {
     pub(super) fn root_power(&self) -> Self {
         // `ones_n` is the power whose exponent has n ones in binary.
         let ones_2 = self.square().times(self);
-        let ones_5 = ones_2.square_often(2).times(&ones_2).square().times(self);
-        let ones_10 = ones_5.square_often(5).times(&ones_5);
-        let ones_25 = ones_10.square_often(10).times(&ones_10).square_often(5).times(&ones_5);
-        let ones_50 = ones_25.square_often(25).times(&ones_25);
-        let ones_125 = ones_50.square_often(50).times(&ones_50).square_often(25).times(&ones_25);
-        let ones_250 = ones_125.square_often(125).times(&ones_125);
-        ones_250.square_often(2).times(self)
+        let ones_5 = ones_2.square_n_times(2).times(&ones_2).square().times(self);
+        let ones_10 = ones_5.square_n_times(5).times(&ones_5);
+        let ones_25 = ones_10.square_n_times(10).times(&ones_10).square_n_times(5).times(&ones_5);
+        let ones_50 = ones_25.square_n_times(25).times(&ones_25);
+        let ones_125 =
+            ones_50.square_n_times(50).times(&ones_50).square_n_times(25).times(&ones_25);
+        let ones_250 = ones_125.square_n_times(125).times(&ones_125);
+        ones_250.square_n_times(2).times(self)
     }
 
     /// `self^(p − 2)`: the exponent is 8·(2^252 − 3) + 3.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn invert(&self) -> Self {
-        self.root_power().square_often(3).times(&self.square().times(self))
+        self.root_power().square_n_times(3).times(&self.square().times(self))
     }
 }
 
@@ -291,6 +296,7 @@ pub(super) fn load_words([a, b, c, d, e, f, g, h]: [&Bytes; 8]) -> [Vector; 4] {
     let read = |number: &Bytes, index| {
         number.as_chunks().0.get(index).copied().map_or(0, i64::from_le_bytes)
     };
+
     // The compiler joins neighbouring words into wider loads.
     macro_rules! load_two {
         ($a:ident $b:ident) => {
@@ -306,13 +312,14 @@ pub(super) fn load_words([a, b, c, d, e, f, g, h]: [&Bytes; 8]) -> [Vector; 4] {
             )
         };
     }
-    deal(deal([load_two!(a b), load_two!(c d), load_two!(e f), load_two!(g h)]))
+
+    deinterleave(deinterleave([load_two!(a b), load_two!(c d), load_two!(e f), load_two!(g h)]))
 }
 
 /// The reverse of [`load_words`].
 #[target_feature(enable = "avx512ifma,avx512dq")]
 fn store_words(words: [Vector; 4]) -> [Bytes; 8] {
-    let [ab, cd, ef, gh] = deal(deal(deal(words)));
+    let [ab, cd, ef, gh] = deinterleave(deinterleave(deinterleave(words)));
     macro_rules! store {
         ($($pair:ident $half:literal),+) => {
             [$(store_half(_mm512_extracti64x4_epi64::<$half>($pair))),+]
@@ -321,12 +328,12 @@ fn store_words(words: [Vector; 4]) -> [Bytes; 8] {
     store!(ab 0, ab 1, cd 0, cd 1, ef 0, ef 1, gh 0, gh 1)
 }
 
-/// Of 32 words, first those at even places, then those at odd places. That rotates the five bits of
-/// each word's place to the right. So twice turns eight numbers of four words into four words of
-/// eight numbers, and three times more turns them back.
+/// Reorders 32 words so that the even positions come before the odd ones. This rotates each word's
+/// five-bit index right by one. Two applications transpose eight numbers of four words into four
+/// vectors of eight lanes, and three more undo that.
 #[inline]
 #[target_feature(enable = "avx512ifma,avx512dq")]
-fn deal([a, b, c, d]: [Vector; 4]) -> [Vector; 4] {
+fn deinterleave([a, b, c, d]: [Vector; 4]) -> [Vector; 4] {
     let even = _mm512_setr_epi64(0, 2, 4, 6, 8, 10, 12, 14);
     let odd = _mm512_setr_epi64(1, 3, 5, 7, 9, 11, 13, 15);
     [pick(a, even, b), pick(c, even, d), pick(a, odd, b), pick(c, odd, d)]

@@ -1,9 +1,9 @@
 //! [`Arithmetic`] on eight points at once, for processors with AVX-512 IFMA. Variable time: for
 //! public values only.
 //!
-//! Why not the curve's library: it takes square roots one at a time, and accepts no coordinates
-//! that were computed elsewhere. The tests compare every function here with the library's. There is
-//! no unsafe code: `fearless_simd` asks the processor, and makes the calls.
+//! curve25519-dalek cannot do this, because it computes square roots one at a time and does not
+//! accept externally computed coordinates. The tests compare every function here with that library.
+//! No unsafe code is needed, because `fearless_simd` handles CPU detection and dispatch.
 
 mod curve;
 mod field;
@@ -21,7 +21,7 @@ use weighted_sum::sum_weighted;
 use super::arithmetic::{Arithmetic, Branch, Library};
 use super::group::{Encoding, NotAPoint, Point, PublicBase, Scalar};
 
-/// Proof that this processor has the instructions.
+/// A token proving that the CPU supports AVX-512 IFMA.
 #[derive(Clone, Copy)]
 pub(super) struct Vectors(fearless_simd::Avx512);
 
@@ -55,7 +55,7 @@ impl Arithmetic for Vectors {
     }
 
     fn encode_commitments(self, y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Encoding> {
-        // No input makes it fail. Should a change to the code do so, the library decides.
+        // No input can make this fail, but fall back to the library in case a future change does.
         encode_commitments(self.0, y, branches)
             .unwrap_or_else(|| Library.encode_commitments(y, branches))
     }
@@ -99,7 +99,7 @@ kernel! {
 
 kernel! {
     fn sum(_proof: Avx512, points: &[Coordinates]) -> Coordinates {
-        // Sums are few and short, so all lanes compute the same.
+        // These sums are rare and short, so every lane simply computes the same one.
         let mut sum = Points::identity();
         for point in points {
             sum.add(&Points::load(&[*point; 8]).prepare());
@@ -126,7 +126,7 @@ kernel! {
 }
 
 kernel! {
-    /// Each lane takes one ciphertext, and each round one of its branches.
+    /// Assigns one ciphertext to each lane and processes one of its branches per round.
     fn encode_commitments(
         _proof: Avx512,
         y: &PublicBase,
@@ -137,15 +137,16 @@ kernel! {
         let mut lanes: Vec<_> = numbered.chunk_by(
             |(_, a), (_, b)| ptr::eq(a.ciphertext, b.ciphertext)
         ).collect();
-        // Eight lanes take as many rounds as the longest of them.
+        // Group lanes of similar length, because eight lanes take as many rounds as the longest.
         lanes.sort_by_key(|lane| lane.len());
+
         let ciphertexts = lanes.iter().filter_map(|lane| lane.first()).map(
             |(_, branch)| branch.ciphertext
         );
         let (alphas, betas): (Vec<&Point>, Vec<&Point>) = ciphertexts.map(
             |both| (&both.alpha, &both.beta)
         ).unzip();
-        // The library gives coordinates only as encodings.
+        // The library exposes coordinates only through encodings.
         let [alphas, betas, bases] = [
             alphas,
             betas,
@@ -154,6 +155,7 @@ kernel! {
         let [generator, key] = FixedBase::of_two(
             Points::decode(&group_encodings(&bases).next()?).ok()?
         );
+
         let mut alpha = SharedPoints::new();
         let mut beta = SharedPoints::new();
         let mut commitments = Vec::new();
@@ -173,12 +175,14 @@ kernel! {
                 let shift = scalars(
                     |branch| -(branch.proof.challenge * Scalar::from(branch.value))
                 );
+
                 // A = t·G + c·alpha, and B = t·y + c·(beta − value·G).
                 commitments.push(alpha.combine(&c, &[(&generator, t)])?);
                 commitments.push(beta.combine(&c, &[(&key, t), (&generator, shift)])?);
                 rounds.push(round);
             }
         }
+
         let mut found = Vec::with_capacity(branches.len());
         for (round, [a, b]) in rounds.iter().zip(Points::encode_all(&commitments).as_chunks().0) {
             let lanes = round.iter().zip(a.iter().zip(b));

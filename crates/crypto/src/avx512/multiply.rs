@@ -9,8 +9,9 @@ use std::arch::x86_64::{
 use super::curve::{Coordinates, Points, load_fields, negate, store_fields};
 use super::field::{Bytes, Field, load_words};
 
-/// Adds `half` to each byte of `scalar`, with carries. Taking half the base off each digit of the
-/// result gives the scalar's signed digits. A scalar is below 2^253, so the sum fits.
+/// Adds `half` to each byte of `scalar`, with carries. Subtracting half the base from each
+/// resulting digit gives the scalar's signed digits. Scalars are below 2^253, so this cannot
+/// overflow.
 fn add_halves(scalar: &Bytes, half: u8) -> Bytes {
     let mut sum = *scalar;
     let halves = u128::from_le_bytes([half; 16]);
@@ -39,11 +40,11 @@ fn split_digits(scalars: &[Bytes; 8]) -> [[Vector; 16]; 4] {
     digits
 }
 
-/// 0 to 8 times each of eight points: a table for each part of a summand.
+/// The multiples 0·P to 8·P of eight points, with one table per summand coordinate.
 struct Multiples([[Field; 9]; 4]);
 
 impl Multiples {
-    /// Of the identity.
+    /// Creates a table filled with the identity.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn new() -> Self {
         Self(Points::identity().prepare().map(|part| [part; 9]))
@@ -51,11 +52,11 @@ impl Multiples {
 
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn fill(&mut self, points: &Points) {
-        let once = points.prepare();
+        let step = points.prepare();
         let mut multiple = *points;
         for factor in 1..=8 {
             if factor > 1 {
-                multiple.add(&once);
+                multiple.add(&step);
             }
             for (table, part) in self.0.iter_mut().zip(&multiple.prepare()) {
                 if let Some(entry) = table.get_mut(factor) {
@@ -65,20 +66,20 @@ impl Multiples {
         }
     }
 
-    /// Adds to each lane of `sum` its digit times its point.
+    /// Adds `digit · point` to `sum` in each lane.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn add_to(&self, sum: &mut Points, digits: Vector) {
         let [a, b, c, d] = &self.0;
-        let size = _mm512_abs_epi64(digits);
-        let find = |table| Field::look_up(table, size);
+        let magnitude = _mm512_abs_epi64(digits);
+        let find = |table| Field::look_up(table, magnitude);
         let mut summands = [find(a), find(b), find(c), find(d)];
         negate(&mut summands, _mm512_cmplt_epi64_mask(digits, splat(0)));
         sum.add(&summands);
     }
 }
 
-/// Eight points that are multiplied several times: a table of `2^(64·w)·point` for each word w of a
-/// scalar. The doublings for these are done once, and 60 are left for each multiplication.
+/// Precomputed tables for eight points that are multiplied repeatedly. There is one table of
+/// `2^(64·w)·point` per scalar word w, so each multiplication needs only 60 doublings.
 pub(super) struct SharedPoints([Multiples; 4]);
 
 impl SharedPoints {
@@ -95,7 +96,8 @@ impl SharedPoints {
         }
     }
 
-    /// `scalar·point + Σ factor·base` in each lane. `None` would be an index outside its table.
+    /// Computes `scalar·point + Σ factor·base` in each lane. Returns `None` only if a table index
+    /// is out of bounds.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn combine(
         &self,
@@ -107,15 +109,16 @@ impl SharedPoints {
         let bases: Vec<_> = bases
             .map(|(base, factors)| (base, factors.map(|factor| add_halves(&factor, 0x80))))
             .collect();
+
         let mut sum = Points::identity();
-        for place in (0..16).rev() {
-            sum.double(if place == 15 { 0 } else { 4 });
+        for position in (0..16).rev() {
+            sum.double(if position == 15 { 0 } else { 4 });
             for (multiples, digits) in self.0.iter().zip(&digits) {
-                multiples.add_to(&mut sum, *digits.get(place)?);
+                multiples.add_to(&mut sum, *digits.get(position)?);
             }
-            if place % 2 == 0 {
+            if position % 2 == 0 {
                 for (base, factors) in &bases {
-                    base.add_to(&mut sum, factors, place / 2)?;
+                    base.add_to(&mut sum, factors, position / 2)?;
                 }
             }
         }
@@ -123,37 +126,39 @@ impl SharedPoints {
     }
 }
 
-/// A point that all lanes multiply: 0 to 128 times `2^(64·w)·point` for each word w of a scalar, as
-/// summands. So it takes one addition for each byte of a scalar.
+/// Precomputed tables for a base point shared by all lanes. They hold the multiples 0 to 128 of
+/// `2^(64·w)·point` for each scalar word w, so multiplication takes one addition per byte.
 pub(super) struct FixedBase([Vec<Coordinates>; 4]);
 
 impl FixedBase {
-    /// The tables of the points in the first two lanes.
+    /// Builds the tables for the points in the first two lanes.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn of_two(mut points: Points) -> [Self; 2] {
-        // The lanes are dealt so that each computes one of the eight tables.
+        // Arrange the lanes so that each computes one of the eight tables.
         let mut starts = [[[0; 32]; 4]; 8];
         for (starts, doublings) in starts.as_chunks_mut::<2>().0.iter_mut().zip([0, 64, 64, 64]) {
             points.double(doublings);
             starts.iter_mut().zip(points.store()).for_each(|(start, point)| *start = point);
         }
-        let once = Points::load(&starts).prepare();
+
+        let step = Points::load(&starts).prepare();
         let mut multiple = Points::identity();
         let mut tables: [Vec<Coordinates>; 8] = std::array::from_fn(|_| Vec::with_capacity(129));
         for _ in 0..=128 {
             let summands = store_fields(multiple.prepare().each_ref());
             tables.iter_mut().zip(summands).for_each(|(table, summand)| table.push(summand));
-            multiple.add(&once);
+            multiple.add(&step);
         }
+
         let [a0, b0, a1, b1, a2, b2, a3, b3] = tables;
         [Self([a0, a1, a2, a3]), Self([b0, b1, b2, b3])]
     }
 
-    /// Adds the multiples for one byte of each word. The bytes of `factors`, less 128, are signed
-    /// digits.
+    /// Adds the multiples for one byte of each word. Each byte of `factors` is a signed digit
+    /// offset by 128.
     #[target_feature(enable = "avx512ifma,avx512dq")]
-    fn add_to(&self, sum: &mut Points, factors: &[Bytes; 8], place: usize) -> Option<()> {
-        for (table, index) in self.0.iter().zip((place..32).step_by(8)) {
+    fn add_to(&self, sum: &mut Points, factors: &[Bytes; 8], position: usize) -> Option<()> {
+        for (table, index) in self.0.iter().zip((position..32).step_by(8)) {
             let mut entries = [&[[0; 32]; 4]; 8];
             let mut negative = 0;
             for (entry, factor) in entries.iter_mut().zip(factors).rev() {
@@ -161,6 +166,7 @@ impl FixedBase {
                 *entry = table.get(usize::from(byte.abs_diff(128)))?;
                 negative = negative << 1 | u8::from(byte < 128);
             }
+
             let mut summands = load_fields(entries);
             negate(&mut summands, negative);
             sum.add(&summands);

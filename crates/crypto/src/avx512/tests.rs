@@ -1,5 +1,5 @@
-//! Every operation gives what the library gives. The tests are ignored, because they need AVX-512;
-//! `tests/run` runs them where it is.
+//! Compares every SIMD operation with the library. These tests are ignored by default because they
+//! need AVX-512. `tests/run` runs them on CPUs that support it.
 
 use proptest::prelude::*;
 
@@ -11,8 +11,8 @@ pub(super) fn find_vectors() -> Vectors {
     Vectors::detect().expect("this processor has no AVX-512 IFMA")
 }
 
-/// Any scalar, one of 128 bits, one at either end, or one whose digits all carry or all just do
-/// not.
+/// Generates full-size scalars, 128-bit scalars, values near 0 or q, and values whose digits are
+/// all at a carry boundary.
 fn scalar() -> impl Strategy<Value = Scalar> {
     let wide = |mut bytes: [u8; 64]| Scalar::from_wide_bytes(&mut bytes);
     let of_bytes =
@@ -31,7 +31,7 @@ fn point() -> impl Strategy<Value = Point> {
     scalar().prop_map(|scalar| Point::generator_times(&scalar))
 }
 
-/// Points of the whole curve: seven of eight have a part of small order.
+/// Generates curve points. Seven in eight arbitrary points have a torsion component.
 fn eighth() -> impl Strategy<Value = Encoding> {
     let on_curve = any::<[u8; 32]>().prop_map(|mut bytes| {
         while Encoding::from_bytes(bytes).decode_times_eight().is_err() {
@@ -60,10 +60,10 @@ fn sum_both_ways(
     arithmetic.encode_all(&[arithmetic.sum(&points), arithmetic.weighted_sum(&terms)])
 }
 
-/// Among them are y = 0, 1 and −1, each y that is not below p, and each of these with the sign.
+/// Covers y = 0, 1, −1 and every y ≥ p, with and without the sign bit.
 #[test]
 #[ignore = "needs AVX-512 IFMA"]
-fn the_smallest_and_the_greatest_encodings_are_decoded_alike() {
+fn boundary_encodings_decode_as_in_the_library() {
     let vectors = find_vectors();
     let mut points = Vec::new();
     for low in (0..20).chain(0xe0..=0xff) {
@@ -78,12 +78,13 @@ fn the_smallest_and_the_greatest_encodings_are_decoded_alike() {
             }
         }
     }
+
     assert_eq!(decode_and_encode(vectors, &points), decode_and_encode(Library, &points));
 }
 
 #[test]
 #[ignore = "needs AVX-512 IFMA"]
-fn a_point_is_added_to_itself_and_to_its_negative() {
+fn adding_a_point_to_itself_or_its_negation_matches_the_library() {
     let vectors = find_vectors();
     let point = Point::generator_times(&Scalar::from(278));
     for other in [point, -point] {
@@ -101,7 +102,7 @@ proptest! {
 
     #[test]
     #[ignore = "needs AVX-512 IFMA"]
-    fn any_bytes_give_the_same_points_or_the_same_first_fault(
+    fn decoding_arbitrary_bytes_matches_the_library(
         mut eighths in prop::collection::vec(eighth(), 0..20),
         others in prop::collection::vec(any::<(prop::sample::Index, [u8; 32])>(), 0..4),
     ) {
@@ -114,7 +115,7 @@ proptest! {
 
     #[test]
     #[ignore = "needs AVX-512 IFMA"]
-    fn sums_are_the_same(terms in prop::collection::vec((scalar(), eighth()), 0..27)) {
+    fn sums_match_the_library(terms in prop::collection::vec((scalar(), eighth()), 0..27)) {
         let vectors = find_vectors();
         let (scalars, eighths): (Vec<_>, Vec<_>) = terms.into_iter().unzip();
         prop_assert_eq!(
@@ -125,7 +126,7 @@ proptest! {
 
     #[test]
     #[ignore = "needs AVX-512 IFMA"]
-    fn commitments_are_the_same(
+    fn commitments_match_the_library(
         y in point(),
         ciphertexts in prop::collection::vec((point(), point()), 1..12),
         branches in prop::collection::vec(
@@ -149,6 +150,7 @@ proptest! {
                     proof
                 }
             ).collect();
+
         let y = PublicBase::new(y);
         prop_assert_eq!(
             encode_commitments(vectors.0, &y, &branches),

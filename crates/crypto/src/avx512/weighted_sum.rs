@@ -8,7 +8,7 @@ use super::curve::{Coordinates, IDENTITY, Points, load_fields, store_fields};
 use super::field::Bytes;
 use super::group_by_eight;
 
-/// The sum, in every lane.
+/// Returns the weighted sum, broadcast to every lane.
 #[target_feature(enable = "avx512ifma,avx512dq")]
 pub(super) fn sum_weighted(
     scalars: &[&Bytes],
@@ -18,6 +18,7 @@ pub(super) fn sum_weighted(
     for group in group_by_eight(points, IDENTITY) {
         summands.extend_from_slice(&store_fields(Points::load(&group).prepare().each_ref()));
     }
+
     let mut total = Points::identity();
     for word in [24, 16, 8, 0] {
         let lanes =
@@ -30,33 +31,37 @@ pub(super) fn sum_weighted(
     total
 }
 
-/// Summands with their factors, the greatest first. None has the factor 0.
+/// Summands with non-zero factors, sorted by descending factor.
 type Lane<'s> = Vec<(u8, &'s Coordinates)>;
 
-/// Each summand with this byte of its scalar. A counting sort, because it runs 32 times for each
-/// sum.
+/// Sorts the summands by one byte of their scalars. This runs 32 times per sum, so it uses a
+/// counting sort.
 fn sort_by_byte<'s>(scalars: &[&Bytes], summands: &'s [Coordinates], index: usize) -> Lane<'s> {
     let read = |scalar: &Bytes| scalar.get(index).copied().unwrap_or(0);
-    // First how many have each factor, then where the next of them goes.
-    let mut places = [0_usize; 256];
+    // This array first counts each factor, and then holds its next output position.
+    let mut positions = [0_usize; 256];
     for scalar in scalars {
-        if let Some(count) = places.get_mut(usize::from(read(scalar))) {
+        if let Some(count) = positions.get_mut(usize::from(read(scalar))) {
             *count = count.wrapping_add(1);
         }
     }
+
     let mut end = 0_usize;
-    for place in places.iter_mut().rev() {
-        (*place, end) = (end, end.wrapping_add(*place));
+    for position in positions.iter_mut().rev() {
+        let count = *position;
+        *position = end;
+        end = end.wrapping_add(count);
     }
-    // The places for the factor 0 begin at the lane's end, so those summands are left out.
-    let mut lane = vec![(0, &IDENTITY); places[0]];
+
+    // The positions for factor 0 start past the end of the lane, so those summands are dropped.
+    let mut lane = vec![(0, &IDENTITY); positions[0]];
     for (scalar, summand) in scalars.iter().zip(summands) {
         let factor = read(scalar);
-        if let Some(place) = places.get_mut(usize::from(factor))
-            && let Some(entry) = lane.get_mut(*place)
+        if let Some(position) = positions.get_mut(usize::from(factor))
+            && let Some(entry) = lane.get_mut(*position)
         {
             *entry = (factor, summand);
-            *place = place.wrapping_add(1);
+            *position = position.wrapping_add(1);
         }
     }
     lane
@@ -66,28 +71,34 @@ fn sort_by_byte<'s>(scalars: &[&Bytes], summands: &'s [Coordinates], index: usiz
 /// f or more.
 #[target_feature(enable = "avx512ifma,avx512dq")]
 fn sum_lanes(lanes: &[Lane<'_>; 8]) -> Points {
-    let nothing = store_fields(Points::identity().prepare().each_ref())[0];
+    let identity_summand = store_fields(Points::identity().prepare().each_ref())[0];
     // At index f − 1, the sum of the summands whose factor is f or more.
     let mut partial_sums = vec![Points::identity(); 255];
     let mut running = Points::identity();
-    let mut factors_before = [0; 8];
-    // In the step after its last summand a lane has the factor 0, and so gives the rest of its
-    // partial sums.
+    let mut previous_factors = [0; 8];
+
+    // One extra step with factor 0 fills in each lane's remaining partial sums.
     for step in 0..=lanes.iter().map(Vec::len).max().unwrap_or(0) {
-        let mut summands = [&nothing; 8];
+        let mut summands = [&identity_summand; 8];
         let mut mask = 1;
-        for ((lane, before), summand) in lanes.iter().zip(&mut factors_before).zip(&mut summands) {
-            let (factor, next) = lane.get(step).copied().unwrap_or((0, &nothing));
-            if factor < *before {
+        for ((lane, previous), summand) in
+            lanes.iter().zip(&mut previous_factors).zip(&mut summands)
+        {
+            let (factor, next) = lane.get(step).copied().unwrap_or((0, &identity_summand));
+            if factor < *previous {
                 for complete in partial_sums
-                    .get_mut(usize::from(factor)..usize::from(*before))
+                    .get_mut(usize::from(factor)..usize::from(*previous))
                     .unwrap_or_default()
                 {
                     complete.copy_lanes(mask, &running);
                 }
             }
-            (*before, *summand, mask) = (factor, next, mask << 1);
-            // Prefetches the next summand: a lane reads half a megabyte in random order.
+
+            *previous = factor;
+            *summand = next;
+            mask <<= 1;
+
+            // Prefetch the next summand, because each lane reads half a megabyte in random order.
             if let Some((_, [first, _, third, [.., last]])) = lane.get(step.wrapping_add(1)) {
                 _mm_prefetch::<_MM_HINT_T0>(first.as_ptr().cast());
                 _mm_prefetch::<_MM_HINT_T0>(third.as_ptr().cast());
@@ -96,6 +107,7 @@ fn sum_lanes(lanes: &[Lane<'_>; 8]) -> Points {
         }
         running.add(&load_fields(summands));
     }
+
     let mut total = Points::identity();
     for sum in &partial_sums {
         total.add(&sum.prepare());

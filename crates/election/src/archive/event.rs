@@ -26,9 +26,9 @@ pub enum EventKind {
 }
 
 impl EventKind {
-    /// Whether this event may come next when the election has got as far as `furthest`. The
-    /// independent tool does not check the order: there a second Setup or an early EndBallots makes
-    /// ballots vanish from the count.
+    /// Whether this event may come next, given the `furthest` event so far. The independent tool
+    /// does not check the order, so a second Setup or an early EndBallots makes it drop ballots
+    /// from the count.
     pub(super) fn may_follow(self, furthest: Option<Self>) -> bool {
         match furthest {
             None => self == Self::Setup,
@@ -51,16 +51,16 @@ impl fmt::Display for EventKind {
 
 /// One event: `{?"parent","height","type",?"payload"}`. Its identity is the SHA-256 of this JSON.
 ///
-/// Unknown fields are not denied here: canonical JSON refuses them anyway, and an event that has
-/// one can still be read on.
+/// `deny_unknown_fields` is omitted on purpose. The canonical JSON check reports unknown fields
+/// anyway, and this lets the reader still use the event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Event {
-    /// SHA-256 of the JSON of the event before; absent in the first.
+    /// SHA-256 of the previous event's JSON. Absent in the first event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub parent: Option<Digest>,
-    /// 0, 1, 2, …
+    /// The event's zero-based position in the chain.
     pub height: u64,
-    /// What happened.
+    /// The event type.
     #[serde(rename = "type")]
     pub kind: EventKind,
     /// SHA-256 of the last data member before the event; absent in `EndBallots`.
@@ -85,9 +85,9 @@ impl Chain {
         Event { parent: self.parent, height: self.height, kind, payload }
     }
 
-    /// Continues after `event`, whose JSON has this `digest`, even if it does not continue the
-    /// chain: one fault is then reported once and not again at each later event. Without faults
-    /// this is the same as counting from the beginning.
+    /// Advances past `event`, whose JSON has this `digest`, even if it breaks the chain. A break is
+    /// then reported once instead of at every later event. For a valid chain, this is the same as
+    /// counting from the start.
     pub(super) fn advance(&mut self, event: &Event, digest: Digest) {
         self.parent = Some(digest);
         self.height = event.height.saturating_add(1);
@@ -120,7 +120,7 @@ pub enum Role {
     SizedEncryptedTally,
     /// A trustee's decryption factors and proofs.
     PartialDecryption,
-    /// Whose partial decryption it is, and its digest.
+    /// The trustee's number and the digest of their partial decryption.
     Owned,
     /// The result.
     Result,
@@ -186,6 +186,7 @@ mod tests {
             let event: Event = from_canonical(text.as_bytes()).unwrap();
             assert_eq!(to_canonical(&event).unwrap(), text.as_bytes());
         }
+
         for wrong in [
             r#"{"height":-1,"type":"EndBallots"}"#,
             r#"{"height":1.0,"type":"EndBallots"}"#,
@@ -204,16 +205,17 @@ mod tests {
     #[test]
     fn event_order_follows_the_documented_grammar() {
         use EventKind::*;
-        let admitted = |kinds: &[EventKind]| {
+        let is_allowed = |kinds: &[EventKind]| {
             let mut furthest = None;
             kinds.iter().all(|&kind| {
-                let admitted = kind.may_follow(furthest);
+                let is_allowed = kind.may_follow(furthest);
                 furthest = Some(kind);
-                admitted
+                is_allowed
             })
         };
-        assert!(admitted(&[Setup, EndBallots, EncryptedTally, Result]));
-        assert!(admitted(&[
+
+        assert!(is_allowed(&[Setup, EndBallots, EncryptedTally, Result]));
+        assert!(is_allowed(&[
             Setup,
             Ballot,
             Ballot,
@@ -223,6 +225,7 @@ mod tests {
             PartialDecryption,
             Result
         ]));
+
         for wrong in [
             &[Ballot][..],
             &[Setup, Setup],
@@ -234,7 +237,7 @@ mod tests {
             &[Setup, EndBallots, EncryptedTally, Result, PartialDecryption],
             &[Setup, EndBallots, EncryptedTally, Result, Result],
         ] {
-            assert!(!admitted(wrong), "{wrong:?}");
+            assert!(!is_allowed(wrong), "{wrong:?}");
         }
     }
 }

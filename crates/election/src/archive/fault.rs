@@ -6,32 +6,31 @@ use super::event::{EventKind, Role};
 use super::member::{HeaderField, MAX_MEMBER};
 use crate::json::JsonFault;
 
-/// The four questions an audit answers about an archive as a container, each with its own line in
-/// the report.
+/// The four classes of structural fault in an archive. Each has its own line in the audit report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum FaultClass {
-    /// Is every byte that carries no content as the format forces it? Headers, padding, sizes, end
-    /// of file, time.
+    /// A header, padding, size, timestamp or the end of the file violates the format.
     Bytes,
-    /// Does every content have the digest that names it? Names of members, references to payloads.
+    /// A member's name or a payload reference does not match the digest of the content.
     Digests,
-    /// Does every event continue the one before? Parent, height, the one text of an event.
+    /// An event has the wrong parent or height, or is not canonical JSON.
     Chain,
-    /// Did the events happen in the order an election has?
+    /// The events or their payloads are out of order.
     Grammar,
 }
 
-/// One thing wrong with an archive. `offset` is always a byte position in the file, counted from 0;
-/// `name` is a member's name as it stands in its header, bytes other than printable ASCII escaped;
-/// `height` is an event's number.
+/// A structural fault in an archive.
+///
+/// `offset` is a zero-based byte position in the file. `name` is the name in a member's header,
+/// with bytes other than printable ASCII escaped. `height` is an event's number.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ArchiveFault {
     /// The input could not be read further. Reading stops.
     #[error("byte {offset}: cannot be read: {reason}")]
     Read {
-        /// Bytes read before.
+        /// Bytes read before the error.
         offset: u64,
-        /// The system's words.
+        /// The I/O error message.
         reason: String,
     },
     /// The file does not begin like an archive. Reading stops.
@@ -50,18 +49,18 @@ pub enum ArchiveFault {
     EndsInsideGroup {
         /// Length of the file.
         offset: u64,
-        /// How many data members stand after the last event.
+        /// The number of data members after the last event.
         members: usize,
     },
-    /// A block of zeros instead of a member: ordinary tar marks its end so, an archive never.
-    /// Reading stops.
+    /// A block of zeros was found instead of a member. Ordinary tar files end this way, but
+    /// election archives never do. Reading stops.
     #[error("byte {offset}: a block of zeros stands where a member would begin")]
     Zeros {
         /// Offset of the block.
         offset: u64,
     },
-    /// The size in a header is not 11 octal digits, so nobody knows where the next member begins.
-    /// Reading stops.
+    /// The size in a header is not 11 octal digits, so the next member cannot be located. Reading
+    /// stops.
     #[error("byte {offset}: the size of member \"{name}\" is not 11 octal digits")]
     Size {
         /// Offset of the size.
@@ -69,26 +68,26 @@ pub enum ArchiveFault {
         /// The member.
         name: String,
     },
-    /// A member greater than [`MAX_MEMBER`]. Reading stops.
+    /// A member is larger than [`MAX_MEMBER`]. Reading stops.
     #[error("byte {offset}: member \"{name}\" has {size} bytes, more than {MAX_MEMBER}")]
     TooBig {
         /// Offset of the member.
         offset: u64,
         /// The member.
         name: String,
-        /// Bytes its header announces.
+        /// The size declared in the header, in bytes.
         size: u64,
     },
-    /// A byte of a header that differs from the one header for this name, size and time. The
-    /// checksum is named only if nothing else is wrong; but a wrong name or size shows as a wrong
-    /// checksum (and in what follows).
+    /// A header differs from the canonical header for its name, size and time. The checksum is
+    /// reported only if no other field is wrong. A corrupted name or size shows up as a checksum
+    /// mismatch, followed by further faults.
     #[error("byte {offset}: wrong byte in the header of member \"{name}\" ({field})")]
     Header {
         /// The first wrong byte.
         offset: u64,
         /// The member.
         name: String,
-        /// The part of the header it lies in.
+        /// The header field that contains the byte.
         field: HeaderField,
     },
     /// A name that no member can have at this position.
@@ -99,7 +98,7 @@ pub enum ArchiveFault {
         /// The name as found.
         name: String,
     },
-    /// A byte after a body, up to the next multiple of 512, that is not zero.
+    /// The padding after a body contains a non-zero byte.
     #[error("byte {offset}: not zero, after the body of member \"{name}\"")]
     Padding {
         /// The first such byte.
@@ -130,7 +129,7 @@ pub enum ArchiveFault {
     HeadTime {
         /// Offset of the time in the header.
         offset: u64,
-        /// Seconds since 1970 in the body.
+        /// The Unix timestamp in the body.
         timestamp: u64,
     },
 
@@ -222,9 +221,9 @@ pub enum ArchiveFault {
     Height {
         /// Offset of the event.
         offset: u64,
-        /// The height of the event before, and one; 0 at the beginning.
+        /// The previous event's height plus one, or 0 for the first event.
         expected: u64,
-        /// The height it says.
+        /// The height stated in the event.
         found: u64,
     },
     /// An event that does not name the one before it as its parent.
@@ -238,9 +237,9 @@ pub enum ArchiveFault {
         offset: u64,
         /// The event.
         height: u64,
-        /// SHA-256 of the event before; none at the beginning.
+        /// SHA-256 of the previous event, if there is one.
         expected: Option<Digest>,
-        /// The parent it says.
+        /// The parent stated in the event.
         found: Option<Digest>,
     },
 
@@ -253,10 +252,10 @@ pub enum ArchiveFault {
         height: u64,
         /// Its type.
         kind: EventKind,
-        /// How far the election had come; nothing at the beginning.
+        /// The furthest event so far, or `None` at the start of the archive.
         after: Option<EventKind>,
     },
-    /// The payloads of one event are in another order than the format's.
+    /// An event's payloads are not in the order that the format requires.
     #[error(
         "byte {offset}: event {height}: its {role} stands in the wrong place among its payloads"
     )]
@@ -277,7 +276,7 @@ pub enum ArchiveFault {
 }
 
 impl ArchiveFault {
-    /// The class of the fault: the question of the audit that it answers with no.
+    /// The fault's class, which determines the audit check that fails.
     pub fn class(&self) -> FaultClass {
         match self {
             Self::Read { .. }

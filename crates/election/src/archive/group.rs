@@ -1,9 +1,15 @@
 //! The data members before one event, and the role of each.
 //!
-//! Order inside a group (Belenios 3.x archive format): Setup: election, trustees, credentials,
-//! setup_data | Ballot: ballot | EndBallots: nothing | EncryptedTally: encrypted_tally,
-//! sized_encrypted_tally | PartialDecryption: partial_decryption, owned | Result: result. Then the
-//! event, which refers to the last of them; that one refers to the others.
+//! The Belenios 3.x archive format orders each group as follows:
+//!
+//! - Setup: election, trustees, credentials, setup_data
+//! - Ballot: ballot
+//! - EndBallots: no data members
+//! - EncryptedTally: encrypted_tally, sized_encrypted_tally
+//! - PartialDecryption: partial_decryption, owned
+//! - Result: result
+//!
+//! The event follows its group. It refers to the last member, which refers to the others.
 
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
@@ -14,8 +20,8 @@ use super::fault::ArchiveFault;
 use super::member::{Member, MemberName};
 use crate::json::{JsonFault, from_canonical};
 
-/// The payloads of one event: bytes exactly as in the file. `None`: missing or unreadable; a fault
-/// says why.
+/// The raw payloads of one event. A missing or unreadable payload is `None`, and is reported as a
+/// fault.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Payload {
     /// The parts of the election.
@@ -29,13 +35,13 @@ pub enum Payload {
     },
     /// A ballot's JSON.
     Ballot(Option<Vec<u8>>),
-    /// Nothing.
+    /// This event has no payload.
     EndBallots,
     /// The encrypted sums.
     EncryptedTally {
         /// The encrypted tally's JSON.
         encrypted_tally: Option<Vec<u8>>,
-        /// The numbers that the archive states for it.
+        /// The ballot count and total weight stated in the archive.
         sized: Option<SizedEncryptedTally>,
     },
     /// A trustee's share.
@@ -52,28 +58,28 @@ pub enum Payload {
 /// The data members since the last event.
 #[derive(Default)]
 pub(super) struct Group {
-    /// `None` once a reference has claimed it.
+    /// A slot becomes `None` once a reference has claimed its member.
     members: Vec<Option<Member>>,
 }
 
 impl Group {
     /// No event refers to this many data members. A longer run is returned in pieces, so that
     /// memory stays bounded.
-    const FULL: usize = 8;
+    const MAX_MEMBERS: usize = 8;
 
     pub(super) fn push(&mut self, member: Member) {
         self.members.push(Some(member));
     }
 
     pub(super) fn is_full(&self) -> bool {
-        self.members.len() >= Self::FULL
+        self.members.len() >= Self::MAX_MEMBERS
     }
 
     pub(super) fn len(&self) -> usize {
         self.members.len()
     }
 
-    /// Byte of the file where the first member begins.
+    /// The file offset of the first member.
     pub(super) fn offset(&self) -> Option<u64> {
         self.members.first()?.as_ref().map(|member| member.offset)
     }
@@ -103,9 +109,9 @@ impl Group {
         }));
     }
 
-    /// Takes the unclaimed member with this content. If there is none, takes the one whose name
-    /// claims this digest: its fault was reported already, and the check of the payload can say
-    /// more about it.
+    /// Removes and returns the unclaimed member whose content has this digest, falling back to a
+    /// member that is only named after it. That mismatch has already been reported, and checking
+    /// the payload may reveal more.
     fn take(&mut self, digest: Digest) -> Option<(usize, Member)> {
         let find = |wanted: &dyn Fn(&Member) -> bool| {
             self.members.iter().position(|member| member.as_ref().is_some_and(wanted))
@@ -150,7 +156,7 @@ impl Resolver<'_> {
 
         match event.kind {
             EventKind::Setup => {
-                let setup = self.referring::<SetupData>(Role::SetupData, event.payload);
+                let setup = self.claim_references::<SetupData>(Role::SetupData, event.payload);
                 let setup = setup.as_ref();
                 Payload::Setup {
                     election: self.bytes(Role::Election, setup.map(|setup| setup.election)),
@@ -162,8 +168,10 @@ impl Resolver<'_> {
             EventKind::Ballot => Payload::Ballot(self.bytes(Role::Ballot, event.payload)),
             EventKind::EndBallots => Payload::EndBallots,
             EventKind::EncryptedTally => {
-                let sized =
-                    self.referring::<SizedEncryptedTally>(Role::SizedEncryptedTally, event.payload);
+                let sized = self.claim_references::<SizedEncryptedTally>(
+                    Role::SizedEncryptedTally,
+                    event.payload,
+                );
                 let digest = sized.as_ref().map(|sized| sized.encrypted_tally);
                 Payload::EncryptedTally {
                     encrypted_tally: self.bytes(Role::EncryptedTally, digest),
@@ -171,7 +179,7 @@ impl Resolver<'_> {
                 }
             }
             EventKind::PartialDecryption => {
-                let owned = self.referring::<Owned>(Role::Owned, event.payload);
+                let owned = self.claim_references::<Owned>(Role::Owned, event.payload);
                 let digest = owned.as_ref().map(|owned| owned.payload);
                 Payload::PartialDecryption {
                     partial_decryption: self.bytes(Role::PartialDecryption, digest),
@@ -193,6 +201,7 @@ impl Resolver<'_> {
             });
             return None;
         };
+
         self.claimed.push((role, at, member.offset));
         Some(member)
     }
@@ -201,8 +210,8 @@ impl Resolver<'_> {
         self.claim(role, digest).map(|member| member.body)
     }
 
-    /// A payload that refers to others. It is used even if its text is not the canonical one.
-    fn referring<T: Serialize + DeserializeOwned>(
+    /// Parses a payload that refers to others. Non-canonical JSON is reported but still used.
+    fn claim_references<T: Serialize + DeserializeOwned>(
         &mut self,
         role: Role,
         digest: Option<Digest>,
@@ -239,8 +248,7 @@ impl Resolver<'_> {
     }
 }
 
-/// The value in `bytes` and what is wrong with its text; both, if the text is readable but not
-/// canonical.
+/// Parses canonical JSON. Returns both a value and a fault if the text is valid but not canonical.
 pub(super) fn read_json<T: Serialize + DeserializeOwned>(
     bytes: &[u8],
 ) -> (Option<T>, Option<JsonFault>) {

@@ -1,5 +1,5 @@
-//! The first member of an archive, `BELENIOS`: the version of the format and the one time all
-//! members carry.
+//! The archive's first member, `BELENIOS`, which holds the format version and the timestamp shared
+//! by all members.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
@@ -7,7 +7,7 @@ use super::fault::ArchiveFault;
 use crate::count::Count;
 use crate::json::from_canonical;
 
-/// The only version of the format there is in the stable releases.
+/// The only format version used by stable Belenios releases.
 const VERSION: u32 = 1;
 
 /// Time of an archive: seconds since 1970 UTC, at most 8¹¹ − 1 (year 2242), because a member's
@@ -46,8 +46,8 @@ impl<'de> Deserialize<'de> for Timestamp {
     }
 }
 
-/// Body of the first member: `{"version":1,"timestamp":"1795375819"}`. A number as timestamp, which
-/// the independent tool also reads, is refused: two texts for one archive.
+/// The body of the first member: `{"version":1,"timestamp":"1795375819"}`. Unlike the independent
+/// tool, we reject a numeric timestamp, which would give an archive two encodings.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Head {
     version: u32,
@@ -59,7 +59,7 @@ impl Head {
         Self { version: VERSION, timestamp }
     }
 
-    /// The time in `body`, which stands at byte `offset` of the file.
+    /// Parses the timestamp from `body`, which starts at `offset` in the file.
     pub(super) fn read(body: &[u8], offset: u64) -> Result<Timestamp, ArchiveFault> {
         match from_canonical::<Self>(body) {
             Ok(head) if head.version == VERSION => Ok(head.timestamp),
@@ -80,6 +80,7 @@ mod tests {
         let time = Timestamp::new(1_795_375_819).unwrap();
         assert_eq!(Head::read(text, 0), Ok(time));
         assert_eq!(to_canonical(&Head::new(time)).unwrap(), text);
+
         for wrong in [
             r#"{"version":1,"timestamp":1795375819}"#,
             r#"{"version":1,"timestamp":"01795375819"}"#,

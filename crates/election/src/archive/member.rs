@@ -1,5 +1,5 @@
-//! Members of the tar file an archive is: a 512-byte header, the body, zeros up to the next
-//! multiple of 512.
+//! Reads and writes the archive's tar members. Each has a 512-byte header and a body that is padded
+//! with zeros to a multiple of 512 bytes.
 //!
 //! Name, size and time determine every byte of a header (Belenios 3.x archive format: an old-style
 //! tar header without "ustar", mode 0000644, owner and group 0). So it is not checked field by
@@ -13,17 +13,17 @@ use yepiao_crypto::hash::Digest;
 use super::fault::ArchiveFault;
 use super::head::Timestamp;
 
-/// Bytes in the body of a member, at most: 64 MiB, some 800 000 credentials. A member is the least
-/// that must fit in memory.
+/// The maximum body size of a member: 64 MiB, or about 800,000 credentials. A whole member must fit
+/// in memory.
 pub const MAX_MEMBER: u64 = 64 << 20;
 
-/// Bytes of a header, and what every member's length is a multiple of.
+/// The tar block size. A header takes one block, and bodies are padded to whole blocks.
 const BLOCK: usize = 512;
 
 /// The name of a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum MemberName {
-    /// `BELENIOS`, the first.
+    /// The first member, `BELENIOS`.
     Head,
     /// `<sha256 of the body>.data.json`
     Data(Digest),
@@ -37,6 +37,7 @@ impl MemberName {
         if name == "BELENIOS" {
             return Some(Self::Head);
         }
+
         let (digest, suffix) = name.split_once('.')?;
         let digest = digest.parse().ok()?;
         match suffix {
@@ -64,7 +65,7 @@ pub enum HeaderField {
     Name,
     /// Bytes 100 to 107: `0000644` and a zero.
     Mode,
-    /// Bytes 108 to 123: user and group, twice `0000000` and a zero.
+    /// Bytes 108 to 123: the user and group IDs, each `0000000` followed by a zero byte.
     Owner,
     /// Bytes 124 to 135: the size as 11 octal digits and a zero.
     Size,
@@ -107,15 +108,18 @@ impl fmt::Display for HeaderField {
     }
 }
 
-/// The one header for this name (at most 100 bytes), size (at most [`MAX_MEMBER`]) and time.
+/// Builds the canonical header for a name (at most 100 bytes), size (at most [`MAX_MEMBER`]) and
+/// time.
 fn header(name: &[u8], size: u64, time: Timestamp) -> Vec<u8> {
     let pad = |block: &mut Vec<u8>, length| {
         block.extend_from_slice([0; BLOCK].get(block.len()..length).unwrap_or_default());
     };
+
     let fields = format!("0000644\x000000000\x000000000\0{size:011o}\0{:011o}\0", time.seconds());
-    // The checksum counts its own field as spaces; the `0` behind it is the type of a regular file.
+    // The checksum field itself is summed as spaces. The `0` after it marks a regular file.
     let sum: u64 =
         [name, fields.as_bytes(), b"        0"].concat().into_iter().map(u64::from).sum();
+
     let mut block = Vec::with_capacity(BLOCK);
     block.extend_from_slice(name);
     pad(&mut block, 100);
@@ -124,12 +128,13 @@ fn header(name: &[u8], size: u64, time: Timestamp) -> Vec<u8> {
     block
 }
 
-/// The first byte that is not as expected. A wrong byte elsewhere makes the checksum differ from
-/// the expected one as well, so the checksum is the culprit only if nothing else is.
-fn first_wrong(block: &[u8], expected: &[u8]) -> Option<usize> {
+/// Finds the first byte that differs from `expected`. A wrong byte in any field can also change the
+/// checksum, so the checksum is reported only if everything else matches.
+fn first_mismatch(block: &[u8], expected: &[u8]) -> Option<usize> {
     if block == expected {
         return None;
     }
+
     let wrong = || {
         block
             .iter()
@@ -154,72 +159,72 @@ fn padding(size: u64) -> u64 {
     size.wrapping_neg() & 511
 }
 
-/// Exactly 11 octal digits.
+/// Parses an 11-digit octal header field.
 fn octal(digits: Option<&[u8]>) -> Option<u64> {
     let digits = digits.filter(|digits| digits.iter().all(|digit| matches!(digit, b'0'..=b'7')))?;
     u64::from_str_radix(std::str::from_utf8(digits).ok()?, 8).ok()
 }
 
-/// One member as found.
+/// A member as read from the file.
 pub(super) struct Member {
-    /// Byte of the file where its header begins.
+    /// The file offset of the header.
     pub(super) offset: u64,
-    /// Its name as in the header, bytes other than printable ASCII escaped.
+    /// The name in the header, with bytes other than printable ASCII escaped.
     pub(super) label: String,
-    /// Its name, if it is one.
+    /// The parsed name, if it is valid.
     pub(super) name: Option<MemberName>,
     /// The time in its header, if that can be read.
     pub(super) time: Option<Timestamp>,
     pub(super) body: Vec<u8>,
-    /// SHA-256 of the body, whatever the name says.
+    /// The computed SHA-256 of the body, which may differ from the digest in the name.
     pub(super) digest: Digest,
 }
 
 impl Member {
-    /// Byte of the file where its body begins.
+    /// The file offset of the body.
     pub(super) fn body_offset(&self) -> u64 {
         self.offset.saturating_add(512)
     }
 }
 
-/// The members of a file one after the other. Goes on after every fault that leaves the next
-/// member's place known.
+/// Reads members in order, continuing after a fault as long as the next member can be located.
 pub(super) struct Members<R> {
     pub(super) input: R,
     /// Bytes read.
     pub(super) offset: u64,
-    /// The time every header must carry. If the first member leaves it open, the second one
-    /// decides.
+    /// The timestamp required in every header. It is taken from the second member if the first does
+    /// not determine it.
     pub(super) time: Option<Timestamp>,
-    /// No further member can be found, although the file continues or ends too early.
-    pub(super) lost: bool,
+    /// Whether a fault has made it impossible to locate the next member.
+    pub(super) out_of_sync: bool,
 }
 
 impl<R: Read> Members<R> {
     pub(super) fn new(input: R) -> Self {
-        Self { input, offset: 0, time: None, lost: false }
+        Self { input, offset: 0, time: None, out_of_sync: false }
     }
 
-    /// The next member, or `None` at the end of the file or when it is lost.
+    /// Returns the next member, or `None` at the end of the file or after a fatal fault.
     pub(super) fn next(&mut self, faults: &mut Vec<ArchiveFault>) -> Option<Member> {
-        if self.lost {
+        if self.out_of_sync {
             return None;
         }
+
         self.read_member(faults).unwrap_or_else(|fault| {
-            self.lost = true;
+            self.out_of_sync = true;
             faults.push(fault);
             None
         })
     }
 
-    /// `Err`: the position of the next member is unknown.
+    /// Reads one member. An error means that the next member cannot be located.
     fn read_member(
         &mut self,
         faults: &mut Vec<ArchiveFault>,
     ) -> Result<Option<Member>, ArchiveFault> {
         let start = self.offset;
         let block = self.read_up_to(512)?;
-        // An empty file is cut off too: it lacks its first member.
+        // An empty file counts as truncated, because its first member is missing.
         if block.is_empty() && start > 0 {
             return Ok(None);
         }
@@ -241,12 +246,13 @@ impl<R: Read> Members<R> {
             return Err(ArchiveFault::NotAnArchive);
         }
         let size = size?;
+
         let time = octal(block.get(136..147)).and_then(Timestamp::new);
         if start > 0 {
             self.time = self.time.or(time);
         }
         let expected = header(raw_name, size, self.time.or(time).unwrap_or_default());
-        if let Some(at) = first_wrong(&block, &expected) {
+        if let Some(at) = first_mismatch(&block, &expected) {
             let offset = start.saturating_add(u64::try_from(at).unwrap_or(u64::MAX));
             faults.push(ArchiveFault::Header {
                 offset,
@@ -254,6 +260,7 @@ impl<R: Read> Members<R> {
                 field: HeaderField::at(at),
             });
         }
+
         if (name == Some(MemberName::Head)) != (start == 0) || name.is_none() {
             faults.push(ArchiveFault::Name { offset: start, name: label.clone() });
         }
@@ -281,14 +288,16 @@ impl<R: Read> Members<R> {
                 actual: digest,
             });
         }
+
         Ok(Some(Member { offset: start, label, name, time, body, digest }))
     }
 
-    /// The size in the header `block`, if it can be followed.
+    /// Parses and validates the size in the header `block`.
     fn size(&self, block: &[u8], start: u64, label: &str) -> Result<u64, ArchiveFault> {
         if block.iter().all(|&byte| byte == 0) {
             return Err(ArchiveFault::Zeros { offset: start });
         }
+
         match octal(block.get(124..135)) {
             Some(size) if size <= MAX_MEMBER => Ok(size),
             Some(size) => Err(ArchiveFault::TooBig { offset: start, name: label.into(), size }),
@@ -298,8 +307,8 @@ impl<R: Read> Members<R> {
         }
     }
 
-    /// `length` bytes, or fewer where the file ends. Memory follows what really comes, not what
-    /// `length` promises.
+    /// Reads `length` bytes, or fewer at the end of the file. `length` is untrusted, so the buffer
+    /// grows only as data arrives.
     fn read_up_to(&mut self, length: u64) -> Result<Vec<u8>, ArchiveFault> {
         let mut bytes = Vec::new();
         let outcome = (&mut self.input).take(length).read_to_end(&mut bytes);
@@ -351,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn only_octal_digits_make_a_size() {
+    fn size_field_accepts_only_octal_digits() {
         assert_eq!(octal(Some(b"00000000046")), Some(38));
         assert_eq!(octal(Some(b"77777777777")), Some((1 << 33) - 1));
         for wrong in [b"0000000008 ", b"+0000000046", b" 0000000046", b"\x80\0\0\0\0\0\0\0\0\0\0"] {
@@ -360,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn an_announced_size_reserves_no_memory() {
+    fn huge_declared_size_is_reported_as_truncated_or_too_big() {
         let mut file = header(b"BELENIOS", MAX_MEMBER, Timestamp::default());
         file.extend_from_slice(b"short");
         let mut members = Members::new(&file[..]);

@@ -1,37 +1,35 @@
-//! Archives `.bel`: everything an election published, in one file that any Belenios 3.x program
-//! reads.
+//! Reads and writes `.bel` archives, which hold an election's public data in the Belenios 3.x
+//! format.
 //!
 //! An archive is a concatenation of members ([`MAX_MEMBER`]): the head, then for each event its
 //! payloads and the event itself. The events form a hash chain, and each payload is named by its
-//! SHA-256. The format leaves no byte open, so the same events and payloads always give the same
+//! SHA-256. The format fixes every byte, so the same events and payloads always give the same
 //! file. [`Reader`] reads one event at a time and reports faults, [`Writer`] appends events,
 //! [`is_prefix`] compares an older copy with a newer one. All of them work on bytes; the caller
 //! opens the files.
 //!
-//! Why the reader goes on after a fault: an audit runs every check and names every culprit, and one
-//! wrong header byte must not hide an invalid ballot. So faults are returned beside the entries, in
-//! four classes ([`FaultClass`]), and reading stops only if the position of the next member is
-//! unknown. After a break in the chain the reader continues from the event that it found, so that
-//! one fault is reported once.
+//! The reader continues after a fault, because an audit must report every problem. One wrong header
+//! byte must not hide an invalid ballot. Faults are returned with the entries, in four classes
+//! ([`FaultClass`]), and reading stops only if the next member cannot be located. After a break in
+//! the chain, the reader continues from the event that it found, so the break is reported once.
 //!
-//! Why headers are rebuilt and compared: this is the format's own rule (the independent tool
-//! rebuilds the file and compares), and the only check that cannot forget a byte.
+//! Headers are checked by rebuilding and comparing them. The independent tool does the same for the
+//! whole file, and this method cannot overlook a byte.
 //!
-//! Why payloads are found by content and not by position: an extra, swapped or altered member is
-//! then reported as exactly that, and everything else is still checked. A member whose name claims
-//! the digest is used only if no content matches; its fault has been reported by then. Payloads
-//! that only carry digests (`setup_data`, `owned`) are not returned; the payloads that they refer
-//! to are.
+//! Payloads are located by content rather than position, so an extra, swapped or altered member is
+//! reported precisely and everything else is still checked. A member is matched by name only if no
+//! content matches, and its digest fault has been reported by then. Payloads that only hold digests
+//! (`setup_data`, `owned`) are resolved to the payloads that they refer to.
 //!
-//! Why the writer checks the order of events at run time: which event may come next is known only
-//! when an archive is resumed. Reader and writer use the same function for it, so they cannot
-//! disagree.
+//! The writer checks the event order at run time, because the state of a resumed archive is not
+//! known at compile time. The reader uses the same function, so the two cannot disagree.
 //!
-//! Stricter than the format: canonical JSON also in payloads that refer to others, the timestamp
-//! only as a string, one grammar for the order of events, no `credentials_certificate` (3.3), no
-//! tar end-of-archive blocks.
-//! Limits: 64 MiB for a member, times up to 8¹¹ − 1 seconds, heights and counts below 2⁶⁴, trustees
-//! below 2³².
+//! We are stricter than the format. Payloads that refer to others must be canonical JSON, the
+//! timestamp must be a string, and events must follow one grammar. `credentials_certificate` (3.3)
+//! and tar end-of-archive blocks are rejected.
+//!
+//! Members are limited to 64 MiB and timestamps to 8¹¹ − 1 seconds. Heights and counts must be
+//! below 2⁶⁴, and trustee numbers below 2³².
 
 mod event;
 mod fault;

@@ -7,9 +7,9 @@ use super::reader::Reader;
 /// The result of comparing a newer copy of an archive with an older one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Comparison {
-    /// The newer one begins with all bytes of the older one, which ends after a complete event.
+    /// The older archive ends after a complete event and is a prefix of the newer one.
     Continues {
-        /// Events of the older one.
+        /// The number of events in the older archive.
         events: u64,
     },
     /// A byte of the older one was changed.
@@ -51,54 +51,69 @@ pub enum CompareError {
 /// Neither archive is checked for faults. Memory is bounded as for [`Reader`]; pass buffered
 /// readers.
 pub fn is_prefix(older: impl Read, newer: impl Read) -> Result<Comparison, CompareError> {
-    let both = Both { older, newer, same: 0, split: None, error: None, scratch: Vec::new() };
-    let mut reader = Reader::new(both);
-    // The reader never reads ahead: a difference lies in what it read last.
+    let input = ComparingReader {
+        older,
+        newer,
+        matched: 0,
+        divergence: None,
+        error: None,
+        scratch: Vec::new(),
+    };
+    let mut reader = Reader::new(input);
+
+    // The reader never reads ahead, so any difference is in the most recently read event.
     let mut event = None;
-    while reader.input().split.is_none() {
+    while reader.input().divergence.is_none() {
         event = Some(reader.events());
         if reader.next().is_none() {
             break;
         }
     }
+
     let ended_at_event = reader.ended_at_event();
     let events = reader.events();
-    let mut both = reader.into_input();
+    let mut input = reader.into_input();
+
     // The bytes after the position where the reader stopped are compared too.
-    let rest = if both.split.is_none() && both.error.is_none() {
-        io::copy(&mut both, &mut io::sink())
+    let rest = if input.divergence.is_none() && input.error.is_none() {
+        io::copy(&mut input, &mut io::sink())
     } else {
         Ok(0)
     };
-    match (both.error, rest, both.split) {
+
+    match (input.error, rest, input.divergence) {
         (Some(error), ..) => Err(error),
         (None, Err(error), _) => Err(CompareError::Older(error)),
-        (None, Ok(_), Some(Split::Differs)) => Ok(Comparison::Differs { offset: both.same, event }),
-        (None, Ok(_), Some(Split::Shorter)) => Ok(Comparison::Shorter { offset: both.same, event }),
+        (None, Ok(_), Some(Divergence::Differs)) => {
+            Ok(Comparison::Differs { offset: input.matched, event })
+        }
+        (None, Ok(_), Some(Divergence::Shorter)) => {
+            Ok(Comparison::Shorter { offset: input.matched, event })
+        }
         (None, Ok(_), None) if ended_at_event => Ok(Comparison::Continues { events }),
-        (None, Ok(_), None) => Ok(Comparison::Torn { offset: both.same }),
+        (None, Ok(_), None) => Ok(Comparison::Torn { offset: input.matched }),
     }
 }
 
-enum Split {
+enum Divergence {
     Differs,
     Shorter,
 }
 
-/// Reads the older archive and compares what comes with the newer one.
-struct Both<O, N> {
+/// Reads the older archive while comparing it with the newer one.
+struct ComparingReader<O, N> {
     older: O,
     newer: N,
-    /// Bytes found equal.
-    same: u64,
-    /// How the two continue after that, if they differ.
-    split: Option<Split>,
+    /// The length of the common prefix so far.
+    matched: u64,
+    /// How the archives diverge after the common prefix, if they do.
+    divergence: Option<Divergence>,
     error: Option<CompareError>,
-    /// Bytes of the newer one, reused.
+    /// A reusable buffer for reading the newer archive.
     scratch: Vec<u8>,
 }
 
-impl<O: Read, N: Read> Read for Both<O, N> {
+impl<O: Read, N: Read> Read for ComparingReader<O, N> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = match self.older.read(buffer) {
             Err(error) if error.kind() != io::ErrorKind::Interrupted => {
@@ -108,9 +123,10 @@ impl<O: Read, N: Read> Read for Both<O, N> {
             }
             other => other?,
         };
-        if self.split.is_some() {
+        if self.divergence.is_some() {
             return Ok(count);
         }
+
         self.scratch.clear();
         let wanted = u64::try_from(count).unwrap_or(u64::MAX);
         if let Err(error) = (&mut self.newer).take(wanted).read_to_end(&mut self.scratch) {
@@ -118,13 +134,14 @@ impl<O: Read, N: Read> Read for Both<O, N> {
             self.error = Some(CompareError::Newer(error));
             return Err(kind.into());
         }
-        let same =
+
+        let matched =
             buffer.iter().zip(&self.scratch).take_while(|(older, newer)| older == newer).count();
-        self.same = self.same.saturating_add(u64::try_from(same).unwrap_or(u64::MAX));
-        if same < self.scratch.len() {
-            self.split = Some(Split::Differs);
-        } else if same < count {
-            self.split = Some(Split::Shorter);
+        self.matched = self.matched.saturating_add(u64::try_from(matched).unwrap_or(u64::MAX));
+        if matched < self.scratch.len() {
+            self.divergence = Some(Divergence::Differs);
+        } else if matched < count {
+            self.divergence = Some(Divergence::Shorter);
         }
         Ok(count)
     }

@@ -14,11 +14,11 @@ use super::member::{HeaderField, Member, MemberName, Members};
 /// One event with its payloads, and the faults found since the previous entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
-    /// Byte of the file where its first member begins.
+    /// The file offset of the entry's first member.
     pub offset: u64,
-    /// The event with its payloads. `None`: no event, or an unreadable one; `faults` says why.
+    /// The event with its payloads, or `None` if it is missing or unreadable (see `faults`).
     pub content: Option<Content>,
-    /// Faults found; empty in a sound archive. The first entry also has the faults of the member
+    /// Faults found; empty in a valid archive. The first entry also has the faults of the member
     /// `BELENIOS`.
     pub faults: Vec<ArchiveFault>,
 }
@@ -34,7 +34,7 @@ pub struct Content {
     pub payload: Payload,
 }
 
-/// The end of a sound archive, with everything that is needed to append to it. Only a [`Reader`] or
+/// The end of a valid archive, with everything that is needed to append to it. Only a [`Reader`] or
 /// a [`Writer`](super::Writer) makes one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Tip {
@@ -53,7 +53,7 @@ pub struct Reader<R> {
     time: Option<Timestamp>,
     chain: Chain,
     events: u64,
-    /// Found since the last entry.
+    /// The faults found since the last entry.
     faults: Vec<ArchiveFault>,
     /// The number of trailing data members that have no event.
     trailing_members: usize,
@@ -97,7 +97,7 @@ impl<R: Read> Reader<R> {
             Err(_) if head.name != Some(MemberName::Head) => {
                 self.faults.clear();
                 self.faults.push(ArchiveFault::NotAnArchive);
-                self.members.lost = true;
+                self.members.out_of_sync = true;
             }
             Err(fault) => {
                 self.faults.push(fault);
@@ -124,10 +124,10 @@ impl<R: Read> Reader<R> {
 
     /// Whether the file ended after a complete event.
     pub(super) fn ended_at_event(&self) -> bool {
-        self.done && !self.members.lost && self.trailing_members == 0
+        self.done && !self.members.out_of_sync && self.trailing_members == 0
     }
 
-    /// Events read so far, also unreadable ones.
+    /// The number of events read so far, including unreadable ones.
     pub(super) fn events(&self) -> u64 {
         self.events
     }
@@ -199,7 +199,7 @@ impl<R: Read> Reader<R> {
         self.done = true;
         self.trailing_members = group.len();
         let offset = group.offset().unwrap_or(self.members.offset);
-        if !self.members.lost {
+        if !self.members.out_of_sync {
             if group.len() > 0 {
                 self.faults.push(ArchiveFault::EndsInsideGroup {
                     offset: self.members.offset,

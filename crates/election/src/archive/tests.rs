@@ -1,5 +1,5 @@
-//! What holds for whole archives. `mini.bel` was made by the independent tool (3.3, with single and
-//! threshold trustees).
+//! Tests on whole archives. `mini.bel` was created by the independent tool 3.3, with single and
+//! threshold trustees.
 
 mod samples;
 mod tampered;
@@ -31,6 +31,7 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
             writer = Some(Writer::create(Vec::new(), time, setup).unwrap());
             continue;
         }
+
         let writer = writer.as_mut().unwrap();
         let written = match payload {
             Payload::Setup { .. } => unreachable!(),
@@ -51,6 +52,7 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
         };
         assert_eq!(written.unwrap(), digest);
     }
+
     assert_eq!(reader.bytes_read(), bytes.len() as u64);
     assert!(reader.tip().is_some());
     writer.unwrap().into_inner()
@@ -62,6 +64,7 @@ fn valid_archives_round_trip_without_faults() {
         assert_eq!(faults(archive), []);
         assert!(rewrite(archive) == archive);
     }
+
     assert_eq!(Reader::new(MINI).timestamp(), Timestamp::new(1_795_375_820));
     let kinds: Vec<_> =
         Reader::new(MINI).filter_map(|entry| Some(entry.content?.event.kind)).collect();
@@ -75,11 +78,13 @@ fn entries_report_their_offset_and_content() {
     let entries: Vec<_> = Reader::new(&archive[..]).collect();
     assert_eq!(entries.len(), 9);
     assert_eq!((entries[0].offset, entries[1].offset), (1024, 1024 + 5 * 1024));
+
     let content = |at: usize| entries[at].content.as_ref().unwrap();
     for at in 1..entries.len() {
         assert_eq!(content(at).event.height, at as u64);
         assert_eq!(content(at).event.parent, Some(content(at - 1).digest));
     }
+
     assert_eq!(content(1).payload, Payload::Ballot(Some(b"one".into())));
     assert_eq!(content(1).event.payload, Some(Digest::of(b"one")));
     assert_eq!(
@@ -99,6 +104,7 @@ fn an_archive_can_be_resumed_at_every_event() {
         let mut reader = Reader::new(&part[..]);
         assert_eq!(reader.tip(), None, "not read yet");
         reader.by_ref().for_each(drop);
+
         let mut writer = Writer::resume(Vec::new(), reader.tip().unwrap());
         match entry.content.unwrap().payload {
             Payload::Ballot(ballot) => writer.ballot(&ballot.unwrap()),
@@ -111,9 +117,11 @@ fn an_archive_can_be_resumed_at_every_event() {
             Payload::Setup { .. } => unreachable!(),
         }
         .unwrap();
+
         part.extend(writer.into_inner());
         assert!(archive.starts_with(&part) && part.len() as u64 > end);
     }
+
     let mut faulty = archive.clone();
     faulty[100] ^= 1;
     let mut reader = Reader::new(&faulty[..]);
@@ -128,10 +136,12 @@ fn writer_rejects_events_out_of_order() {
         |result: Result<Digest, WriteError>| matches!(result, Err(WriteError::Order { .. }));
     assert!(refused(writer.result(b"")));
     assert!(refused(writer.encrypted_tally(b"", 0, Count(0))));
+
     writer.end_ballots().unwrap();
     assert!(refused(writer.ballot(b"")));
     assert!(refused(writer.end_ballots()));
     assert!(refused(writer.partial_decryption(b"", 1)));
+
     writer.encrypted_tally(b"", 0, Count(0)).unwrap();
     writer.result(b"").unwrap();
     assert!(refused(writer.result(b"")));
@@ -149,17 +159,17 @@ fn writer_rejects_oversized_members() {
 }
 
 #[test]
-fn a_writer_whose_output_failed_stays_closed() {
-    let mut room = [0; 8192];
-    let mut writer = Writer::create(&mut room[..], time(), SETUP).unwrap();
+fn writer_rejects_further_events_after_an_io_error() {
+    let mut buffer = [0; 8192];
+    let mut writer = Writer::create(&mut buffer[..], time(), SETUP).unwrap();
     assert!(matches!(writer.ballot(&[b' '; 4096]), Err(WriteError::Io(_))));
     assert!(matches!(writer.ballot(b""), Err(WriteError::Broken)));
 }
 
-/// Fails after the bytes it has.
-struct Failing<'a>(&'a [u8]);
+/// A reader that returns an error once its bytes run out.
+struct FailingReader<'a>(&'a [u8]);
 
-impl Read for Failing<'_> {
+impl Read for FailingReader<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         match self.0.read(buffer)? {
             0 => Err(io::Error::other("the disk is on fire")),
@@ -170,7 +180,7 @@ impl Read for Failing<'_> {
 
 #[test]
 fn read_errors_are_distinguished_from_truncation() {
-    let mut reader = Reader::new(Failing(&MINI[..2000]));
+    let mut reader = Reader::new(FailingReader(&MINI[..2000]));
     let entry = reader.next().unwrap();
     assert_eq!(
         entry.faults,
@@ -180,19 +190,21 @@ fn read_errors_are_distinguished_from_truncation() {
 }
 
 #[test]
-fn an_older_copy_is_recognised() {
+fn prefix_comparison_detects_appended_changed_and_truncated_archives() {
     let compare = |older: &[u8], newer: &[u8]| is_prefix(older, newer).unwrap();
     let archive = ours();
     let ends = event_ends(&archive);
     for (events, &end) in (1..).zip(&ends) {
         assert_eq!(compare(&archive[..end as usize], &archive), Comparison::Continues { events });
     }
+
     assert_eq!(compare(&archive[..1023], &archive), Comparison::Torn { offset: 1023 });
     assert_eq!(
         compare(&archive[..ends[0] as usize + 1024], &archive),
         Comparison::Torn { offset: ends[0] + 1024 }
     );
     assert_eq!(compare(b"", &archive), Comparison::Torn { offset: 0 });
+
     assert_eq!(compare(&archive, b""), Comparison::Shorter { offset: 0, event: None });
     let cut = &archive[..ends[2] as usize];
     assert_eq!(compare(&archive, cut), Comparison::Shorter { offset: ends[2], event: Some(3) });
@@ -209,7 +221,7 @@ fn an_older_copy_is_recognised() {
         assert_eq!(compare(&archive, &newer), Comparison::Differs { offset: at, event });
     }
 
-    // Behind the place where the older one is lost, bytes are still compared.
+    // Bytes are still compared after the point where the older archive becomes unparsable.
     let mut older = archive.clone();
     older.extend([0; 512]);
     let mut newer = older.clone();
@@ -221,14 +233,14 @@ fn an_older_copy_is_recognised() {
         Comparison::Differs { offset: archive.len() as u64 + 512, event: Some(9) }
     );
 
-    assert!(matches!(is_prefix(Failing(cut), &archive[..]), Err(CompareError::Older(_))));
-    assert!(matches!(is_prefix(&archive[..], Failing(cut)), Err(CompareError::Newer(_))));
+    assert!(matches!(is_prefix(FailingReader(cut), &archive[..]), Err(CompareError::Older(_))));
+    assert!(matches!(is_prefix(&archive[..], FailingReader(cut)), Err(CompareError::Newer(_))));
 }
 
-/// Readers give bytes in pieces of any size.
-struct Pieces<'a>(&'a [u8], usize);
+/// A reader that limits the size of each read.
+struct ChunkedReader<'a>(&'a [u8], usize);
 
-impl Read for Pieces<'_> {
+impl Read for ChunkedReader<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let most = buffer.len().min(self.1);
         self.0.read(&mut buffer[..most])
@@ -238,8 +250,8 @@ impl Read for Pieces<'_> {
 #[test]
 fn the_size_of_reads_does_not_matter() {
     for piece in [1, 3, 511, 513] {
-        assert!(Reader::new(Pieces(MINI, piece)).eq(Reader::new(MINI)));
-        let comparison = is_prefix(Pieces(MINI, piece), Pieces(MINI, 7)).unwrap();
+        assert!(Reader::new(ChunkedReader(MINI, piece)).eq(Reader::new(MINI)));
+        let comparison = is_prefix(ChunkedReader(MINI, piece), ChunkedReader(MINI, 7)).unwrap();
         assert_eq!(comparison, Comparison::Continues { events: Reader::new(MINI).count() as u64 });
     }
 }
@@ -271,16 +283,16 @@ proptest! {
                 return Ok(());
             }
         }
+
         let cut = event_ends(&archive).contains(&(damaged.len() as u64)) && archive.starts_with(&damaged);
         prop_assert!(cut || is_faulty(&damaged));
         is_prefix(&archive[..], &damaged[..]).unwrap();
         is_prefix(&damaged[..], &archive[..]).unwrap();
     }
 
-    /// Hostile content in sound members: whatever JSON stands where an event or a payload should,
-    /// reading goes on.
+    /// Well-formed members may contain arbitrary JSON in place of an event or payload.
     #[test]
-    fn any_content_is_read_to_the_end(
+    fn reader_reaches_the_end_despite_invalid_payloads(
         contents in prop::collection::vec((any::<bool>(), content()), 0..30)
     ) {
         let mut archive = Vec::new();
@@ -295,6 +307,7 @@ proptest! {
             let name = if event { MemberName::Event(digest) } else { MemberName::Data(digest) };
             write_member(&mut archive, name, body.as_bytes(), time());
         }
+
         let mut reader = Reader::new(&archive[..]);
         let found: Vec<_> = reader.by_ref().flat_map(|entry| entry.faults).collect();
         prop_assert_eq!(reader.bytes_read(), archive.len() as u64);
@@ -305,7 +318,7 @@ proptest! {
     }
 
     #[test]
-    fn whatever_is_written_reads_back(
+    fn arbitrary_payloads_round_trip(
         setup in prop::array::uniform3(prop::collection::vec(any::<u8>(), 0..700)),
         ballots in prop::collection::vec(prop::collection::vec(any::<u8>(), 0..1200), 0..8),
         tally in prop::option::of((any::<Vec<u8>>(), any::<u64>(), any::<u64>())),
@@ -330,13 +343,14 @@ proptest! {
             }
             writer.result(b"{}").unwrap();
         }
+
         let archive = writer.into_inner();
         prop_assert_eq!(Reader::new(&archive[..]).timestamp(), Some(time));
         prop_assert_eq!(rewrite(&archive), archive);
     }
 }
 
-/// Events, right and wrong, and other JSON.
+/// Generates valid events, invalid events and unrelated text.
 fn content() -> impl Strategy<Value = String> {
     let digest = prop_oneof![
         any::<[u8; 1]>().prop_map(|bytes| format!("\"{}\"", Digest::of(&bytes))),
@@ -358,6 +372,7 @@ fn content() -> impl Strategy<Value = String> {
         Just("18446744073709551615".to_owned()),
         any::<i64>().prop_map(|h| h.to_string())
     ];
+
     prop_oneof![
         (digest.clone(), height, kind, digest).prop_map(|(parent, height, kind, payload)| {
             format!(

@@ -12,21 +12,21 @@ use super::reader::Tip;
 use crate::count::Count;
 use crate::json::{JsonFault, to_canonical};
 
-/// Why an event was not appended, or only a part of it.
+/// An error while appending an event.
 #[derive(Debug, thiserror::Error)]
 pub enum WriteError {
     /// The event is out of order. Nothing was written.
     #[error("{kind} may not be written after {after}")]
     Order {
-        /// The event asked for.
+        /// The rejected event.
         kind: EventKind,
-        /// How far the archive has come.
+        /// The latest event in the archive.
         after: EventKind,
     },
     /// A payload is larger than a reader accepts. Nothing was written.
     #[error("a payload of {size} bytes, more than {MAX_MEMBER}")]
     TooBig {
-        /// Its bytes.
+        /// The payload's size in bytes.
         size: usize,
     },
     /// A value could not be serialised as JSON. Nothing was written.
@@ -36,7 +36,7 @@ pub enum WriteError {
     /// continuing.
     #[error(transparent)]
     Io(#[from] io::Error),
-    /// The output has failed before.
+    /// An earlier write failed.
     #[error("an earlier write failed")]
     Broken,
 }
@@ -84,7 +84,7 @@ impl<W: Write> Writer<W> {
         Ok(writer)
     }
 
-    /// Continues a sound archive. `out` must be positioned at its end.
+    /// Continues a valid archive. `out` must be positioned at its end.
     pub fn resume(out: W, tip: Tip) -> Self {
         Self { out, time: tip.time, chain: tip.chain, broken: false }
     }
@@ -99,7 +99,8 @@ impl<W: Write> Writer<W> {
         self.append(Vec::new(), EventKind::EndBallots, &[])
     }
 
-    /// Appends the encrypted tally of `num_tallied` ballots, which weigh `total_weight` together.
+    /// Appends the encrypted tally of `num_tallied` ballots with a combined weight of
+    /// `total_weight`.
     pub fn encrypted_tally(
         &mut self,
         encrypted_tally: &[u8],

@@ -1,30 +1,30 @@
-//! Audits one archive `.bel`: runs every check that an archive alone allows.
+//! Audits a `.bel` archive by running every check that needs no other file.
 //!
 //! [`audit`] reads the archive once, from front to back, and runs every [`Check`]; a failed one
 //! does not stop the others. The reader's memory does not grow with the number of ballots. The
 //! audit holds one chunk of them, 64 bytes for each ciphertext that counts at the moment (1.2 kB
 //! for a voter with 19), and some 50 bytes a ballot to recognise copies.
 //!
-//! An archive alone cannot show whether ballots were left out or all thrown away (an older copy,
-//! the public log and receipts show it), whether the weights are those of the owners' roll, or who
-//! held the credentials. Nor does version 1 of the protocol bind a decryption to its ciphertext;
-//! the record's strong proof does. The caller says so with every report.
+//! An archive alone cannot show whether ballots were omitted (that takes an older copy, the public
+//! log or receipts), whether the weights match the owner roll, or who held the credentials. Version
+//! 1 of the protocol also does not bind a decryption to its ciphertext, which takes the record's
+//! strong proof. The caller states these limits in every report.
 
 mod report;
 mod run;
 
-// Released under this name.
+// An alias for backward compatibility.
 #[doc(hidden)]
 pub use report::CheckResult as Ran;
 pub use report::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
 pub(crate) use run::{AuditedArchive, audit_pair};
 pub use run::{Progress, audit};
 
-/// One question that the audit answers. The order is the order of the report.
+/// An audit check. The variants are in report order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Check {
-    /// Every byte that carries no content (headers, padding, times, the end of the file) is the one
-    /// the format forces. Otherwise two different files could claim to be the same election.
+    /// Headers, padding, timestamps and the end of the file are exactly as the format requires.
+    /// Otherwise two different files could claim to be the same election.
     ///
     /// Stricter than the independent tool: the time is a text of digits (not a number), no member
     /// exceeds 64 MiB, and nothing follows the last event, not even the blocks of zeros that end an
@@ -45,12 +45,12 @@ pub enum Check {
     /// The election is of version 1, group Ed25519, with homomorphic questions that can be answered
     /// and a proper public key.
     ///
-    /// Stricter than the independent tool: its JSON must be canonical, though φ would bind any
-    /// text; and no ballot may need more than 16,384 ciphertexts and branches, so that a few bytes
-    /// cannot ask for gigabytes.
+    /// Stricter than the independent tool: the JSON must be canonical, although φ would bind any
+    /// text. A ballot may need at most 16,384 ciphertexts and branches, so that a tiny file cannot
+    /// demand gigabytes of memory.
     Election,
-    /// Every trustee proved to know their secret key; joint keys were made as the protocol says and
-    /// signed by their members.
+    /// Every trustee has proved knowledge of their secret key. Joint keys follow the protocol and
+    /// are signed by their members.
     Trustees,
     /// The election's public key is the sum of the trustees' keys: nobody else can decrypt.
     ElectionKey,
@@ -64,17 +64,16 @@ pub enum Check {
     /// Stricter than the independent tool: weights are plain decimal, and their sum is at most 2^63
     /// − 1.
     Credentials,
-    /// Every ballot is canonical, made for this election, with proofs that each choice is 0 or 1
-    /// and their number is allowed, and signed by its credential. The independent tool's `verify`
-    /// does not refuse all others; its `verify-ballot` does.
+    /// Every ballot is canonical, belongs to this election and is signed by its credential. Its
+    /// proofs show that each choice is 0 or 1 and that the number of selections is allowed. The
+    /// independent tool enforces all of this in `verify-ballot`, but not in `verify`.
     ///
     /// A ciphertext with randomness 0 (alpha is the identity) is rejected. It is well-formed, but
     /// anyone can read it.
     Ballots,
     /// Every ballot's credential is listed.
     BallotCredentials,
-    /// No ballot is there twice, byte for byte: a copied ballot would undo a later one of the same
-    /// voter.
+    /// No ballot appears twice. A replayed ballot would undo the same voter's later vote.
     BallotCopies,
     /// The encrypted tally is the sum of the last ballot of every voter, each times its weight,
     /// recomputed here.
@@ -84,14 +83,15 @@ pub enum Check {
     TallySize,
     /// Every partial decryption is by a trustee, with proofs made with that trustee's key.
     ///
-    /// Decisions: more shares than needed are admitted if all of them are valid (3.3 of the
-    /// independent tool ignores invalid ones) and those of a joint key fit one polynomial. A second
-    /// share of the same trustee is refused: nobody could say which one counts. The proofs of
-    /// version 1 do not bind the ciphertext (weak Fiat–Shamir), so a trustee together with the last
-    /// voter can forge them; where no surplus share contradicts, this check passes then, and only
-    /// the record's strong proof fails.
+    /// Surplus shares are accepted if all are valid and those of a joint key fit one polynomial
+    /// (the independent tool 3.3 ignores invalid ones). A second share from the same trustee is
+    /// rejected as ambiguous.
+    ///
+    /// Version 1 proofs do not bind the ciphertext (weak Fiat–Shamir), so a trustee colluding with
+    /// the last voter can forge them. Unless a surplus share contradicts the forgery, this check
+    /// passes and only the record's strong proof fails.
     Shares,
-    /// Enough trustees took part: every single one, and of each joint key at least the threshold.
+    /// All single trustees took part, and each joint key reached its threshold.
     Quorum,
     /// The published numbers match the decrypted totals. Each is checked with one multiplication.
     Result,
@@ -118,7 +118,7 @@ impl Check {
         Self::Result,
     ];
 
-    /// A stable name for machines.
+    /// A stable, machine-readable name.
     pub const fn code(self) -> &'static str {
         match self {
             Self::Bytes => "bytes",

@@ -11,42 +11,42 @@ use crate::parameters::{Parameters, ParametersFault};
 use crate::tally::{QuorumFault, ResultFault, ShareFault};
 use crate::trustees::TrusteesFault;
 
-/// Findings kept for one check; more are only counted.
-const KEPT: usize = 20;
+/// The maximum number of findings stored per check. Any others are only counted.
+const MAX_FINDINGS: usize = 20;
 
 /// The outcome of a whole audit.
 #[derive(Debug, Clone)]
 pub struct Report {
     /// One entry for each check, in the order of [`Check::ALL`].
     pub checks: Vec<CheckResult>,
-    /// How far the election had come when the archive ends.
+    /// The election's stage at the end of the archive.
     pub stage: Stage,
-    /// When the archive was begun.
+    /// When the archive was created.
     pub timestamp: Option<Timestamp>,
     /// The election and its fingerprint φ.
     pub election: Option<(Parameters, String)>,
-    /// Names of the trustees, as far as they are given; one entry for each.
+    /// Each trustee's name, if given.
     pub trustees: Vec<Option<String>>,
-    /// Voters entitled, and their weights together.
+    /// The number of eligible voters and their total weight.
     pub entitled: (u64, u64),
-    /// Ballots in the archive, earlier ones of the same voter included.
+    /// The number of ballots in the archive, including superseded ones.
     pub ballots: u64,
-    /// Voters whose ballot counts, and their weights together.
+    /// The number of counted voters and their total weight.
     pub counted: (u64, u64),
-    /// The totals of each question, "blank" first where possible.
+    /// The totals for each question, starting with blank votes if they are allowed.
     pub totals: Option<Totals>,
 }
 
 /// The decrypted totals.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Totals {
-    /// As the archive publishes them.
+    /// The totals published in the archive.
     Published(Vec<Vec<u64>>),
-    /// Opened here from the shares; the archive does not publish them yet.
+    /// Totals computed from the shares, because the archive has no result yet.
     Opened(Vec<Vec<u64>>),
 }
 
-/// How far an election had come.
+/// The stage that an election has reached.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
     /// There is no readable Setup.
@@ -70,11 +70,11 @@ pub struct CheckResult {
     pub check: Check,
     /// Whether it passed.
     pub status: Status,
-    /// How many things were looked at: members, events, ballots, shares, numbers.
+    /// The number of members, events, ballots, shares or totals examined.
     pub examined: u64,
     /// How many faults were found.
     pub failures: u64,
-    /// The first of them.
+    /// The first 20 faults.
     pub findings: Vec<Finding>,
 }
 
@@ -91,10 +91,10 @@ pub enum Status {
     Impossible,
 }
 
-/// A fault and its place.
+/// A fault and its location.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
-    /// Byte of the file at which the members of the event begin.
+    /// The file offset of the event's first member.
     pub offset: u64,
     /// The event's number, where there is one.
     pub height: Option<u64>,
@@ -102,34 +102,34 @@ pub struct Finding {
     pub fault: Fault,
 }
 
-/// All faults of an archive.
+/// A fault found while auditing an archive.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Fault {
-    /// With the archive as a container.
+    /// The archive's structure is invalid.
     #[error("{0}")]
     Archive(#[from] ArchiveFault),
-    /// With the election.
+    /// The election parameters are invalid.
     #[error("election: {0}")]
     Parameters(#[from] ParametersFault),
-    /// With a trustee.
+    /// The trustee list is invalid.
     #[error("trustees: {0}")]
     Trustees(#[from] TrusteesFault),
-    /// The election's key is another than the trustees'.
+    /// The election key is not the sum of the trustees' keys.
     #[error("election: public_key: not the sum of the trustees' keys")]
     ElectionKey,
-    /// With a credential.
+    /// The credential list is invalid.
     #[error("credentials: {0}")]
     Credentials(#[from] CredentialsFault),
-    /// With a ballot.
+    /// A ballot is invalid.
     #[error("ballot: {0}")]
     Ballot(#[from] BallotFault),
-    /// A ballot of somebody who is not entitled.
+    /// A ballot's credential is not in the credential list.
     #[error("ballot: credential {0} is not listed")]
     NotListed(Encoding),
-    /// The same ballot is there twice.
+    /// The same ballot appears twice.
     #[error("ballot: the same bytes as event {first}")]
     Copy {
-        /// Height of the first.
+        /// The height of the first occurrence.
         first: u64,
     },
     /// The encrypted tally is not readable.
@@ -145,29 +145,29 @@ pub enum Fault {
     TallyDiffers {
         /// Index of the question.
         question: usize,
-        /// Index in it.
+        /// Index of the answer.
         answer: usize,
     },
-    /// The number of voters is stated wrongly.
+    /// The stated number of voters is wrong.
     #[error("num_tallied: {stated} stated, {counted} counted")]
     NumTallied {
-        /// In the archive.
+        /// The number stated in the archive.
         stated: u64,
-        /// Recomputed.
+        /// The recomputed number.
         counted: u64,
     },
-    /// The weight of all voters is stated wrongly.
+    /// The stated total weight is wrong.
     #[error("total_weight: {stated} stated, {counted} counted")]
     TotalWeight {
-        /// In the archive.
+        /// The weight stated in the archive.
         stated: u64,
-        /// Recomputed.
+        /// The recomputed weight.
         counted: u64,
     },
     /// A share is not readable.
     #[error("partial decryption: {0}")]
     ShareJson(JsonFault),
-    /// A share of nobody.
+    /// A share refers to an unknown trustee.
     #[error("partial decryption: there is no trustee {owner}")]
     ShareOwner {
         /// The number given.
@@ -179,7 +179,7 @@ pub enum Fault {
         /// The trustee.
         owner: usize,
     },
-    /// A share that does not hold.
+    /// A share fails verification.
     #[error("partial decryption of trustee {owner}: {fault}")]
     Share {
         /// The trustee.
@@ -201,13 +201,14 @@ pub enum Fault {
 impl Report {
     /// Whether no check failed or was impossible. An archive without a Setup is not valid.
     pub fn is_valid(&self) -> bool {
-        let wrong = |ran: &CheckResult| matches!(ran.status, Status::Failed | Status::Impossible);
+        let wrong =
+            |result: &CheckResult| matches!(result.status, Status::Failed | Status::Impossible);
         self.stage != Stage::Nothing && !self.checks.iter().any(wrong)
     }
 
     /// One check's outcome.
     pub fn of(&self, check: Check) -> Option<&CheckResult> {
-        self.checks.iter().find(|ran| ran.check == check)
+        self.checks.iter().find(|result| result.check == check)
     }
 }
 
@@ -229,17 +230,18 @@ impl CheckFindings {
 
     pub(super) fn fail(&mut self, offset: u64, height: Option<u64>, fault: impl Into<Fault>) {
         self.failures = self.failures.saturating_add(1);
-        if self.findings.len() < KEPT {
+        if self.findings.len() < MAX_FINDINGS {
             self.findings.push(Finding { offset, height, fault: fault.into() });
         }
     }
 
-    /// Whether nothing wrong was seen so far.
+    /// Whether no fault has been found so far.
     pub(super) const fn is_clean(&self) -> bool {
         self.failures == 0
     }
 
-    /// `reached`: the archive goes as far as this check needs.
+    /// Builds the result. `reached` is true if the archive has reached the stage that this check
+    /// needs.
     pub(super) fn close(self, check: Check, reached: bool) -> CheckResult {
         let status = match (self.failures, self.ran, reached) {
             (1.., ..) => Status::Failed,

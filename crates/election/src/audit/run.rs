@@ -49,7 +49,7 @@ pub fn audit<R: Read + Send>(input: R, progress: &mut dyn FnMut(Progress)) -> Re
         // Read the next chunk while the current one is being checked.
         let (next, examined) =
             rayon::join(|| read_chunk(&mut reader), || audit.check_ballots(chunk, &HashMap::new()));
-        audit.take_all(examined);
+        audit.process_entries(examined);
         progress(Progress { bytes: reader.bytes_read(), ballots: audit.ballots });
         chunk = next;
     }
@@ -85,7 +85,7 @@ pub(crate) fn audit_pair<P: Read + Send, A: Read + Send>(
         };
 
         let (next, (first, second)) = rayon::join(read, check_ballots);
-        rayon::join(|| people.take_all(first), || area.take_all(second));
+        rayon::join(|| people.process_entries(first), || area.process_entries(second));
 
         let bytes = people_reader.bytes_read().saturating_add(area_reader.bytes_read());
         progress(Progress { bytes, ballots: people.ballots });
@@ -96,9 +96,9 @@ pub(crate) fn audit_pair<P: Read + Send, A: Read + Send>(
 }
 
 /// Results of checked ballots by the digest of their bytes.
-type Known<'k> = HashMap<Digest, &'k Result<Countable, BallotFault>>;
+type KnownVerdicts<'k> = HashMap<Digest, &'k Result<Countable, BallotFault>>;
 
-fn known(examined: &[ExaminedEntry]) -> Known<'_> {
+fn known(examined: &[ExaminedEntry]) -> KnownVerdicts<'_> {
     // Only an entry without faults is guaranteed to have the digest of the bytes that were checked.
     let faultless = examined.iter().filter(|examined| examined.entry.faults.is_empty());
     faultless
@@ -175,7 +175,7 @@ pub(crate) struct Facts {
     pub(crate) tally_event: Option<Digest>,
     /// The encrypted tally, recomputed.
     pub(crate) tally: Vec<Vec<Ciphertext>>,
-    /// Each trustee's share, if its proofs are true.
+    /// Each trustee's share, if its proofs are valid.
     pub(crate) shares: BTreeMap<usize, PartialDecryption>,
 }
 
@@ -195,18 +195,18 @@ struct Audit {
     setup: Option<Setup>,
     last: Option<EventKind>,
     ballots: u64,
-    /// Ballots by the digest of their bytes → height of their event.
+    /// Maps each ballot's digest to the height of its event.
     seen: HashMap<Digest, u64>,
     /// An encrypted tally was published.
     tallied: bool,
     /// The encrypted tally as published, where it could be read and fits the questions.
     published: Option<Vec<Vec<Ciphertext>>>,
     shares: Shares,
-    /// Numbers of trustees that published anything.
+    /// The trustees who have published a share, valid or not.
     share_owners: BTreeSet<usize>,
     result: Option<ElectionResult>,
     /// Offset and height of the latest event, also used for findings about the whole archive.
-    place: (u64, Option<u64>),
+    location: (u64, Option<u64>),
 }
 
 /// The contents of the Setup event; `None` where a part could not be read.
@@ -227,7 +227,7 @@ impl Audit {
     }
 
     /// Checks the ballots of a chunk, in parallel, except those already known.
-    fn check_ballots(&self, chunk: Vec<Entry>, known: &Known<'_>) -> Vec<ExaminedEntry> {
+    fn check_ballots(&self, chunk: Vec<Entry>, known: &KnownVerdicts<'_>) -> Vec<ExaminedEntry> {
         let mut examined: Vec<_> =
             chunk.into_iter().map(|entry| ExaminedEntry { entry, ballot: None }).collect();
         let Some(Setup { election: Some(election), credentials, .. }) = &self.setup else {
@@ -241,8 +241,8 @@ impl Audit {
             else {
                 continue;
             };
-            // A payload that was found by its name only may have another content, which is a fault.
-            // So a known result is used only for an entry without faults.
+            // A payload that was matched only by name may have different content, so a cached
+            // result is used only for an entry without faults.
             match event
                 .payload
                 .and_then(|digest| known.get(&digest))
@@ -264,14 +264,14 @@ impl Audit {
         examined
     }
 
-    fn take_all(&mut self, examined: Vec<ExaminedEntry>) {
-        examined.into_iter().for_each(|examined| self.take(examined));
+    fn process_entries(&mut self, examined: Vec<ExaminedEntry>) {
+        examined.into_iter().for_each(|examined| self.process_entry(examined));
         if let Some(setup) = &mut self.setup {
             setup.ballots.iter_mut().for_each(BallotBox::settle);
         }
     }
 
-    fn take(&mut self, ExaminedEntry { entry, ballot }: ExaminedEntry) {
+    fn process_entry(&mut self, ExaminedEntry { entry, ballot }: ExaminedEntry) {
         for fault in entry.faults {
             let check = match fault.class() {
                 FaultClass::Bytes => Check::Bytes,
@@ -287,30 +287,34 @@ impl Audit {
         for check in [Check::Bytes, Check::Digests, Check::Chain, Check::Grammar] {
             self.findings_of(check).examine(1);
         }
-        self.place = (entry.offset, Some(event.height));
+        self.location = (entry.offset, Some(event.height));
 
         // The reader reports out-of-order events as grammar faults. Only ballots that arrive in
         // order are counted.
         let in_order = self.last <= Some(event.kind);
         match payload {
             Payload::Setup { election, trustees, credentials } if self.setup.is_none() => {
-                self.take_setup(election.as_deref(), trustees.as_deref(), credentials.as_deref());
+                self.process_setup(
+                    election.as_deref(),
+                    trustees.as_deref(),
+                    credentials.as_deref(),
+                );
             }
             Payload::Setup { .. } | Payload::EndBallots => {}
             Payload::Ballot(_) => {
                 self.ballots = self.ballots.saturating_add(1);
                 if let Some(ballot) = ballot {
-                    self.take_ballot(event.payload, event.height, ballot, in_order);
+                    self.process_ballot(event.payload, event.height, ballot, in_order);
                 }
             }
             Payload::EncryptedTally { encrypted_tally, sized } => {
                 self.facts.tally_event.get_or_insert(digest);
-                self.take_tally(encrypted_tally.as_deref(), sized);
+                self.process_tally(encrypted_tally.as_deref(), sized);
             }
             Payload::PartialDecryption { partial_decryption, owner } => {
-                self.take_share(partial_decryption.as_deref(), owner);
+                self.process_share(partial_decryption.as_deref(), owner);
             }
-            Payload::Result(result) => self.take_result(result.as_deref()),
+            Payload::Result(result) => self.process_result(result.as_deref()),
         }
 
         self.last = self.last.max(Some(event.kind));
@@ -318,11 +322,11 @@ impl Audit {
 
     /// Records a fault at the current event.
     fn fail(&mut self, check: Check, fault: impl Into<Fault>) {
-        let (offset, height) = self.place;
+        let (offset, height) = self.location;
         self.findings_of(check).fail(offset, height, fault);
     }
 
-    fn take_setup(
+    fn process_setup(
         &mut self,
         election: Option<&[u8]>,
         trustees: Option<&[u8]>,
@@ -374,7 +378,7 @@ impl Audit {
         self.setup = Some(Setup { election, trustees, credentials, ballots });
     }
 
-    fn take_ballot(
+    fn process_ballot(
         &mut self,
         digest: Option<Digest>,
         height: u64,
@@ -423,7 +427,7 @@ impl Audit {
         faults.into_iter().for_each(|(check, fault)| self.fail(check, fault));
     }
 
-    fn take_tally(&mut self, bytes: Option<&[u8]>, sized: Option<SizedEncryptedTally>) {
+    fn process_tally(&mut self, bytes: Option<&[u8]>, sized: Option<SizedEncryptedTally>) {
         // A second tally is already a grammar fault, so there is no point in recomputing the sums.
         if std::mem::replace(&mut self.tallied, true) {
             return;
@@ -490,7 +494,7 @@ impl Audit {
         faults.into_iter().for_each(|(check, fault)| self.fail(check, fault));
     }
 
-    fn take_share(&mut self, bytes: Option<&[u8]>, owner: Option<u32>) {
+    fn process_share(&mut self, bytes: Option<&[u8]>, owner: Option<u32>) {
         self.findings_of(Check::Shares).examine(1);
         let (Some(bytes), Some(owner)) =
             (bytes, owner.and_then(|owner| usize::try_from(owner).ok()))
@@ -525,7 +529,7 @@ impl Audit {
         }
     }
 
-    fn take_result(&mut self, bytes: Option<&[u8]>) {
+    fn process_result(&mut self, bytes: Option<&[u8]>) {
         let Some(bytes) = bytes else { return };
         match json::from_canonical::<ElectionResult>(bytes) {
             Ok(result) if self.result.is_none() => self.result = Some(result),

@@ -21,8 +21,8 @@ pub fn check(election: &Election, bytes: &[u8]) -> Result<CheckedBallot, BallotF
     check_listed(election, &CredentialList::default(), bytes)
 }
 
-/// As [`check`], but a listed credential's point is not checked again: that was done when the list
-/// was read. A credential that is not listed is checked as usual.
+/// Like [`check`], but skips validating a listed credential's point, which was done when the list
+/// was parsed. Unlisted credentials are validated as usual.
 pub fn check_listed(
     election: &Election,
     credentials: &CredentialList,
@@ -34,8 +34,8 @@ pub fn check_listed(
     ballot.finish(proved)
 }
 
-/// Ballots whose proofs are checked together: eight, so that the same ciphertext of each ballot
-/// fills a vector's lanes.
+/// The number of ballots whose proofs are checked together. Eight ballots fill the lanes of a SIMD
+/// vector.
 const BATCH_SIZE: usize = 8;
 
 /// Runs [`check_listed`] on every ballot in parallel, decoding all their points in one batch.
@@ -79,7 +79,7 @@ pub(super) fn check_all_with(
         decoded.into_iter().map(move |ballot| ballot?.finish(proved.next()))
     };
 
-    // One group at a time, so that no processor waits while another has several left.
+    // Schedule one batch at a time, so that no core is idle while another has several left.
     signed.into_par_iter().chunks(BATCH_SIZE).with_max_len(1).flat_map_iter(check).collect()
 }
 
@@ -122,7 +122,7 @@ impl DecodedBallot {
         proved
             .unwrap_or(Err(Place { question: 0, part: Part::Overall }))
             .map_err(BallotFault::Proof)?;
-        let choices = self.points.into_iter().map(|own| own.choices).collect();
+        let choices = self.points.into_iter().map(|question| question.choices).collect();
         Ok(CheckedBallot { credential: self.ballot.credential, digest: self.digest, choices })
     }
 }
@@ -192,7 +192,9 @@ fn check_proofs(
     let commitments = arithmetic.encode_commitments(election.public_key(), &branches);
     claimed
         .into_iter()
-        .map(|(claims, own)| check_challenges(&claims, commitments.get(own).unwrap_or_default()))
+        .map(|(claims, range)| {
+            check_challenges(&claims, commitments.get(range).unwrap_or_default())
+        })
         .collect()
 }
 
@@ -203,9 +205,9 @@ pub(super) fn check_challenges(
     mut commitments: &[Encoding],
 ) -> Result<(), Place> {
     for claim in claims {
-        let own =
+        let claim_commitments =
             commitments.split_off(..claim.proofs.len().saturating_mul(2)).ok_or(claim.place)?;
-        if !proof::challenges_add_up(&claim.prefix, own, claim.proofs) {
+        if !proof::challenges_add_up(&claim.prefix, claim_commitments, claim.proofs) {
             return Err(claim.place);
         }
     }
@@ -214,7 +216,7 @@ pub(super) fn check_challenges(
 
 /// The encodings of the sums, which the overall proofs hash.
 pub(super) fn encode_sums(points: &[Points]) -> Vec<EncodedCiphertext> {
-    EncodedCiphertext::of_all(&points.iter().map(|own| own.sum).collect::<Vec<_>>())
+    EncodedCiphertext::of_all(&points.iter().map(|question| question.sum).collect::<Vec<_>>())
 }
 
 /// The branches of a claim, each with its ciphertext and its proof.

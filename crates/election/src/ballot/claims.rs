@@ -1,5 +1,4 @@
-//! The claims that a ballot proves: for each proof its prefix and branches, in the order of the
-//! JSON.
+//! Lists the claims that a ballot must prove, with each proof's prefix and branches, in JSON order.
 
 use yepiao_crypto::elgamal::{Ciphertext, EncodedCiphertext};
 use yepiao_crypto::proof::Proof;
@@ -48,7 +47,13 @@ pub(super) struct Claim<'b> {
     pub(super) proofs: &'b [Proof],
 }
 
-/// All claims of one question, for provers and verifiers alike.
+/// A [`Claim`] without its location or proofs.
+pub(super) struct Statement {
+    pub(super) prefix: Vec<u8>,
+    pub(super) branches: Vec<Branch>,
+}
+
+/// Builds one question's statements, for both the prover and the verifier.
 ///
 /// `sum` is the encoding of the sum of the answers; it is hashed only where blank is not possible.
 pub(super) struct Statements {
@@ -78,19 +83,24 @@ impl Statements {
         }
     }
 
-    /// The choice with this index encrypts 0 or 1: `prove|φ|credential|alpha,beta|`.
-    pub(super) fn individual(&self, choice: usize) -> (Vec<u8>, Vec<Branch>) {
+    /// The statement that this choice encrypts 0 or 1. Its prefix is
+    /// `prove|φ|credential|alpha,beta|`.
+    pub(super) fn individual(&self, choice: usize) -> Statement {
         let mut prefix = format!("prove|{}|", self.scope).into_bytes();
         append(&mut prefix, self.choices.get(choice));
         prefix.push(b'|');
-        (prefix, [0, 1].map(|value| Branch { source: Source::Choice(choice), value }).to_vec())
+        let branches =
+            [0, 1].map(|value| Branch { source: Source::Choice(choice), value }).to_vec();
+        Statement { prefix, branches }
     }
 
-    /// The number of answers is allowed, or the vote is blank:
-    /// `prove|φ|credential|all choices|sum|` where blank is not possible, else
-    /// `bproof1|φ|credential|all choices|` with "is blank" as the first branch.
-    pub(super) fn overall(&self, branches: usize) -> (Vec<u8>, Vec<Branch>) {
-        let mut prefix = self.over_all_choices(if self.allows_blank { "bproof1" } else { "prove" });
+    /// The statement that the number of selections is allowed, or the vote is blank.
+    ///
+    /// If blank votes are allowed, the prefix is `bproof1|φ|credential|all choices|` and the first
+    /// branch is "is blank". Otherwise it is `prove|φ|credential|all choices|sum|`.
+    pub(super) fn overall(&self, branch_count: usize) -> Statement {
+        let mut prefix =
+            self.prefix_with_all_choices(if self.allows_blank { "bproof1" } else { "prove" });
         if !self.allows_blank {
             append(&mut prefix, [&self.sum]);
             prefix.push(b'|');
@@ -98,22 +108,22 @@ impl Statements {
 
         let blank = self.allows_blank.then_some(Branch { source: Source::Choice(0), value: 1 });
         let counts = (self.min..).map(|value| Branch { source: Source::Sum, value });
-        (prefix, blank.into_iter().chain(counts).take(branches).collect())
+        let branches = blank.into_iter().chain(counts).take(branch_count).collect();
+        Statement { prefix, branches }
     }
 
-    /// Not blank, or nothing chosen: `bproof0|φ|credential|all choices|`.
-    pub(super) fn blank(&self) -> (Vec<u8>, Vec<Branch>) {
-        let prefix = self.over_all_choices("bproof0");
-        (
-            prefix,
-            vec![
-                Branch { source: Source::Choice(0), value: 0 },
-                Branch { source: Source::Sum, value: 0 },
-            ],
-        )
+    /// The statement that a blank vote selects no answers. Its prefix is `bproof0|φ|credential|all
+    /// choices|`.
+    pub(super) fn blank(&self) -> Statement {
+        let prefix = self.prefix_with_all_choices("bproof0");
+        let branches = vec![
+            Branch { source: Source::Choice(0), value: 0 },
+            Branch { source: Source::Sum, value: 0 },
+        ];
+        Statement { prefix, branches }
     }
 
-    fn over_all_choices(&self, name: &str) -> Vec<u8> {
+    fn prefix_with_all_choices(&self, name: &str) -> Vec<u8> {
         let mut prefix = format!("{name}|{}|", self.scope).into_bytes();
         append(&mut prefix, &self.choices);
         prefix.push(b'|');
@@ -121,7 +131,7 @@ impl Statements {
     }
 }
 
-/// Appends the points' texts, separated by commas.
+/// Appends the points in hex, separated by commas.
 fn append<'a>(prefix: &mut Vec<u8>, ciphertexts: impl IntoIterator<Item = &'a EncodedCiphertext>) {
     for (index, encoding) in
         ciphertexts.into_iter().flat_map(EncodedCiphertext::encodings).enumerate()
@@ -144,7 +154,7 @@ pub(super) fn of_ballot<'b>(
     for (question, (answer, sum)) in ballot.answers.iter().zip(sums).enumerate() {
         let statements =
             Statements::new(election, question, &ballot.credential, &answer.choices, *sum);
-        let mut claim = |part, (prefix, branches), proofs| {
+        let mut claim = |part, Statement { prefix, branches }, proofs| {
             claims.push(Claim { place: Place { question, part }, prefix, branches, proofs });
         };
 

@@ -1,26 +1,31 @@
 //! Checks many ballots at once, with the help of eighth-point hints.
 //!
-//! A compact proof cannot be batched alone, because its hash needs each commitment. Beside the
-//! ballot a client may send hints, which are neither signed nor kept: for each point P below, the
-//! encoding of P/8. Hints for one question after another: alpha and beta of every choice; A and B
-//! of every branch of the individual proofs; of the overall proof; of the blank proof. Text: the
-//! 32-byte RFC 8032 strings one after another, in base64 (RFC 4648 section 4, with padding).
+//! Compact proofs cannot be batched on their own, because their hashes need every commitment. A
+//! client may therefore send hints with its ballot, which are neither signed nor stored. The hint
+//! for a point P is the encoding of P/8. For each question, the hints cover alpha and beta of every
+//! choice, then A and B of every branch of the individual, overall and blank proofs. The 32-byte
+//! RFC 8032 encodings are concatenated and sent as padded base64 (RFC 4648 section 4).
 //!
-//! Why eighths: 8H is in the subgroup of prime order whatever point H is, so no point needs a
-//! subgroup check of its own. A hint reveals nothing: anybody can multiply the public P by 1/8.
+//! Hints are eighths because 8H is in the prime-order subgroup for any point H, so no separate
+//! subgroup check is needed. A hint reveals nothing, since anyone can multiply the public P by 1/8.
 //!
-//! The check of a batch, step by step: (0) canonical JSON, this election, shape, hash; (1) each
-//! signature by itself; (2) P = 8H, and P's encoding must be the ballot's own text for alpha and
-//! beta; (3) sums of ciphertexts from these P; (4) every `Σ c_j = Hq(prefix ‖ A_0,B_0,…)` over the
-//! P's encodings; (5) with a fresh 128-bit weight for each equation `A_j − t_j·G − c_j·alpha = 0`
-//! and `B_j − t_j·y − c_j·(beta − M_j·G) = 0`, drawn after all hints are fixed, the weighted sum is
-//! the identity (Bellare, Garay, Rabin, EUROCRYPT 1998). A false equation survives with probability
-//! at most 2^-128. Nothing in this needs one key y for all equations, so the service puts ballots
-//! of several elections into one batch.
+//! A batch is checked in these steps:
 //!
-//! If the batch fails, each ballot is checked alone with its hints, and if that fails, compactly.
-//! Bad hints never decide about a ballot: a ballot is admitted here if and only if
-//! [`check`](super::check::check) admits it.
+//! 0. Check the canonical JSON, the election, the shape and the hash.
+//! 1. Verify each signature individually.
+//! 2. Compute P = 8H. For alpha and beta, P's encoding must match the ballot.
+//! 3. Sum the ciphertexts using these points.
+//! 4. Check every `Σ c_j = Hq(prefix ‖ A_0,B_0,…)` over their encodings.
+//! 5. Check that a randomly weighted sum of all equations is the identity.
+//!
+//! The equations are `A_j − t_j·G − c_j·alpha = 0` and `B_j − t_j·y − c_j·(beta − M_j·G) = 0`. Each
+//! gets a fresh 128-bit weight, drawn after all hints are fixed (Bellare, Garay, Rabin, EUROCRYPT
+//! 1998). A false equation passes with probability at most 2^-128. The equations need not share a
+//! key y, so the service batches ballots from several elections together.
+//!
+//! If the batch fails, each ballot is checked alone with its hints, and then without them if that
+//! fails too. Bad hints never affect the verdict. A ballot is accepted here if and only if
+//! [`check`](super::check::check) accepts it.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -40,17 +45,17 @@ use super::{Ballot, BallotFault, CheckedBallot, check_shape};
 use crate::credential::CredentialList;
 use crate::parameters::Election;
 
-/// A ballot's hints, in the order above.
+/// A ballot's hints, in the order given in the module documentation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Hints(pub(super) Vec<Encoding>);
 
-/// Why hints cannot be used. This never says anything about the ballot.
+/// Why hints cannot be used. The ballot itself may still be valid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum HintsFault {
     /// Not canonical base64 of 32-byte strings.
     #[error("not base64 of 32-byte strings")]
     Text,
-    /// Not one hint for each point.
+    /// The number of hints differs from the number of points.
     #[error("{found} instead of {expected} hints")]
     Count {
         /// Hints given.
@@ -94,11 +99,11 @@ impl Hints {
         let claims = claims::of_ballot(election, &ballot, &encode_sums(&points));
 
         let mut all = Vec::new();
-        for (question, own) in points.iter().enumerate() {
-            all.extend(own.choices.iter().flat_map(|c| [c.alpha, c.beta]));
-            let of_question = claims.iter().filter(|claim| claim.place.question == question);
+        for (question, answer) in points.iter().enumerate() {
+            all.extend(answer.choices.iter().flat_map(|c| [c.alpha, c.beta]));
+            let question_claims = claims.iter().filter(|claim| claim.place.question == question);
             let branches: Vec<_> =
-                of_question.flat_map(|claim| list_branches(claim, &points)).collect();
+                question_claims.flat_map(|claim| list_branches(claim, &points)).collect();
             all.extend(recompute(election.public_key(), &branches));
         }
 
@@ -108,7 +113,7 @@ impl Hints {
     }
 }
 
-// Released under this name.
+// An alias for backward compatibility.
 #[doc(hidden)]
 pub use HintedBallot as Hinted;
 
@@ -126,13 +131,15 @@ pub struct HintedBallot<'a> {
 pub struct Verdict {
     /// The same result, fault included, that the compact check gives.
     pub ballot: Result<CheckedBallot, BallotFault>,
-    /// Why the hints could not be used and the compact check decided.
+    /// An error if the hints were unusable and the compact check was used instead.
     pub hints: Result<(), HintsFault>,
 }
 
-/// Checks a batch of ballots with their hints. `credentials` saves the check of listed points,
-/// which was done when the list was read; unlisted credentials are checked too, so the list may be
-/// empty. `rng` gives the weights: the operating system's generator in production.
+/// Checks a batch of ballots using their hints.
+///
+/// Points listed in `credentials` have already been validated and are not checked again. Unlisted
+/// credentials are validated here, so the list may be empty. `rng` supplies the weights, and is the
+/// operating system's generator in production.
 pub fn check_batch<R: CryptoRng + ?Sized>(
     election: &Election,
     credentials: &CredentialList,
@@ -176,13 +183,13 @@ pub struct Submission<'a> {
     pub election: &'a Election,
     pub credentials: &'a CredentialList,
     pub hinted: HintedBallot<'a>,
-    /// What [`Ballot::parse`] made of its bytes.
+    /// The result of [`Ballot::parse`] on the ballot's bytes.
     pub parsed: &'a Ballot,
 }
 
-/// The verdicts of [`check_batch`] on each ballot and on its hints, without the ciphertexts as
-/// points: the service stores only bytes, and converting the points would cost it much time. The
-/// ballots may belong to different elections.
+/// Like [`check_batch`], but returns only the verdicts on each ballot and its hints. The service
+/// stores only bytes, so this skips the costly conversion of ciphertexts to points. The ballots may
+/// belong to different elections.
 #[cfg(feature = "service")]
 #[doc(hidden)]
 pub fn admit_batch<R: CryptoRng + ?Sized>(
@@ -211,8 +218,14 @@ fn check_submissions<R: CryptoRng + ?Sized>(
     batch: &[Submission<'_>],
     rng: &mut R,
 ) -> Vec<Result<(), EarlyExit>> {
-    let prepared = batch.iter().map(|one| {
-        prepare_ballot(arithmetic, one.election, one.credentials, &one.hinted, one.parsed)
+    let prepared = batch.iter().map(|submission| {
+        prepare_ballot(
+            arithmetic,
+            submission.election,
+            submission.credentials,
+            &submission.hinted,
+            submission.parsed,
+        )
     });
     check_equations(arithmetic, prepared.collect(), rng, |_| Ok(()))
 }
@@ -254,29 +267,29 @@ struct PreparedBallot<A: Arithmetic> {
 struct PreparedAnswer<A: Arithmetic> {
     /// Alpha and beta of each choice.
     choices: Vec<[A::Point; 2]>,
-    /// Their hints.
+    /// The hints for `choices`.
     eighths: Vec<[Encoding; 2]>,
     /// Index of the first choice that is an answer: 1 if "blank" comes first, otherwise 0.
     first_answer: usize,
 }
 
-/// A branch: two equations about its commitments.
+/// A proof branch, which contributes one equation for each of its two commitments.
 struct Equation {
     question: usize,
     branch: Branch,
     proof: Proof,
 }
 
-/// Why a ballot leaves the batch before the equations.
+/// Why a ballot was removed from the batch.
 enum EarlyExit {
     /// The compact check would refuse it for the same reason.
     Ballot(BallotFault),
-    /// Nothing is known about the ballot yet.
+    /// The hints are unusable, so the ballot's validity is still unknown.
     Hints(HintsFault),
 }
 
 impl EarlyExit {
-    /// The verdict, by the compact check if the hints were at fault.
+    /// Returns the verdict, falling back to the compact check if the hints were unusable.
     fn decide(
         self,
         election: &Election,
@@ -330,12 +343,12 @@ fn prepare_ballot<A: Arithmetic>(
     let mut commitments = Vec::with_capacity(expected);
     for (answer, asked) in ballot.answers.iter().zip(&election.parameters().questions) {
         let all = ..hint_count(answer);
-        let of_choices = ..answer.choices.len().saturating_mul(2);
+        let choice_range = ..answer.choices.len().saturating_mul(2);
         let (mut points, mut hints) =
             points.split_off(all).zip(hints.split_off(all)).ok_or(HintsFault::Proofs)?;
         let (choices, eighths) = points
-            .split_off(of_choices)
-            .zip(hints.split_off(of_choices))
+            .split_off(choice_range)
+            .zip(hints.split_off(choice_range))
             .ok_or(HintsFault::Proofs)?;
 
         let choices = choices.as_chunks().0.to_vec();
@@ -348,7 +361,7 @@ fn prepare_ballot<A: Arithmetic>(
         commitments.extend_from_slice(points);
     }
 
-    // One inversion for all encodings: commitments, sums, ciphertexts.
+    // Encode commitments, sums and ciphertexts together so that they share one field inversion.
     let sums: Vec<A::Point> = answers.iter().flat_map(|answer| answer.sum(arithmetic)).collect();
     let mut all = [commitments.as_slice(), &sums].concat();
     all.extend(answers.iter().flat_map(|answer| answer.choices.as_flattened()));
@@ -418,14 +431,16 @@ impl<A: Arithmetic> PreparedBallot<A> {
             |point, eighth| arithmetic.export(point, eighth).map_err(|_| HintsFault::Ciphertexts);
         let mut choices = Vec::with_capacity(self.answers.len());
         for answer in &self.answers {
-            let mut own = Vec::with_capacity(answer.choices.len());
-            for ([alpha, beta], [of_alpha, of_beta]) in answer.choices.iter().zip(&answer.eighths) {
-                own.push(Ciphertext {
-                    alpha: export(alpha, of_alpha)?,
-                    beta: export(beta, of_beta)?,
+            let mut ciphertexts = Vec::with_capacity(answer.choices.len());
+            for ([alpha, beta], [alpha_hint, beta_hint]) in
+                answer.choices.iter().zip(&answer.eighths)
+            {
+                ciphertexts.push(Ciphertext {
+                    alpha: export(alpha, alpha_hint)?,
+                    beta: export(beta, beta_hint)?,
                 });
             }
-            choices.push(own);
+            choices.push(ciphertexts);
         }
         Ok(CheckedBallot { credential: self.credential, digest: self.digest, choices })
     }
@@ -438,17 +453,17 @@ fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(
     rng: &mut R,
 ) -> bool {
     let mut terms: Vec<(Scalar, &A::Point)> = Vec::new();
-    // The generator and the keys are on the other side of the equation: each key, its coefficient,
-    // and that of the generator.
+    // The keys and the generator form the right-hand side. Each entry holds a key, its coefficient
+    // and the generator's coefficient.
     let mut keys: Vec<(Point, Scalar, Scalar)> = Vec::new();
     for ballot in ballots {
-        // Neighbours with the same key share one multiplication.
+        // Consecutive ballots with the same key share one multiplication.
         let (key, mut key_coefficient, mut generator_coefficient) = keys
             .pop_if(|(key, ..)| *key == ballot.key)
             .unwrap_or((ballot.key, Scalar::ZERO, Scalar::ZERO));
 
-        // Coefficients of alpha and beta: of each choice, and of the sum, which in the end is added
-        // to every choice in it.
+        // Accumulate the alpha and beta coefficients for each choice and each sum. A sum's
+        // coefficients are added to those of its choices afterwards.
         let choices =
             ballot.answers.iter().map(|answer| vec![[Scalar::ZERO; 2]; answer.choices.len()]);
         let mut choice_coefficients: Vec<Vec<[Scalar; 2]>> = choices.collect();

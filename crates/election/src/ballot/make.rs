@@ -1,4 +1,4 @@
-//! Makes a ballot: encrypts and proves the choices (sealing), then signs.
+//! Creates a ballot by sealing the choices (encrypting them with proofs) and then signing.
 
 use rand_core::CryptoRng;
 use yepiao_crypto::elgamal::Ciphertext;
@@ -8,7 +8,7 @@ use yepiao_crypto::seed::Seed;
 use yepiao_crypto::signature;
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
-use super::claims::{Branch, Source, Statements};
+use super::claims::{Branch, Source, Statement, Statements};
 use super::randomness::Randomness;
 use super::{Answer, Ballot, Signature, Unsigned};
 use crate::json::JsonFault;
@@ -72,7 +72,7 @@ pub enum SealFault {
     Json(#[from] JsonFault),
 }
 
-// Released under this name.
+// An alias for backward compatibility.
 #[doc(hidden)]
 pub use SealedBallot as Sealed;
 
@@ -198,17 +198,16 @@ impl<'e> Sealer<'e> {
                 excess: Zeroizing::new(Scalar::from(encrypted) - Scalar::from(branch.value)),
             }
         };
-        let prove =
-            |(prefix, branches): (Vec<u8>, Vec<Branch>), true_branch: usize, kind, answer| {
-                let secrets: Vec<Secret> = branches.iter().map(secret_of).collect();
-                proof::prove(
-                    &self.y,
-                    &prefix,
-                    &secrets,
-                    true_branch,
-                    &mut randomness.of_proof(kind, answer),
-                )
-            };
+        let prove = |statement: Statement, true_branch: usize, kind, answer| {
+            let secrets: Vec<Secret> = statement.branches.iter().map(secret_of).collect();
+            proof::prove(
+                &self.y,
+                &statement.prefix,
+                &secrets,
+                true_branch,
+                &mut randomness.of_proof(kind, answer),
+            )
+        };
 
         let index = |number: u64| usize::try_from(number).unwrap_or(usize::MAX);
         let is_blank = asked.allows_blank() && plaintext.first() == Some(&1);

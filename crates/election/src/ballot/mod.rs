@@ -1,9 +1,9 @@
 //! Ballots: the JSON that a voter's browser sends, how it is made and how it is checked.
 //!
-//! Why there are two ways of checking: a ballot's JSON holds challenges and responses only (compact
-//! proofs), so each commitment has to be recomputed by itself ([`check`]). With hints beside the
-//! ballot ([`hints`]) all equations of many ballots become one sum. Both use the same list of
-//! claims (`claims`) and admit exactly the same ballots; a property test checks that.
+//! There are two ways to check a ballot. Its JSON holds only challenges and responses (compact
+//! proofs), so [`check`] recomputes each commitment separately. If the client also sends [`hints`],
+//! the equations of many ballots can be combined into one sum. Both methods use the same list of
+//! claims, and a property test checks that they accept exactly the same ballots.
 //!
 //! A ciphertext whose alpha is the identity is rejected, here and therefore in the audit. It is a
 //! well-formed encryption with randomness 0, so anyone can read it. The independent tool accepts
@@ -29,13 +29,13 @@ use yepiao_crypto::proof::Proof;
 use super::json::{self, JsonFault};
 use super::parameters::Election;
 
-/// A signed ballot, fields in the order they are written.
+/// A signed ballot. The fields are in serialisation order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Ballot {
     /// uuid of the election.
     pub election_uuid: String,
-    /// φ of the election.
+    /// The election's fingerprint φ.
     pub election_hash: String,
     /// The voter's public credential.
     pub credential: Encoding,
@@ -51,7 +51,7 @@ pub struct Ballot {
 pub struct Answer {
     /// Encryptions of 0 or 1: "blank" first where the question allows it, then one for each answer.
     pub choices: Vec<EncodedCiphertext>,
-    /// For each choice: it encrypts 0 or 1.
+    /// For each choice, a proof that it encrypts 0 or 1.
     pub individual_proofs: Vec<Vec<Proof>>,
     /// Proves that the number of selected answers is within the allowed range.
     pub overall_proof: Vec<Proof>,
@@ -71,7 +71,7 @@ pub struct Signature {
     pub proof: Proof,
 }
 
-/// A ballot without its signature: what "cast or check" rebuilds byte for byte.
+/// A ballot without its signature. The "cast or check" audit rebuilds this byte for byte.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Unsigned<'a> {
     election_uuid: &'a str,
@@ -120,7 +120,7 @@ impl Ballot {
     }
 }
 
-/// A ballot's tracker 查票码: SHA-256 of its bytes in base64.
+/// Returns a ballot's tracker (查票码), which is its SHA-256 in base64.
 pub fn tracker(bytes: &[u8]) -> String {
     Digest::of(bytes).to_base64()
 }
@@ -132,7 +132,7 @@ pub enum Part {
     Individual(usize),
     /// The proof that the number of answers is allowed.
     Overall,
-    /// The proof that blank excludes answers.
+    /// The proof that a blank vote selects no answers.
     Blank,
 }
 
@@ -184,7 +184,7 @@ pub enum BallotFault {
         question: usize,
         /// Ciphertexts in the ballot.
         found: usize,
-        /// Ciphertexts wanted.
+        /// Ciphertexts expected.
         expected: usize,
     },
     /// A proof is missing or superfluous, or has the wrong number of branches.
@@ -228,7 +228,7 @@ pub enum BallotFault {
     Signature,
 }
 
-// Released under this name.
+// An alias for backward compatibility.
 #[doc(hidden)]
 pub use CheckedBallot as Checked;
 
@@ -239,12 +239,12 @@ pub struct CheckedBallot {
     pub credential: Encoding,
     /// SHA-256 of the bytes that were checked.
     pub digest: Digest,
-    /// The ciphertexts of each question, "blank" first where it is possible.
+    /// The ciphertexts for each question, starting with "blank" if it is allowed.
     pub choices: Vec<Vec<Ciphertext>>,
 }
 
-/// Checks the election and the number of parts, in the order of the fields: everything that needs
-/// no arithmetic on points.
+/// Runs the checks that need no curve arithmetic, in field order: the election's identifiers and
+/// the number of answers, choices and proofs.
 fn check_shape(election: &Election, ballot: &Ballot) -> Result<(), BallotFault> {
     let parameters = election.parameters();
     if ballot.election_uuid != parameters.uuid {

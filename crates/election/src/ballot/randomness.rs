@@ -1,12 +1,14 @@
-//! All randomness of a sealed ballot from one seed, so that "cast or check" can rebuild it byte for
-//! byte.
+//! Derives all of a sealed ballot's randomness from one seed, so that "cast or check" can rebuild
+//! the ballot byte for byte.
 //!
-//! Each value is HKDF-SHA-512 of the seed with info
-//! `yepiao/ballot/v1|φ|credential|question|answer|role|branch`: question, answer and branch are
-//! decimal indices, 0 where they do not apply. Roles: `r` of the encryption; `individual-c`,
-//! `individual-t`, `individual-w` of the 0/1 proofs, likewise `overall-…` and `blank-…`: simulated
-//! challenge, simulated response, commitment nonce of the true branch. The signature's nonce never
-//! comes from here: it is always fresh.
+//! Each value is HKDF-SHA-512 of the seed with the info string
+//! `yepiao/ballot/v1|φ|credential|question|answer|role|branch`. The question, answer and branch are
+//! decimal indices, or 0 where they do not apply.
+//!
+//! The role is `r` for encryption. The 0/1 proofs use `individual-c` (simulated challenge),
+//! `individual-t` (simulated response) and `individual-w` (the true branch's commitment nonce). The
+//! other proofs use `overall-…` and `blank-…` in the same way. The signature's nonce is always
+//! generated fresh, never derived from the seed.
 
 use yepiao_crypto::group::Scalar;
 use yepiao_crypto::proof::Nonces;
@@ -30,7 +32,7 @@ impl<'a> Randomness<'a> {
         Self { seed, scope: format!("yepiao/ballot/v1|{phi}|{credential}|{question}|") }
     }
 
-    /// r of the choice with this index.
+    /// The encryption randomness r for the choice at this index.
     pub(super) fn encryption(&self, choice: usize) -> Zeroizing<Scalar> {
         self.draw(choice, "r", 0)
     }

@@ -1,10 +1,10 @@
 //! Parses a ballot's canonical text in one pass.
 //!
-//! Why not only [`json`](crate::json), which parses any JSON and then writes it again to compare:
-//! that takes three times as long, a fifteenth of the check of a ballot in a batch. Here every byte
-//! is either a fixed literal or part of a value with one text, so only canonical bytes are
-//! accepted. If this parser returns nothing, `json` decides and names the fault; a property test
-//! and a fuzz target check that both agree.
+//! The general [`json`](crate::json) parser re-serialises its input to check that it is canonical.
+//! That takes three times as long, or a fifteenth of the time to verify a ballot in a batch. Here
+//! every byte is either a fixed literal or part of a value with a unique encoding, so only
+//! canonical input is accepted. If this parser fails, the caller falls back to `json`, which
+//! reports any fault. A property test and a fuzz target check that the two agree.
 
 use yepiao_crypto::elgamal::EncodedCiphertext;
 use yepiao_crypto::group::{Encoding, Scalar};
@@ -12,7 +12,7 @@ use yepiao_crypto::proof::Proof;
 
 use super::{Answer, Ballot, Signature};
 
-/// The ballot, or `None` unless `bytes` are its canonical text.
+/// Parses a ballot. Returns `None` if `bytes` are not canonical.
 pub(super) fn ballot(bytes: &[u8]) -> Option<Ballot> {
     let mut scan = Scan(bytes);
     scan.literal(r#"{"election_uuid":"#)?;
@@ -23,11 +23,13 @@ pub(super) fn ballot(bytes: &[u8]) -> Option<Ballot> {
     let credential = scan.point()?;
     scan.literal(r#","answers":"#)?;
     let answers = scan.list(Scan::answer)?;
+
     scan.literal(r#","signature":{"hash":"#)?;
     let hash = scan.text()?.to_owned();
     scan.literal(r#","proof":"#)?;
     let signature = Signature { hash, proof: scan.proof()? };
     scan.literal("}}")?;
+
     scan.0.is_empty().then_some(Ballot {
         election_uuid,
         election_hash,
@@ -46,15 +48,15 @@ impl<'a> Scan<'a> {
         Some(())
     }
 
-    /// A text in quotation marks, of printable ASCII without a backslash: anything else would have
-    /// to be unescaped or might have been escaped, and is left to the other parser.
+    /// Reads a quoted string of printable ASCII without backslashes. Any other string may involve
+    /// escaping, so it is left to the general parser.
     fn text(&mut self) -> Option<&'a str> {
         self.quoted()
             .filter(|text| text.bytes().all(|byte| matches!(byte, b' '..=b'~') && byte != b'\\'))
     }
 
-    /// Whatever stands between two quotation marks. Points and scalars refuse every character but
-    /// their digits.
+    /// Reads the raw text between two quotation marks. The point and scalar parsers reject any
+    /// character that is not a digit.
     fn quoted(&mut self) -> Option<&'a str> {
         self.literal("\"")?;
         let (text, rest) = self.0.split_at_checked(memchr::memchr(b'"', self.0)?)?;
@@ -71,13 +73,14 @@ impl<'a> Scan<'a> {
         self.quoted()?.parse().ok()
     }
 
-    /// `[]`, or items with commas between.
+    /// Reads a JSON array, which may be empty.
     fn list<T>(&mut self, mut item: impl FnMut(&mut Self) -> Option<T>) -> Option<Vec<T>> {
         let mut items = Vec::new();
         self.literal("[")?;
         if self.literal("]").is_some() {
             return Some(items);
         }
+
         loop {
             items.push(item(self)?);
             if self.literal(",").is_none() {
@@ -112,6 +115,7 @@ impl<'a> Scan<'a> {
         let individual_proofs = self.list(|scan| scan.list(Self::proof))?;
         self.literal(r#","overall_proof":"#)?;
         let overall_proof = self.list(Self::proof)?;
+
         let blank = self.literal(r#","blank_proof":"#).is_some();
         let blank_proof = if blank { Some(self.list(Self::proof)?) } else { None };
         self.literal("}")?;

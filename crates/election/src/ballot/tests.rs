@@ -1,4 +1,4 @@
-//! Ballots of every kind of question, made and checked in both ways.
+//! Creates ballots for every kind of question and checks them with and without hints.
 
 use chacha20::ChaCha20Rng;
 use proptest::prelude::*;
@@ -30,9 +30,11 @@ pub(super) fn election(questions: &[Question]) -> Election {
 
 pub(super) fn election_with_key(questions: &[Question], secret_key: u64) -> Election {
     let json = serde_json::json!(questions).to_string();
-    // serde_json's own map sorts keys: the questions are written by their type.
+    // `serde_json::Value` sorts its keys, so serialise the structs directly to preserve field
+    // order.
     let questions = String::from_utf8(json::to_canonical(&questions).unwrap()).unwrap();
     assert_eq!(json.len(), questions.len());
+
     let key = Point::generator_times(&Scalar::from(secret_key)).encode();
     let text = format!(
         r#"{{"version":1,"description":"d","name":"n","group":"Ed25519","public_key":"{key}","questions":{questions},"uuid":"o3JHbEwRLoXJh1"}}"#
@@ -54,7 +56,7 @@ fn marks(answers: usize, chosen: usize) -> Selection {
 }
 
 #[test]
-fn every_permitted_choice_on_every_kind_of_question_is_admitted() {
+fn valid_selections_are_accepted_for_every_question_type() {
     for (answers, blank, min, max) in [
         (2, None, 0, 1),
         (1, None, 1, 1),
@@ -70,6 +72,7 @@ fn every_permitted_choice_on_every_kind_of_question_is_admitted() {
         for (selection, seed) in counted.chain(blank).zip(1..) {
             let ballot = cast(&election, &[selection, marks(1, 1)], seed);
             let checked = check(&election, &ballot).unwrap();
+
             let hints = Hints::of_ballot(&election, &ballot).unwrap().to_text();
             let hinted = HintedBallot { ballot: &ballot, hints: &hints };
             let verdicts = check_batch(
@@ -90,6 +93,7 @@ fn choices_that_are_not_permitted_cannot_be_sealed() {
     let seal = |selections: &[Selection]| {
         sealer.seal(&Point::generator(), selections, Seed::new([0; 32])).unwrap_err()
     };
+
     assert_eq!(seal(&[]), SealFault::QuestionCount { found: 0, expected: 2 });
     assert_eq!(
         seal(&[marks(2, 1), marks(2, 1)]),
@@ -118,23 +122,25 @@ fn only_the_same_seed_and_choices_reproduce_a_ballot() {
         sealer.seal(&Point::generator(), &[marks(3, chosen)], Seed::new([seed; 32])).unwrap()
     };
     let hash = |sealed: &make::SealedBallot| sealed.unsigned().hash().unwrap();
+
     assert_eq!(hash(&seal(1, 5)), hash(&seal(1, 5)));
     assert_ne!(hash(&seal(1, 5)), hash(&seal(2, 5)));
     assert_ne!(hash(&seal(1, 5)), hash(&seal(1, 6)));
     assert_eq!(format!("{:?} {:?}", Seed::new([7; 32]), marks(3, 1)), "Seed(…) Selection(…)");
 }
 
-/// What somebody may do to a ballot and its hints.
+/// A way to tamper with a ballot or its hints.
 #[derive(Debug, Clone)]
 enum Fault {
     None,
-    /// Any byte of the ballot becomes another.
+    /// One byte of the ballot is replaced.
     BallotByte(usize, u8),
-    /// Any bit of the hints.
+    /// One bit of the hints is flipped.
     HintBit(usize, u8),
-    /// A point of order 2 is added to a hint: eight times it is gone, so this hint is still good.
+    /// A point of order 2 is added to a hint. Multiplying by eight removes it, so the hint stays
+    /// valid.
     HintTorsion(usize),
-    /// Two hints change places.
+    /// Two hints are swapped.
     HintsSwapped(usize, usize),
     /// A hint is missing.
     HintMissing,
@@ -180,7 +186,7 @@ fn sign_again(ballot: &mut Ballot, seed: u8) -> Vec<u8> {
     json::to_canonical(ballot).unwrap()
 }
 
-fn spoil(
+fn tamper(
     election: &Election,
     good: &[u8],
     other_hints: &Hints,
@@ -190,6 +196,7 @@ fn spoil(
     let mut ballot = good.to_vec();
     let mut hints = Hints::of_ballot(election, good).unwrap();
     let count = hints.0.len();
+
     match fault {
         Fault::None => {}
         Fault::BallotByte(at, byte) => {
@@ -255,10 +262,11 @@ fn spoil(
             hints = Hints::of_ballot(election, &ballot).unwrap();
         }
     }
+
     (ballot, hints.to_text())
 }
 
-/// Elections that differ in every way a claim can: blank or not, wide ranges, single answers.
+/// Generates questions with and without blank votes, with wide ranges and with single answers.
 fn shapes() -> impl Strategy<Value = Vec<Question>> {
     prop_oneof![
         Just(vec![question(2, Some(true), 1, 1), question(1, None, 0, 1)]),
@@ -268,7 +276,7 @@ fn shapes() -> impl Strategy<Value = Vec<Question>> {
     ]
 }
 
-/// `min` answers of each question, or all blank.
+/// Selects `min` answers (at least one) per question, or votes blank if requested and allowed.
 fn vote(questions: &[Question], blank: bool) -> Vec<Selection> {
     let select = |q: &Question| {
         if blank && q.allows_blank() {
@@ -283,7 +291,7 @@ fn vote(questions: &[Question], blank: bool) -> Vec<Selection> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(96))]
     #[test]
-    fn a_batch_admits_exactly_what_the_compact_check_admits(
+    fn batch_check_agrees_with_the_compact_check(
         questions in shapes(),
         faults in prop::collection::vec((fault(), any::<bool>()), 1..6),
         weights: [u8; 32],
@@ -292,17 +300,19 @@ proptest! {
         let election = election(&questions);
         let other = cast(&election, &vote(&questions, true), 200);
         let other_hints = Hints::of_ballot(&election, &other).unwrap();
-        let spoiled: Vec<_> = faults.iter().zip(1..).map(|((fault, blank), seed)| {
+        let tampered: Vec<_> = faults.iter().zip(1..).map(|((fault, blank), seed)| {
             let good = cast(&election, &vote(&questions, *blank), seed);
-            spoil(&election, &good, &other_hints, seed, fault)
+            tamper(&election, &good, &other_hints, seed, fault)
         }).collect();
-        let batch: Vec<_> = spoiled.iter().map(
+        let batch: Vec<_> = tampered.iter().map(
             |(ballot, hints)| HintedBallot { ballot, hints }
         ).collect();
+
         let entries = if listed {
             vec![(Ballot::parse(&other).unwrap().credential, 1)]
         } else { Vec::new() };
         let (credentials, _) = CredentialList::parse(&CredentialList::to_json(&entries).unwrap());
+
         let verdicts = check_batch(
             &election,
             &credentials,
@@ -311,6 +321,7 @@ proptest! {
         );
         let ballots: Vec<_> = batch.iter().map(|hinted| hinted.ballot).collect();
         let together = check_all(&election, &credentials, &ballots);
+
         #[cfg(feature = "service")]
         {
             let parse = |(hinted, verdict): (&HintedBallot<'_>, &hints::Verdict)| {
@@ -329,6 +340,7 @@ proptest! {
                 expected
             );
         }
+
         if let Some(vectors) = detect_vectors() {
             prop_assert_eq!(
                 &check_batch_with(
@@ -342,6 +354,7 @@ proptest! {
             );
             prop_assert_eq!(&check_all_with(vectors, &election, &credentials, &ballots), &together);
         }
+
         prop_assert!(together.iter().eq(verdicts.iter().map(|verdict| &verdict.ballot)));
         for ((hinted, verdict), (fault, _)) in batch.iter().zip(verdicts).zip(&faults) {
             prop_assert_eq!(
@@ -372,12 +385,12 @@ proptest! {
     }
 }
 
-/// 400 points, so that their order is checked together.
+/// Uses 400 points, which is enough to trigger the batched subgroup check.
 #[test]
 fn batch_identifies_a_point_outside_the_subgroup() {
     let election = election(&[question(20, None, 0, 1)]);
     let mut ballots: Vec<_> = (0..10).map(|seed| cast(&election, &[marks(20, 1)], seed)).collect();
-    let judge = |ballots: &[Vec<u8>]| {
+    let verify = |ballots: &[Vec<u8>]| {
         check_all(
             &election,
             &CredentialList::default(),
@@ -386,17 +399,18 @@ fn batch_identifies_a_point_outside_the_subgroup() {
     };
     let mut expected: Vec<_> =
         ballots.iter().map(|ballot| Ok(check(&election, ballot).unwrap())).collect();
-    assert_eq!(judge(&ballots), expected);
-    let mut spoiled = Ballot::parse(&ballots[6]).unwrap();
-    // y = 0: of order 4.
-    spoiled.answers[0].choices[13].beta = Encoding::from_bytes([0; 32]);
-    ballots[6] = sign_again(&mut spoiled, 6);
+    assert_eq!(verify(&ballots), expected);
+
+    let mut tampered = Ballot::parse(&ballots[6]).unwrap();
+    // The point with y = 0 has order 4.
+    tampered.answers[0].choices[13].beta = Encoding::from_bytes([0; 32]);
+    ballots[6] = sign_again(&mut tampered, 6);
     expected[6] =
         Err(BallotFault::Ciphertext { question: 0, choice: 13, fault: NotAPoint::NotPrimeOrder });
-    assert_eq!(judge(&ballots), expected);
+    assert_eq!(verify(&ballots), expected);
 }
 
-/// More ballots than are checked together, and one that leaves its group before the proofs.
+/// The ballots span two batches, and one is rejected before its proofs are checked.
 #[test]
 fn batch_attributes_an_invalid_proof_to_the_right_ballot() {
     let election = election(&[question(3, Some(true), 1, 2)]);
@@ -406,8 +420,9 @@ fn batch_attributes_an_invalid_proof_to_the_right_ballot() {
         [(2, Fault::NotHidden(0)), (5, Fault::FalseProof(1)), (10, Fault::FalseProof(3))]
     {
         ballots[usize::from(at)] =
-            spoil(&election, &ballots[usize::from(at)], &hints, at, &fault).0;
+            tamper(&election, &ballots[usize::from(at)], &hints, at, &fault).0;
     }
+
     let ballots: Vec<_> = ballots.iter().map(Vec::as_slice).collect();
     let expected: Vec<_> = ballots.iter().map(|ballot| check(&election, ballot)).collect();
     assert_eq!((0..12).filter(|at| expected[*at].is_err()).collect::<Vec<_>>(), [2, 5, 10]);
@@ -420,18 +435,19 @@ fn batch_attributes_an_invalid_proof_to_the_right_ballot() {
     }
 }
 
-/// Once the identity as eight times a hint was taken for the ballot's own alpha, and a valid ballot
-/// refused.
+/// Regression test: when eight times a hint was the identity, it was mistaken for the ballot's
+/// alpha, and a valid ballot was rejected.
 #[test]
-fn hints_of_small_order_do_not_spoil_a_ballot() {
+fn small_order_hints_do_not_invalidate_a_ballot() {
     let election = election(&[question(1, Some(true), 0, 1)]);
     let ballot = cast(&election, &[marks(1, 1)], 1);
     let good = Hints::of_ballot(&election, &ballot).unwrap();
-    // y = 0, 1, −1 and the two of order 8, with either sign.
+
+    // The small-order points with y = 0, 1 and −1, and one of order 8, each with both signs.
     let order_8 = "7a03ac9277fdc74ec6cc392cfa53202a0f67100d760b3cba4fd84d3d706a17c7";
-    let smalls =
+    let small_order_points =
         ["00", "01", "7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec", order_8];
-    for small in smalls.map(|text| format!("{text:0>64}")) {
+    for small in small_order_points.map(|text| format!("{text:0>64}")) {
         for sign in [0, 0x80] {
             let mut bytes = *small.parse::<Encoding>().unwrap().as_bytes();
             bytes[31] ^= sign;
@@ -471,9 +487,10 @@ proptest! {
                 _ => drop(bytes.remove(at)),
             }
         }
+
         let slow: Option<Ballot> = json::from_canonical(&bytes).ok();
-        // What it leaves to the other parser is odd text in the three fields that must equal a
-        // known one anyway.
+        // The fast parser skips ballots with unusual characters in these three fields, which must
+        // match known values anyway.
         let plain = |b: &Ballot| [&b.election_uuid, &b.election_hash, &b.signature.hash].iter().all(
             |t| t.bytes().all(|b| matches!(b, b' '..=b'~') && b != b'"' && b != b'\\')
         );

@@ -4,12 +4,12 @@ use serde_json::{Map, Value};
 
 use crate::json::shown;
 
-/// The first field, in canonical order, in which a certificate is not the one that follows from the
+/// The first field, in canonical order, where a certificate differs from the one computed from the
 /// record.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{path}: the record says {expected}, the certificate {found}")]
 pub struct Difference {
-    /// Where, e.g. `items[0].options[1].paper.people`; `.` is the whole.
+    /// The field's path, such as `items[0].options[1].paper.people`, or `.` for the root.
     pub path: String,
     /// The value that follows from the record, shortened.
     pub expected: String,
@@ -17,53 +17,57 @@ pub struct Difference {
     pub found: String,
 }
 
-/// For each field of the whole object, the first place in which `found` differs from `expected`. It
-/// descends as deep as `expected` does.
-pub(super) fn each(expected: &Value, found: &Value) -> Vec<Difference> {
-    let (Value::Object(own), Value::Object(other)) = (expected, found) else {
-        return at("", expected, found).into_iter().collect();
+/// Returns the first difference within each top-level field. Recursion is bounded by the depth of
+/// `expected`.
+pub(super) fn differences_by_field(expected: &Value, found: &Value) -> Vec<Difference> {
+    let (Value::Object(left), Value::Object(right)) = (expected, found) else {
+        return first_difference("", expected, found).into_iter().collect();
     };
-    names(own, other)
+    names(left, right)
         .into_iter()
-        .filter_map(|name| within(&shown(name), own.get(name), other.get(name)))
+        .filter_map(|name| compare_optional(&shown(name), left.get(name), right.get(name)))
         .collect()
 }
 
-/// The names of both, in canonical order.
-fn names<'v>(own: &'v Map<String, Value>, other: &'v Map<String, Value>) -> Vec<&'v String> {
-    let mut names: Vec<&String> = own.keys().chain(other.keys()).collect();
+/// The union of both objects' keys, in canonical order.
+fn names<'v>(left: &'v Map<String, Value>, right: &'v Map<String, Value>) -> Vec<&'v String> {
+    let mut names: Vec<&String> = left.keys().chain(right.keys()).collect();
     names.sort_by(|a, b| a.encode_utf16().cmp(b.encode_utf16()));
     names.dedup();
     names
 }
 
-fn at(path: &str, expected: &Value, found: &Value) -> Option<Difference> {
+fn first_difference(path: &str, expected: &Value, found: &Value) -> Option<Difference> {
     match (expected, found) {
-        (Value::Object(own), Value::Object(other)) => {
-            names(own, other).into_iter().find_map(|name| {
+        (Value::Object(left), Value::Object(right)) => {
+            names(left, right).into_iter().find_map(|name| {
                 let path =
                     if path.is_empty() { shown(name) } else { format!("{path}.{}", shown(name)) };
-                within(&path, own.get(name), other.get(name))
+                compare_optional(&path, left.get(name), right.get(name))
             })
         }
-        (Value::Array(own), Value::Array(other)) => {
-            let longest = own.len().max(other.len());
+        (Value::Array(left), Value::Array(right)) => {
+            let longest = left.len().max(right.len());
             (0..longest).find_map(|index| {
-                within(&format!("{path}[{index}]"), own.get(index), other.get(index))
+                compare_optional(&format!("{path}[{index}]"), left.get(index), right.get(index))
             })
         }
-        _ => within(path, Some(expected), Some(found)),
+        _ => compare_optional(path, Some(expected), Some(found)),
     }
 }
 
-/// Either may be missing.
-fn within(path: &str, expected: Option<&Value>, found: Option<&Value>) -> Option<Difference> {
+/// Compares two values, either of which may be missing.
+fn compare_optional(
+    path: &str,
+    expected: Option<&Value>,
+    found: Option<&Value>,
+) -> Option<Difference> {
     match (expected, found) {
         (Some(expected), Some(found)) if expected == found => None,
         (Some(expected @ (Value::Object(_) | Value::Array(_))), Some(found))
             if same_kind(expected, found) =>
         {
-            at(path, expected, found)
+            first_difference(path, expected, found)
         }
         _ => {
             let text = |value: Option<&Value>| {

@@ -1,4 +1,4 @@
-//! The fields of a certificate. All weights are people and 0.01 m²; positions count from 0.
+//! The fields of a certificate. Areas are in units of 0.01 m², and positions are zero-based.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::weight::Weight;
 /// The payload of a certificate.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Certificate {
-    /// φ of the election.
+    /// The election's fingerprint φ.
     pub phi: String,
     /// The poll's uuid.
     pub uuid: String,
@@ -23,125 +23,124 @@ pub struct Certificate {
     pub files: BTreeMap<String, Digest>,
     /// SHA-256 of `rules.toml`.
     pub rules: Digest,
-    /// Who could vote, under both readings of the parking rule.
+    /// The size of the electorate, with and without parking spaces.
     pub roll: roll::Totals,
-    /// Who took part, by channel.
+    /// The turnout by channel.
     pub participation: Participation,
     /// The outcome of each item, in the order of the package.
     pub items: Vec<ItemResult>,
-    /// The log at the close: up to the sheet of the paper ballots, as the trustees signed it
-    /// (protocol.md Part I, 7).
+    /// The closing checkpoint that the trustees signed. It covers the log up to the paper tally
+    /// sheet (protocol.md Part I, 7).
     pub checkpoint: Head,
 }
 
-/// Head of a log.
+/// A log checkpoint.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Head {
-    /// Leaves.
+    /// The number of leaves.
     pub size: u64,
-    /// Root of the tree over them.
+    /// The Merkle root.
     pub root: Digest,
 }
 
-/// An item decided. `type` is `committee` or `matter`.
+/// The result of an agenda item. `type` is `committee` or `matter`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum ItemResult {
     /// An election.
     Committee(CommitteeResult),
-    /// A matter.
+    /// A proposal.
     Matter(MatterResult),
 }
 
-/// The ballots for an item by channel. Ballots made with help are decrypted together with the other
-/// electronic ones.
+/// An item's turnout by channel. Assisted ballots are decrypted together with the other electronic
+/// ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct TurnoutByChannel {
-    /// Ballots, decrypted.
+    /// The turnout from the decrypted electronic ballots.
     pub electronic: Turnout,
-    /// Paper, by the sheet.
+    /// The turnout from the paper tally sheet.
     pub paper: Turnout,
-    /// Both.
+    /// The sum of both channels.
     pub both: Turnout,
 }
 
 /// Votes for one answer by channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OptionTotals {
-    /// `favour`, `against` or `abstain`, or a candidate's name or the answer of a choice as the
-    /// ballot has it.
+    /// `favour`, `against`, `abstain`, or the name of a candidate or option as shown on the ballot.
     pub name: String,
-    /// Ballots, decrypted.
+    /// The decrypted electronic votes.
     pub electronic: Weight,
-    /// Paper, by the sheet.
+    /// The votes on the paper tally sheet.
     pub paper: Weight,
-    /// Both.
+    /// The sum of both channels.
     pub both: Weight,
 }
 
 /// A sentence of the result. The Chinese one is the one that is announced.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Sentence {
-    /// 中文.
+    /// Chinese.
     pub zh: String,
     /// English.
     pub en: String,
 }
 
-/// A matter decided.
+/// The result of a proposal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MatterResult {
-    /// As the package has it.
+    /// The title from the package.
     pub title: String,
-    /// Which of the nine.
+    /// One of the nine subjects in Article 278 of the Civil Code.
     pub subject: Subject,
     /// The majority that it needs.
     pub majority: Majority,
-    /// The ballots.
+    /// The turnout by channel.
     pub turnout: TurnoutByChannel,
-    /// 同意, 反对, 弃权.
+    /// The votes for, votes against and abstentions, in that order.
     pub options: [OptionTotals; 3],
-    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other
-    /// reading.
+    /// The outcome under the rule set's treatment of blank and invalid ballots, and under the
+    /// alternative.
     pub readings: Readings<MatterReading>,
-    /// Whether enough took part, and the outcome.
+    /// Sentences stating whether the quorum was met and what the outcome is.
     pub sentences: Vec<Sentence>,
 }
 
-/// An election decided.
+/// The result of a committee election.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CommitteeResult {
-    /// As the package has it.
+    /// The title from the package.
     pub title: String,
     /// Seats to fill.
     pub seats: usize,
-    /// Fewer members are no committee.
+    /// The minimum number of members needed to form a committee.
     pub least: usize,
-    /// Places of alternates.
+    /// The number of seats for alternates.
     pub alternate_places: usize,
-    /// Whether each candidate was voted on with 同意, 反对, 弃权.
+    /// Whether each candidate had a separate for/against/abstain question.
     pub each: bool,
-    /// The ballots.
+    /// The turnout by channel.
     pub turnout: TurnoutByChannel,
     /// Votes in favour of each candidate, in the published order.
     pub options: Vec<OptionTotals>,
-    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other
-    /// reading; candidates are positions in the published order.
+    /// The outcome under the rule set's treatment of blank and invalid ballots, and under the
+    /// alternative. Candidates are identified by their position in the published order.
     pub readings: Readings<CommitteeReading>,
-    /// Those certain of a seat, by rank.
+    /// The candidates who won a seat outright, in rank order.
     pub elected: Vec<Candidate>,
-    /// Those certain to be alternates, by rank.
+    /// The confirmed alternates, in rank order.
     pub alternates: Vec<Candidate>,
-    /// Whether enough took part, the outcome of the election, and that of every candidate in the
-    /// published order.
+    /// Sentences stating whether the quorum was met, the overall outcome and each candidate's
+    /// outcome, in the published order.
     pub sentences: Vec<Sentence>,
 }
 
-/// A candidate, or an offer.
+/// A candidate, or an option in a multiple-choice item.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Candidate {
     /// Position in the published order.
     pub position: usize,
-    /// Name as the ballot has it.
+    /// The name shown on the ballot.
     pub name: String,
 }

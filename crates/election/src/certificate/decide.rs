@@ -1,4 +1,4 @@
-//! Computes the outcome of every item from the decrypted totals and the sheet of the paper ballots.
+//! Computes every item's outcome from the decrypted totals and the paper tally sheet.
 //!
 //! Electronic and paper totals are added only where the law counts both together: who took part,
 //! and who was in favour.
@@ -22,7 +22,7 @@ use crate::strike::Strike;
 use crate::tally::ElectionResult;
 use crate::weight::Weight;
 
-/// An item with what the count needs to know of it.
+/// An agenda item, reduced to the data needed for counting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Item {
     /// The title from the package.
@@ -31,22 +31,22 @@ pub struct Item {
     pub kind: Kind,
 }
 
-/// Either the election of a committee or a matter.
+/// A committee election or a proposal.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Kind {
     /// The election of a committee.
     Committee {
         /// Seats and rules.
         committee: Committee,
-        /// Names as the ballot has them, in the published order.
+        /// The names shown on the ballot, in the published order.
         candidates: Vec<String>,
-        /// If true, each candidate has a separate 同意, 反对, 弃权 question. Otherwise there is one
-        /// question, in which voters choose up to one candidate per seat.
+        /// If true, each candidate has a separate for/against/abstain question. Otherwise there is
+        /// one question, in which voters choose up to one candidate per seat.
         each: bool,
     },
-    /// 同意, 反对, 弃权 on a matter, one question.
+    /// A proposal, with a single for/against/abstain question.
     Matter {
-        /// One of the nine subjects in 民法典 278.
+        /// One of the nine subjects in Article 278 of the Civil Code.
         subject: Subject,
     },
 }
@@ -56,21 +56,21 @@ const STANDARD_ANSWERS: [&str; 3] = ["同意", "反对", "弃权"];
 
 /// All totals of a poll.
 pub struct Totals<'a> {
-    /// The election's questions: those of the items one after another.
+    /// The questions of all items, in agenda order.
     pub questions: &'a [Question],
     /// The turnout.
     pub participation: &'a Participation,
-    /// Decrypted, by people.
+    /// The decrypted totals by number of people.
     pub people: &'a ElectionResult,
-    /// Decrypted, by area.
+    /// The decrypted totals by area.
     pub area: &'a ElectionResult,
-    /// Paper.
+    /// The paper tally sheet.
     pub paper: &'a Sheet,
-    /// Whether blank and invalid ballots take part.
+    /// Whether blank and invalid ballots count towards turnout.
     pub blank: BlankBallots,
 }
 
-/// Why no outcome follows from the totals.
+/// Why an outcome cannot be computed from the totals.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DecideFault {
     /// The questions do not match the items, or a result or the tally sheet has the wrong shape.
@@ -82,8 +82,8 @@ pub enum DecideFault {
     /// There are more questions than the items have.
     #[error("there are more questions than the items have")]
     MoreQuestions,
-    /// Papers that are valid for one candidate and not for another. A candidate without a mark on a
-    /// valid paper is 弃权.
+    /// The number of valid paper ballots differs between candidates. It must not, because an
+    /// unmarked candidate on a valid ballot counts as an abstention.
     #[error("items[{item}]: valid, blank and invalid papers are not the same for all candidates")]
     Uneven {
         /// Position of the item.
@@ -94,7 +94,7 @@ pub enum DecideFault {
     Outcome {
         /// Position of the item.
         item: usize,
-        /// Why.
+        /// The inconsistency.
         fault: OutcomeFault,
     },
 }
@@ -104,7 +104,14 @@ struct Answers {
     electronic: Turnout,
     paper: Turnout,
     /// The electronic and paper totals of each answer.
-    options: Vec<(Weight, Weight)>,
+    options: Vec<ChannelVotes>,
+}
+
+/// The votes for one answer in each channel.
+#[derive(Clone, Copy)]
+struct ChannelVotes {
+    electronic: Weight,
+    paper: Weight,
 }
 
 /// Decides all items.
@@ -126,9 +133,9 @@ pub(super) fn decide(
         let questions = next..next.saturating_add(count);
         next = questions.end;
 
-        let fits = |asked: &&Question| fits(item, asked);
+        let matches_item = |asked: &&Question| matches_item(item, asked);
         let answers = |question: usize| {
-            totals.answers(question, totals.questions.get(question).filter(fits)?)
+            totals.answers(question, totals.questions.get(question).filter(matches_item)?)
         };
         let answers = questions.map(|question| answers(question).ok_or(ItemFault::Shape));
 
@@ -155,9 +162,9 @@ pub(super) fn decide(
     }
 }
 
-/// Whether a question is the one of this item (protocol.md Part I, 3): the meaning of each total
-/// depends on it.
-fn fits(item: &CountedItem, asked: &Question) -> bool {
+/// Whether a question matches this item (protocol.md Part I, 3). Otherwise its totals would be
+/// misinterpreted.
+fn matches_item(item: &CountedItem, asked: &Question) -> bool {
     let max = usize::try_from(asked.max).unwrap_or(usize::MAX);
     let takes_one = !asked.allows_blank() && asked.min == 1 && asked.max == 1;
     match item {
@@ -165,7 +172,7 @@ fn fits(item: &CountedItem, asked: &Question) -> bool {
             kind: Kind::Committee { committee, candidates, each: false },
             ..
         }) => {
-            // With fewer candidates than seats, `max` may be any number from one to the other.
+            // With fewer candidates than seats, `max` may be anywhere between the two counts.
             let max_is_valid =
                 (committee.seats.min(candidates.len())..=committee.seats).contains(&max);
             asked.answers == *candidates && asked.allows_blank() && asked.min == 1 && max_is_valid
@@ -189,8 +196,8 @@ impl From<OutcomeFault> for ItemFault {
 }
 
 impl Totals<'_> {
-    /// The electronic and paper totals of one question; `None` if a result or the sheet has another
-    /// shape.
+    /// The electronic and paper totals of one question, or `None` if a result or the tally sheet
+    /// has the wrong shape.
     fn answers(&self, question: usize, asked: &Question) -> Option<Answers> {
         let people = self.people.result.get(question)?;
         let area = self.area.result.get(question)?;
@@ -217,7 +224,10 @@ impl Totals<'_> {
         Some(Answers {
             electronic: Turnout { total, valid, blank, invalid: Weight::ZERO },
             paper: Turnout { total, valid: *on_paper, blank: *left_empty, invalid: *invalid },
-            options: electronic.zip(options.iter().copied()).collect(),
+            options: electronic
+                .zip(options)
+                .map(|(electronic, &paper)| ChannelVotes { electronic, paper })
+                .collect(),
         })
     }
 }
@@ -259,14 +269,14 @@ fn votes_in_favour(
     let first = answers.first().ok_or(ItemFault::Shape)?;
     let turnout = turnout(first)?;
 
-    let votes: Vec<(Weight, Weight)> = if each {
+    let votes: Vec<ChannelVotes> = if each {
         if answers
             .iter()
             .any(|other| (other.paper, other.electronic) != (first.paper, first.electronic))
         {
             return Err(ItemFault::Uneven);
         }
-        // As with a matter, the three answers must add up to the valid ballots.
+        // As with a proposal, the three answers must add up to the valid ballots.
         answers
             .iter()
             .map(|answers| standard_answer_totals(answers).map(|[favour, ..]| favour))
@@ -282,18 +292,18 @@ fn votes_in_favour(
     Ok((turnout, options.collect::<Result<_, _>>()?))
 }
 
-/// The three answers of a question.
-fn standard_answer_totals(answers: &Answers) -> Result<[(Weight, Weight); 3], ItemFault> {
+/// Returns the totals for, against and abstaining, after checking that they add up.
+fn standard_answer_totals(answers: &Answers) -> Result<[ChannelVotes; 3], ItemFault> {
     let [favour, against, abstain] = answers.options[..] else { return Err(ItemFault::Shape) };
     check_sums(answers)?;
     Ok([favour, against, abstain])
 }
 
-/// Where a ballot has exactly one answer, the answers of each channel add up to its valid ballots.
+/// Checks that each channel's votes on a single-answer question add up to its valid ballots.
 fn check_sums(answers: &Answers) -> Result<(), OutcomeFault> {
-    let sum = |of: fn(&(Weight, Weight)) -> Weight| Weight::sum(answers.options.iter().map(of));
-    let adds_up = sum(|(electronic, _)| *electronic) == Some(answers.electronic.valid)
-        && sum(|(_, paper)| *paper) == Some(answers.paper.valid);
+    let sum = |of: fn(&ChannelVotes) -> Weight| Weight::sum(answers.options.iter().map(of));
+    let adds_up = sum(|votes| votes.electronic) == Some(answers.electronic.valid)
+        && sum(|votes| votes.paper) == Some(answers.paper.valid);
     if adds_up { Ok(()) } else { Err(OutcomeFault::OptionsDiffer) }
 }
 
@@ -303,7 +313,8 @@ fn turnout(answers: &Answers) -> Result<TurnoutByChannel, ItemFault> {
     Ok(TurnoutByChannel { electronic, paper, both: electronic.with_paper(paper)? })
 }
 
-fn option(name: &str, (electronic, paper): (Weight, Weight)) -> Result<OptionTotals, ItemFault> {
+fn option(name: &str, votes: ChannelVotes) -> Result<OptionTotals, ItemFault> {
+    let ChannelVotes { electronic, paper } = votes;
     let both = electronic.plus(paper).ok_or(OutcomeFault::TooLarge)?;
     Ok(OptionTotals { name: name.to_owned(), electronic, paper, both })
 }
@@ -371,15 +382,15 @@ fn decide_choice(
         subject: item.subject,
         majority,
         turnout,
-        winner: name_positions(&options, readings.by_rule.winner.as_slice()).pop(),
-        run_off: name_positions(&options, &readings.by_rule.run_off),
+        winner: candidates_at(&options, readings.by_rule.winner.as_slice()).pop(),
+        run_off: candidates_at(&options, &readings.by_rule.run_off),
         options,
         readings,
         sentences,
     })
 }
 
-fn name_positions(options: &[OptionTotals], positions: &[usize]) -> Vec<Candidate> {
+fn candidates_at(options: &[OptionTotals], positions: &[usize]) -> Vec<Candidate> {
     let candidate = |position: &usize| {
         Some(Candidate { position: *position, name: options.get(*position)?.name.clone() })
     };
@@ -429,27 +440,27 @@ fn decide_committee(
         alternate_places: committee.alternates,
         each,
         turnout,
-        elected: name_positions(&options, &readings.by_rule.elected),
-        alternates: name_positions(&options, &readings.by_rule.alternates),
+        elected: candidates_at(&options, &readings.by_rule.elected),
+        alternates: candidates_at(&options, &readings.by_rule.alternates),
         options,
         readings,
         sentences,
     })
 }
 
-/// The sentences of the result. If blank and invalid ballots change who took part, also those of
-/// the other reading, labelled.
+/// Builds the result's sentences. If the alternative treatment of blank and invalid ballots gives
+/// different figures, its sentences are appended with a label.
 pub(super) fn sentences<T: PartialEq>(
     readings: &Readings<T>,
     blank: BlankBallots,
-    say: impl Fn(Language, &T) -> Vec<String>,
+    describe: impl Fn(Language, &T) -> Vec<String>,
 ) -> Vec<Sentence> {
     let other = match blank {
         BlankBallots::Participates => BlankBallots::DoesNotParticipate,
         BlankBallots::DoesNotParticipate => BlankBallots::Participates,
     };
     let both = |reading: &T| {
-        say(Language::Chinese, reading).into_iter().zip(say(Language::English, reading))
+        describe(Language::Chinese, reading).into_iter().zip(describe(Language::English, reading))
     };
 
     let mut sentences: Vec<Sentence> =

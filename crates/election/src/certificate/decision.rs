@@ -1,4 +1,4 @@
-//! The certificate of a package in either version.
+//! The certificate type that supports both package versions.
 
 use std::collections::BTreeMap;
 
@@ -14,12 +14,12 @@ use crate::outcome::{ChoiceReading, Majority, Readings, Subject};
 use crate::package::Part;
 use crate::roll;
 
-/// The payload of a certificate. Without a choice and an extent it has the same bytes as a
-/// [`Certificate`].
+/// The payload of a certificate. Unless it has a multiple-choice item or a limited scope, it
+/// serialises exactly like a [`Certificate`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Decision {
-    /// φ of the election.
+    /// The election's fingerprint φ.
     pub phi: String,
     /// The poll's uuid.
     pub uuid: String,
@@ -29,60 +29,62 @@ pub struct Decision {
     pub files: BTreeMap<String, Digest>,
     /// SHA-256 of `rules.toml`.
     pub rules: Digest,
-    /// As the package has it; empty for the whole estate.
+    /// The poll's scope from the package. Empty if the whole community votes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub extent: Vec<Part>,
-    /// Who could vote, under both readings of the parking rule.
+    /// The size of the electorate, with and without parking spaces.
     pub roll: roll::Totals,
-    /// Who took part, by channel.
+    /// The turnout by channel.
     pub participation: Participation,
     /// The outcome of each item, in the order of the package.
     pub items: Vec<DecisionItem>,
-    /// The log at the close: up to the sheet of the paper ballots, as the trustees signed it
-    /// (protocol.md Part I, 7).
+    /// The closing checkpoint that the trustees signed. It covers the log up to the paper tally
+    /// sheet (protocol.md Part I, 7).
     pub checkpoint: Head,
 }
 
-/// An item decided. `type` is `committee`, `matter` or `choice`.
+/// The result of an agenda item. `type` is `committee`, `matter` or `choice`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum DecisionItem {
     /// An election.
     Committee(CommitteeResult),
-    /// A matter.
+    /// A proposal.
     Matter(MatterResult),
-    /// One of several offers.
+    /// A choice between several options.
     Choice(ChoiceResult),
 }
 
-/// A choice decided.
+/// The result of a multiple-choice item.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct ChoiceResult {
-    /// As the package has it.
+    /// The title from the package.
     pub title: String,
-    /// Which of the nine.
+    /// One of the nine subjects in Article 278 of the Civil Code.
     pub subject: Subject,
-    /// The majority that an offer needs.
+    /// The majority that an option needs to win.
     pub majority: Majority,
-    /// The ballots.
+    /// The turnout by channel.
     pub turnout: TurnoutByChannel,
-    /// The offers in the published order, 都不同意 and 弃权, named as on the ballot.
+    /// The options in the published order, followed by "none of these" and "abstain". Names are as
+    /// shown on the ballot.
     pub options: Vec<OptionTotals>,
-    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other
-    /// reading.
+    /// The outcome under the rule set's treatment of blank and invalid ballots, and under the
+    /// alternative.
     pub readings: Readings<ChoiceReading>,
-    /// The offer that won by the rule set's reading.
+    /// The winning option under the rule set.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub winner: Option<Candidate>,
-    /// The offers of a run-off by the rule set's reading, in the published order.
+    /// The options that go to a run-off under the rule set, in the published order.
     pub run_off: Vec<Candidate>,
-    /// Whether enough took part, the outcome, and the votes for each offer.
+    /// Sentences stating whether the quorum was met, the outcome and the votes for each option.
     pub sentences: Vec<Sentence>,
 }
 
 impl Decision {
-    /// The same as a [`Certificate`]; `None` if it has a choice or an extent.
+    /// Converts to a [`Certificate`]. Returns `None` if there is a multiple-choice item or a
+    /// limited scope.
     pub fn to_certificate(&self) -> Option<Certificate> {
         let Self {
             phi,
@@ -96,12 +98,14 @@ impl Decision {
             items,
             checkpoint,
         } = self.clone();
+
         let convert = |item| match item {
             DecisionItem::Committee(result) => Some(ItemResult::Committee(result)),
             DecisionItem::Matter(result) => Some(ItemResult::Matter(result)),
             DecisionItem::Choice(_) => None,
         };
         let items = items.into_iter().map(convert).collect::<Option<_>>()?;
+
         extent.is_empty().then_some(Certificate {
             phi,
             uuid,
@@ -117,7 +121,7 @@ impl Decision {
 }
 
 impl DecisionItem {
-    /// As the package has it.
+    /// The title from the package.
     pub fn title(&self) -> &str {
         match self {
             Self::Committee(result) => &result.title,
@@ -126,7 +130,7 @@ impl DecisionItem {
         }
     }
 
-    /// The ballots.
+    /// The turnout by channel.
     pub const fn turnout(&self) -> TurnoutByChannel {
         match self {
             Self::Committee(result) => result.turnout,

@@ -1,8 +1,8 @@
-//! The sentences of certificates of the first release, where nobody took part in an item: they had
-//! figures and fractions of nobody.
+//! Reproduces the first release's wording for items with zero turnout. That release stated totals
+//! and fractions even when nobody had voted.
 //!
-//! The certificate of a record is built again and compared, so records of that release need the
-//! words that they were signed with.
+//! Verification rebuilds the certificate and compares it, so older records need the exact wording
+//! that was signed.
 
 use super::content::{Certificate, CommitteeResult, ItemResult, MatterResult, Sentence};
 use super::decide::sentences;
@@ -13,31 +13,31 @@ use crate::outcome::{
 use crate::rules::BlankBallots;
 use crate::weight::Weight;
 
-/// The certificate as the first release would have written it; `None` if its words are the same.
-pub(super) fn in_first_words(certificate: &Certificate) -> Option<Certificate> {
-    let mut first = certificate.clone();
-    for item in &mut first.items {
+/// Returns the certificate in the first release's wording, or `None` if that makes no difference.
+pub(super) fn with_legacy_wording(certificate: &Certificate) -> Option<Certificate> {
+    let mut legacy = certificate.clone();
+    for item in &mut legacy.items {
         match item {
-            ItemResult::Matter(result) => matter(result),
-            // Otherwise its words are the same, but for candidates who were struck off, of whom
-            // that release knew nothing.
-            ItemResult::Committee(result) if is_without_voters(&result.readings) => {
-                committee(result);
+            ItemResult::Matter(result) => reword_matter(result),
+            // With non-zero turnout, the wording differs only for struck-off candidates, which the
+            // first release did not support.
+            ItemResult::Committee(result) if has_zero_turnout(&result.readings) => {
+                reword_committee(result);
             }
             ItemResult::Committee(_) => {}
         }
     }
-    (first != *certificate).then_some(first)
+    (legacy != *certificate).then_some(legacy)
 }
 
-/// Whether nobody took part by one of the readings.
-fn is_without_voters(readings: &Readings<CommitteeReading>) -> bool {
+/// Whether turnout is zero under either treatment of blank and invalid ballots.
+fn has_zero_turnout(readings: &Readings<CommitteeReading>) -> bool {
     readings.by_rule.took_part == Weight::ZERO || readings.otherwise.took_part == Weight::ZERO
 }
 
-/// The frozen rule for blank and invalid ballots: the other reading is labelled with the other
-/// rule. Without a second reading it changes no sentence.
-fn frozen_rule(sentences: &[Sentence]) -> BlankBallots {
+/// Infers the poll's rule for blank and invalid ballots from the label on the alternative outcome,
+/// which names the opposite rule. If there is no alternative, the rule affects no sentence.
+fn infer_blank_rule(sentences: &[Sentence]) -> BlankBallots {
     let label = reading_label(Language::Chinese, Some(BlankBallots::Participates));
     if sentences.iter().any(|sentence| sentence.zh.starts_with(label)) {
         BlankBallots::DoesNotParticipate
@@ -46,8 +46,8 @@ fn frozen_rule(sentences: &[Sentence]) -> BlankBallots {
     }
 }
 
-fn matter(result: &mut MatterResult) {
-    let blank = frozen_rule(&result.sentences);
+fn reword_matter(result: &mut MatterResult) {
+    let blank = infer_blank_rule(&result.sentences);
     let MatterResult { title, majority, turnout, options: [favour, ..], readings, .. } = &*result;
     result.sentences = sentences(readings, blank, |language, reading: &MatterReading| {
         vec![
@@ -57,19 +57,19 @@ fn matter(result: &mut MatterResult) {
     });
 }
 
-fn committee(result: &mut CommitteeResult) {
-    let blank = frozen_rule(&result.sentences);
+fn reword_committee(result: &mut CommitteeResult) {
+    let blank = infer_blank_rule(&result.sentences);
     let CommitteeResult { seats, turnout, options, readings, .. } = &*result;
     result.sentences = sentences(readings, blank, |language, reading: &CommitteeReading| {
         let candidates = options.iter().enumerate();
         let candidates = candidates.map(|(at, option)| {
             candidate_sentence(language, &option.name, option.both, reading, at)
         });
-        let mut said = vec![
+        let mut lines = vec![
             participation_in_figures(language, reading.took_part, turnout.both.total),
             committee_sentence(language, *seats, reading),
         ];
-        said.extend(candidates);
-        said
+        lines.extend(candidates);
+        lines
     });
 }

@@ -5,12 +5,12 @@ use crate::outcome::Subject;
 use crate::package::{Agenda, AgendaItem, CommitteeVote};
 use crate::rules::{Ranking, Rules};
 
-/// An item of either version with what the count needs to know of it.
+/// An agenda item from either package version, reduced to the data needed for counting.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum CountedItem {
-    /// An election or a matter.
+    /// An election or a proposal.
     Plain(Item),
-    /// One of several offers.
+    /// A choice between several options.
     Choice(CountedChoice),
 }
 
@@ -18,9 +18,9 @@ pub(crate) enum CountedItem {
 pub(crate) struct CountedChoice {
     pub(super) title: String,
     pub(super) subject: Subject,
-    /// The offers, 都不同意 and 弃权.
+    /// The options, followed by "none of these" and "abstain".
     pub(super) answers: Vec<String>,
-    /// How offers are ranked for a run-off; `None` in a run-off.
+    /// How options are ranked for a run-off, or `None` if this poll is itself a run-off.
     pub(super) run_off: Option<Ranking>,
 }
 

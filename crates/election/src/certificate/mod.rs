@@ -6,8 +6,8 @@
 //! a verifier builds the same certificate ([`expected`]) and compares the two ([`check`]). Nothing
 //! in it has to be taken on trust, and programs read it only for this comparison.
 //!
-//! [`Decision`] is the certificate of a package of either version. [`Certificate`] has no choice
-//! and no extent, and converts into it.
+//! [`Decision`] supports both package versions. [`Certificate`] converts into it, but cannot
+//! represent multiple-choice items or a limited scope.
 
 mod compare;
 mod content;
@@ -30,7 +30,7 @@ pub use decide::{DecideFault, Item, Kind, Totals};
 pub use decision::{ChoiceResult, Decision, DecisionItem};
 pub(crate) use items::CountedItem;
 pub(crate) use second_tally::follow_majorities;
-// Released under these names.
+// Aliases for backward compatibility.
 #[doc(hidden)]
 pub use second_tally::{SecondTallyItem as Followed, second_tally as followed};
 pub use second_tally::{SecondTallyItem, second_tally, second_tally_without};
@@ -55,7 +55,7 @@ use crate::tally::ElectionResult;
 
 /// The parts of a record from which its certificate is computed, already checked.
 pub struct Parts<'a> {
-    /// The opening.
+    /// The poll's opening statement.
     pub opening: &'a Opening,
     /// The election.
     pub election: &'a Election,
@@ -71,7 +71,7 @@ pub struct Parts<'a> {
     pub people: &'a ElectionResult,
     /// The decrypted totals of `area.bel`.
     pub area: &'a ElectionResult,
-    /// The sheet of the paper ballots.
+    /// The paper tally sheet.
     pub paper: &'a Sheet,
     /// The log.
     pub history: &'a History,
@@ -79,9 +79,9 @@ pub struct Parts<'a> {
     pub files: BTreeMap<String, Digest>,
 }
 
-/// As [`Parts`], without the items: [`Decision::of`] takes them from the package.
+/// Like [`Parts`], but without the items, which [`Decision::of`] reads from the package.
 pub struct Sources<'a> {
-    /// The opening.
+    /// The poll's opening statement.
     pub opening: &'a Opening,
     /// The election.
     pub election: &'a Election,
@@ -95,7 +95,7 @@ pub struct Sources<'a> {
     pub people: &'a ElectionResult,
     /// The decrypted totals of `area.bel`.
     pub area: &'a ElectionResult,
-    /// The sheet of the paper ballots.
+    /// The paper tally sheet.
     pub paper: &'a Sheet,
     /// The log.
     pub history: &'a History,
@@ -106,7 +106,7 @@ pub struct Sources<'a> {
 /// Why a certificate cannot be built or does not match its record.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CertificateFault {
-    /// The log has no sheet of the paper ballots yet.
+    /// The paper tally sheet has not been logged yet.
     #[error("the log has no sheet of the paper ballots")]
     NotCounted,
     /// The masked roll's totals differ from those of the credential lists.
@@ -131,7 +131,7 @@ pub fn expected(parts: Parts<'_>) -> Result<Certificate, CertificateFault> {
     expected_without(parts, &[])
 }
 
-/// The certificate of a record with these strikes.
+/// Computes a record's certificate, excluding the struck-off candidates from the ranking.
 pub fn expected_without(
     parts: Parts<'_>,
     strikes: &[Strike],
@@ -206,7 +206,7 @@ fn decide_all(
 }
 
 impl Decision {
-    /// The certificate that follows from a record with this package and these strikes.
+    /// Computes the certificate from a record, its agenda and its struck-off candidates.
     pub fn of(
         sources: Sources<'_>,
         agenda: &Agenda,
@@ -215,10 +215,12 @@ impl Decision {
         let items = CountedItem::list(agenda, sources.rules.rules());
         let mut decision =
             Self { extent: agenda.extent.clone(), ..decide_all(sources, &items, strikes)? };
+
         if !agenda.extent.is_empty() {
             // Each item repeats the scope, because its sentences may be quoted on their own.
-            let say = |language| extent_sentence(language, &extent_label(&agenda.extent));
-            let sentence = Sentence { zh: say(Language::Chinese), en: say(Language::English) };
+            let describe = |language| extent_sentence(language, &extent_label(&agenda.extent));
+            let sentence =
+                Sentence { zh: describe(Language::Chinese), en: describe(Language::English) };
             decision
                 .items
                 .iter_mut()
@@ -227,7 +229,7 @@ impl Decision {
         Ok(decision)
     }
 
-    /// The bytes of the certificate, signed with the key `certificate` of the opening.
+    /// Signs the certificate. `key` must match the opening statement's `certificate` key.
     pub fn sign(&self, key: &SigningKey) -> Result<Vec<u8>, JsonFault> {
         Ok(jws::sign(Purpose::Certificate, key, self)?.into_bytes())
     }
@@ -240,14 +242,14 @@ impl Decision {
 }
 
 impl Certificate {
-    /// The bytes of the certificate, signed with the key `certificate` of the opening.
+    /// Signs the certificate. `key` must match the opening statement's `certificate` key.
     pub fn sign(&self, key: &SigningKey) -> Result<Vec<u8>, JsonFault> {
         Ok(jws::sign(Purpose::Certificate, key, self)?.into_bytes())
     }
 }
 
-/// Checks that `bytes` are the certificate that follows from the record, signed by `key`. Returns
-/// the first field that differs.
+/// Checks that `bytes` contain the expected certificate, signed by `key`. Reports the first field
+/// that differs.
 pub fn check(
     bytes: &[u8],
     key: &VerifyingKey,
@@ -268,8 +270,9 @@ fn find_differences(
     expected: &Decision,
 ) -> Result<Vec<CertificateFault>, CertificateFault> {
     let found = jws::payload(Purpose::Certificate, key, bytes).map_err(CertificateFault::Jws)?;
-    let legacy =
-        expected.to_certificate().and_then(|certificate| first_words::in_first_words(&certificate));
+    let legacy = expected
+        .to_certificate()
+        .and_then(|certificate| first_words::with_legacy_wording(&certificate));
     let legacy = legacy.map(|legacy| to_jcs(&legacy)).transpose()?;
     let expected = to_jcs(expected)?;
     if found == expected || legacy.is_some_and(|legacy| found == legacy) {
@@ -286,7 +289,7 @@ fn find_differences(
     }
 
     let found = from_jcs::<Value>(&found).map_err(JwsFault::Json)?;
-    let mut differences = compare::each(&from_jcs(&expected)?, &found);
+    let mut differences = compare::differences_by_field(&from_jcs(&expected)?, &found);
     if differences.is_empty() {
         differences.push(size_difference);
     }

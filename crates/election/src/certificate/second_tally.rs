@@ -1,8 +1,8 @@
-//! The second tally, in which owners who did not vote are added to the majority. Only where the
-//! rule set says so (`non_response`).
+//! The second tally adds owners who did not vote to the majority. It applies only if the rule set's
+//! `non_response` setting calls for it.
 //!
-//! It is not part of the certificate, which only says what follows from the record. No record shows
-//! whether each of these owners got the ballot with proof and was warned of what silence means.
+//! It is excluded from the certificate, which states only what the record proves. The record cannot
+//! show that each of these owners received a ballot and was warned about the effect of not voting.
 
 use super::content::{ItemResult, Sentence};
 use super::decide::{Item, Kind};
@@ -20,10 +20,10 @@ use crate::weight::Weight;
 /// The second tally of one item.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SecondTallyItem {
-    /// As the package has it.
+    /// The title from the package.
     pub title: String,
-    /// The outcome in words, labelled so that it is never taken for the result. Empty if no side
-    /// has a majority that could be followed.
+    /// The outcome in words, labelled so that it cannot be mistaken for the official result. Empty
+    /// if no side has a majority.
     pub sentences: Vec<Sentence>,
 }
 
@@ -48,7 +48,7 @@ pub fn second_tally_without(
     follow_majorities(&CountedItem::wrap(items), &results, strikes, silent, blank)
 }
 
-/// As [`second_tally_without`], for items of either version.
+/// Like [`second_tally_without`], for items from either package version.
 pub(crate) fn follow_majorities(
     items: &[CountedItem],
     results: &[DecisionItem],
@@ -56,7 +56,7 @@ pub(crate) fn follow_majorities(
     silent: Weight,
     blank: BlankBallots,
 ) -> Result<Vec<SecondTallyItem>, OutcomeFault> {
-    let one = |(at, (item, result)): (usize, (&CountedItem, &DecisionItem))| match (item, result) {
+    let tally_item = |at: usize, item: &CountedItem, result: &DecisionItem| match (item, result) {
         (
             CountedItem::Plain(item @ Item { kind: Kind::Committee { committee, .. }, .. }),
             DecisionItem::Committee(result),
@@ -71,21 +71,21 @@ pub(crate) fn follow_majorities(
             let (votes, reading) =
                 followed_committee_without(committee, &votes, &positions, silent)?;
 
-            let say = |language| {
-                let mut said = vec![
+            let describe = |language| {
+                let mut lines = vec![
                     participation_sentence(language, reading.took_part, turnout.total),
                     committee_sentence(language, committee.seats, &reading),
                 ];
                 let candidates = result.options.iter().zip(&votes.favour).enumerate();
-                said.extend(candidates.map(|(at, (option, favour))| {
+                lines.extend(candidates.map(|(at, (option, favour))| {
                     match struck.iter().find(|strike| strike.candidate == at) {
                         Some(strike) => struck_sentence(language, *favour, &reading, strike),
                         None => candidate_sentence(language, &option.name, *favour, &reading, at),
                     }
                 }));
-                said
+                lines
             };
-            Ok(SecondTallyItem { title: item.title.clone(), sentences: labelled(say) })
+            Ok(SecondTallyItem { title: item.title.clone(), sentences: labelled(describe) })
         }
         (CountedItem::Plain(item), DecisionItem::Matter(result)) => {
             let [favour, against, abstain] = result.options.each_ref().map(|option| option.both);
@@ -95,6 +95,7 @@ pub(crate) fn follow_majorities(
                 MatterVotes { turnout, favour, against, abstain },
                 blank,
             )?;
+
             let sentences = followed_matter(&matter, silent)?.map(|(votes, reading)| {
                 labelled(|language| {
                     vec![
@@ -117,10 +118,16 @@ pub(crate) fn follow_majorities(
         (CountedItem::Choice(_), DecisionItem::Choice(result)) => {
             follow_choice(result, silent, blank)
         }
-        // Results are those of the items.
+        // Each result must have the same type as its item.
         _ => Err(OutcomeFault::OtherItem),
     };
-    items.iter().zip(results).enumerate().map(one).collect()
+
+    items
+        .iter()
+        .zip(results)
+        .enumerate()
+        .map(|(at, (item, result))| tally_item(at, item, result))
+        .collect()
 }
 
 fn follow_choice(
@@ -131,22 +138,23 @@ fn follow_choice(
     let ChoiceResult { title, majority, turnout, options, .. } = result;
     let votes: Vec<Weight> = options.iter().map(|option| option.both).collect();
     let choice = Choice::decide(*majority, None, turnout.both, &votes, blank)?;
+
     let sentences = followed_choice(&choice, silent)?.map(|(votes, reading)| {
         let named: Vec<(&str, Weight)> =
             options.iter().map(|option| option.name.as_str()).zip(votes).collect();
         labelled(|language| {
-            let mut said =
+            let mut lines =
                 vec![participation_sentence(language, reading.took_part, turnout.both.total)];
-            said.extend(choice_sentences(language, title, *majority, &named, &reading));
-            said
+            lines.extend(choice_sentences(language, title, *majority, &named, &reading));
+            lines
         })
     });
     Ok(SecondTallyItem { title: title.clone(), sentences: sentences.unwrap_or_default() })
 }
 
-fn labelled(say: impl Fn(Language) -> Vec<String>) -> Vec<Sentence> {
+fn labelled(describe: impl Fn(Language) -> Vec<String>) -> Vec<Sentence> {
     let label = |language, text: String| format!("{}{text}", reading_label(language, None));
-    let both = say(Language::Chinese).into_iter().zip(say(Language::English));
+    let both = describe(Language::Chinese).into_iter().zip(describe(Language::English));
     both.map(|(zh, en)| Sentence {
         zh: label(Language::Chinese, zh),
         en: label(Language::English, en),

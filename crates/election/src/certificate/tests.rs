@@ -1,5 +1,5 @@
-//! A poll of ten voters, counted in the head, and every way in which a certificate can say
-//! something else.
+//! Builds the certificate of a ten-voter poll with known totals, and checks that any change to it
+//! is detected.
 
 use serde_json::json;
 use yepiao_crypto::group::Point;
@@ -18,7 +18,7 @@ use crate::weight::Weight;
 
 const NAMES: [&str; 3] = ["甲", "乙", "丙"];
 
-/// Everybody has 1.00 m².
+/// The weight of this many voters, each owning 1.00 m².
 fn w(people: u64) -> Weight {
     Weight { people, area: people * 100 }
 }
@@ -27,7 +27,7 @@ fn key() -> SigningKey {
     SigningKey::from_seed(&[3; 32]).unwrap()
 }
 
-/// Everything a certificate follows from.
+/// All the inputs to a certificate.
 struct Poll {
     opening: Opening,
     questions: Vec<Question>,
@@ -35,14 +35,14 @@ struct Poll {
     rules: RuleSet,
     roll: roll::Totals,
     participation: Participation,
-    /// By people; by area a hundred times as much.
+    /// The totals by people. The area totals are 100 times these.
     result: Vec<Vec<u64>>,
     paper: Sheet,
     history: History,
     files: BTreeMap<String, Digest>,
 }
 
-fn three() -> Question {
+fn proposal_question() -> Question {
     question(&["同意", "反对", "弃权"], None, 1)
 }
 
@@ -76,7 +76,7 @@ fn committee(each: bool) -> Item {
     Item { title: "选举委员".into(), kind: Kind::Committee { committee, candidates, each } }
 }
 
-/// Ten voters: five electronic, one with help, three on paper, one not at all.
+/// A poll of ten owners: five vote online, one with assistance, three on paper and one not at all.
 fn poll() -> Poll {
     let verifying = |seed: u8| SigningKey::from_seed(&[seed; 32]).unwrap().verifying_key();
     let digest = |text: &str| Digest::of(text.as_bytes());
@@ -104,7 +104,7 @@ fn poll() -> Poll {
             cosigners: Vec::new(),
             closing: Schedule { at: 1_795_375_800_000, extend_until: None },
         },
-        questions: vec![question(&NAMES, Some(true), 2), three(), three()],
+        questions: vec![question(&NAMES, Some(true), 2), proposal_question(), proposal_question()],
         items: vec![
             committee(false),
             matter("选聘物业", Subject::PropertyCompany),
@@ -119,7 +119,7 @@ fn poll() -> Poll {
             paper: w(3),
             assisted: w(1),
         },
-        // One left the first empty.
+        // One voter left the first question blank.
         result: vec![vec![1, 5, 4, 1], vec![4, 1, 1], vec![3, 2, 1]],
         paper: Sheet {
             questions: vec![
@@ -193,13 +193,14 @@ fn check_value(value: &Value) -> Result<(), CertificateFault> {
 }
 
 #[test]
-fn electronic_and_paper_are_shown_and_added() {
+fn certificate_lists_electronic_paper_and_combined_totals() {
     let certificate = certificate();
     let [ItemResult::Committee(committee), ItemResult::Matter(hire), ItemResult::Matter(fund)] =
         &certificate.items[..]
     else {
         panic!("{certificate:?}")
     };
+
     let electronic = committee.turnout.electronic;
     assert_eq!((electronic.valid, electronic.blank, electronic.invalid), (w(5), w(1), w(0)));
     let both = committee.turnout.both;
@@ -210,14 +211,20 @@ fn electronic_and_paper_are_shown_and_added() {
         .map(|option| (option.electronic, option.paper, option.both))
         .collect();
     assert_eq!(votes, [(w(5), w(2), w(7)), (w(4), w(2), w(6)), (w(1), w(0), w(1))]);
+
     assert_eq!(committee.readings.by_rule.verdict, CommitteeVerdict::Complete);
-    let elected: Vec<(usize, &str)> =
-        committee.elected.iter().map(|who| (who.position, who.name.as_str())).collect();
+    let elected: Vec<(usize, &str)> = committee
+        .elected
+        .iter()
+        .map(|candidate| (candidate.position, candidate.name.as_str()))
+        .collect();
     assert_eq!(elected, [(0, "甲"), (1, "乙")]);
     assert_eq!(committee.alternates, []);
-    let said: Vec<&str> = committee.sentences.iter().map(|sentence| sentence.zh.as_str()).collect();
+
+    let sentences: Vec<&str> =
+        committee.sentences.iter().map(|sentence| sentence.zh.as_str()).collect();
     assert_eq!(
-        said[..5],
+        sentences[..5],
         [
             "参加表决的业主 9 人、面积 9.00 ㎡（全体 10 人、面积 10.00 ㎡），都超过三分之二，表决有效（民法典第二百七十八条）。",
             "应选 2 人，当选 2 人。",
@@ -226,20 +233,23 @@ fn electronic_and_paper_are_shown_and_added() {
             "丙得到 1 人、面积 1.00 ㎡同意，都未过半数，未当选（民法典第二百七十八条）。",
         ]
     );
-    // One blank and one void: by the other reading seven took part. It is there, and labelled.
-    assert_eq!(said.len(), 10);
+
+    // Without the blank and the invalid ballot, turnout is seven. That alternative is included with
+    // a label.
+    assert_eq!(sentences.len(), 10);
     assert!(
-        said[5..]
+        sentences[5..]
             .iter()
             .all(|sentence| sentence.starts_with("对照（空白票、无效票不计入参加表决）：")),
-        "{said:?}"
+        "{sentences:?}"
     );
     assert_eq!(committee.sentences[1].en, "2 elected for 2 seats.");
 
     assert_eq!(hire.options.each_ref().map(|option| option.both), [w(6), w(2), w(1)]);
     assert_eq!(hire.readings.by_rule.verdict, MatterVerdict::Carried);
-    // All three answers are valid ballots: there is no other reading to tell.
+    // Abstentions are valid ballots, so there is no alternative outcome to report.
     assert_eq!(hire.sentences.len(), 2);
+
     assert_eq!(fund.options.each_ref().map(|option| option.both), [w(6), w(2), w(1)]);
     assert_eq!(fund.readings.by_rule.verdict, MatterVerdict::NoDecision);
     assert_eq!(
@@ -249,22 +259,28 @@ fn electronic_and_paper_are_shown_and_added() {
 }
 
 #[test]
-fn candidates_voted_on_one_by_one_are_counted_alike() {
+fn per_candidate_questions_are_counted_and_must_have_consistent_totals() {
     let mut poll = poll();
-    poll.questions = vec![three(), three(), three()];
+    poll.questions = vec![proposal_question(), proposal_question(), proposal_question()];
     poll.items = vec![committee(true)];
     poll.result = vec![vec![4, 1, 1], vec![4, 2, 0], vec![1, 5, 0]];
     poll.paper.questions =
         vec![counted([3, 0, 0], 3, 0, 0), counted([1, 1, 1], 3, 0, 0), counted([0, 0, 3], 3, 0, 0)];
+
     let certificate = poll.expected().unwrap();
     let [ItemResult::Committee(result)] = &certificate.items[..] else { panic!("{certificate:?}") };
     let votes: Vec<Weight> = result.options.iter().map(|option| option.both).collect();
     assert_eq!(votes, [w(7), w(5), w(1)]);
-    assert_eq!(result.elected.iter().map(|who| who.position).collect::<Vec<_>>(), [0, 1]);
-    // A paper that is void for one candidate only.
+    assert_eq!(
+        result.elected.iter().map(|candidate| candidate.position).collect::<Vec<_>>(),
+        [0, 1]
+    );
+
+    // One paper ballot is invalid for only one of the candidates.
     poll.paper.questions[1] = counted([1, 1, 0], 2, 0, 1);
     assert_eq!(poll.expected(), Err(DecideFault::Uneven { item: 0 }.into()));
-    // Votes that are not one for each valid ballot.
+
+    // The votes do not add up to the number of valid ballots.
     poll.paper.questions[1] = counted([1, 1, 0], 3, 0, 0);
     assert_eq!(
         poll.expected(),
@@ -277,17 +293,20 @@ fn certificate_verifies_only_against_its_own_key_and_record() {
     let bytes = certificate().sign(&key()).unwrap();
     let public = key().verifying_key();
     assert_eq!(check(&bytes, &public, &certificate()), Ok(()));
+
     let other = SigningKey::from_seed(&[4; 32]).unwrap();
     let by_paper = certificate().sign(&other).unwrap();
     assert_eq!(
         check(&by_paper, &public, &certificate()),
         Err(JwsFault::Header { member: "kid" }.into())
     );
+
     let as_paper = jws::sign(Purpose::Paper, &key(), &certificate()).unwrap();
     assert_eq!(
         check(as_paper.as_bytes(), &public, &certificate()),
         Err(JwsFault::Header { member: "typ" }.into())
     );
+
     for (name, change) in [
         (
             "another file",
@@ -313,28 +332,28 @@ fn certificate_verifies_only_against_its_own_key_and_record() {
     }
 }
 
-/// Every leaf of a value with its path, as the comparison writes it.
-fn leaves(path: &str, value: &mut Value, see: &mut dyn FnMut(&str, &mut Value)) {
+/// Visits every leaf of a JSON value, with its path in the format used by `Difference`.
+fn visit_leaves(path: &str, value: &mut Value, visit: &mut dyn FnMut(&str, &mut Value)) {
     match value {
         Value::Object(fields) => {
             for (name, field) in fields {
-                leaves(
+                visit_leaves(
                     &if path.is_empty() { name.clone() } else { format!("{path}.{name}") },
                     field,
-                    see,
+                    visit,
                 );
             }
         }
         Value::Array(items) if !items.is_empty() => {
             for (index, item) in items.iter_mut().enumerate() {
-                leaves(&format!("{path}[{index}]"), item, see);
+                visit_leaves(&format!("{path}[{index}]"), item, visit);
             }
         }
-        leaf => see(path, leaf),
+        leaf => visit(path, leaf),
     }
 }
 
-fn other(leaf: &Value) -> Value {
+fn mutate(leaf: &Value) -> Value {
     match leaf {
         Value::Number(number) => json!(number.as_u64().unwrap() + 1),
         Value::String(text) => json!(format!("{text}x")),
@@ -345,22 +364,23 @@ fn other(leaf: &Value) -> Value {
 }
 
 #[test]
-fn any_wrong_field_is_named() {
+fn reports_the_path_of_any_altered_field() {
     let mut value = value();
     let mut paths = Vec::new();
-    leaves("", &mut value, &mut |path, _| paths.push(path.to_owned()));
+    visit_leaves("", &mut value, &mut |path, _| paths.push(path.to_owned()));
     assert!(paths.len() > 150, "{}", paths.len());
+
     for wrong in &paths {
         let mut changed = value.clone();
-        leaves("", &mut changed, &mut |path, leaf| {
+        visit_leaves("", &mut changed, &mut |path, leaf| {
             if path == wrong {
-                *leaf = other(leaf);
+                *leaf = mutate(leaf);
             }
         });
         let Err(CertificateFault::Differs(difference)) = check_value(&changed) else {
             panic!("{wrong}")
         };
-        // Of an empty list, the element that is too many.
+        // For an empty array, the path points to the extra element.
         assert!(
             difference.path == *wrong || difference.path == format!("{wrong}[0]"),
             "{wrong}: {difference}"
@@ -383,6 +403,7 @@ fn reports_missing_and_extra_fields() {
     };
     let without =
         |name: &'static str| differs(&|value| fields(value, &|fields| drop(fields.remove(name))));
+
     assert!(without("rules").ends_with("the certificate nothing"));
     assert!(without("items").starts_with("items: the record says [{"));
     let added = differs(&|value| {
@@ -401,19 +422,18 @@ fn reports_missing_and_extra_fields() {
     let flood = differs(&|value| value["files"] = json!(vec![0; 100_000]));
     assert!(flood.starts_with(".: the record says "), "{flood}");
     assert_eq!(differs(&|value| *value = json!(0)).split(':').next(), Some("."));
-    // What stands there cannot steer a terminal.
-    let steering =
+
+    // Control characters from the certificate are escaped so that they cannot affect a terminal.
+    let escaped =
         differs(&|value| value["uuid"] = json!(format!("\u{1b}[2J\u{202e}{}", "x".repeat(999))));
     assert!(
-        steering.len() < 800
-            && !steering.contains(char::is_control)
-            && !steering.contains('\u{202e}'),
-        "{steering}"
+        escaped.len() < 800 && !escaped.contains(char::is_control) && !escaped.contains('\u{202e}'),
+        "{escaped}"
     );
-    let steering = differs(&|value| {
+    let escaped = differs(&|value| {
         fields(value, &|fields| drop(fields.insert("\u{1b}[2J".into(), json!(1))));
     });
-    assert!(!steering.contains(char::is_control), "{steering}");
+    assert!(!escaped.contains(char::is_control), "{escaped}");
 }
 
 #[test]
@@ -422,14 +442,15 @@ fn impossible_totals_produce_no_certificate() {
     assert_eq!(fault(|poll| poll.history.sheet = None), CertificateFault::NotCounted);
     assert_eq!(fault(|poll| poll.roll.without_parking = w(11)), CertificateFault::Roll);
     assert_eq!(fault(|poll| poll.roll.parking_counts = true), CertificateFault::Roll);
+
     let shape = |item| CertificateFault::Decide(DecideFault::Shape { item });
     assert_eq!(fault(|poll| drop(poll.result.pop())), shape(2));
     assert_eq!(fault(|poll| poll.result[0].truncate(3)), shape(0));
     assert_eq!(fault(|poll| poll.result[1].push(0)), shape(1));
     assert_eq!(fault(|poll| drop(poll.paper.questions.pop())), shape(2));
     assert_eq!(fault(|poll| poll.paper.questions[1].options.truncate(2)), shape(1));
-    // Questions that are not the item's: their number, who can be blank, how many may be chosen,
-    // who stands for what.
+
+    // The questions must match the item in number, blank option, selection limits and answer order.
     assert_eq!(fault(|poll| poll.items[0] = committee(true)), shape(0));
     assert_eq!(fault(|poll| poll.items.swap(0, 1)), shape(0));
     assert_eq!(fault(|poll| poll.questions[0].max = 3), shape(0));
@@ -445,12 +466,14 @@ fn impossible_totals_produce_no_certificate() {
         shape(1)
     );
     assert_eq!(fault(|poll| poll.items.push(matter("又一项", Subject::OtherMajor))), shape(3));
-    // More left it empty than voted.
+
+    // There are more blank votes than ballots.
     assert_eq!(fault(|poll| poll.result[0][0] = 7), shape(0));
     assert_eq!(
         fault(|poll| drop(poll.items.pop())),
         CertificateFault::Decide(DecideFault::MoreQuestions)
     );
+
     let outcome = |item, fault| CertificateFault::Decide(DecideFault::Outcome { item, fault });
     assert_eq!(
         fault(|poll| poll.result[1] = vec![4, 1, 2]),
@@ -482,24 +505,31 @@ fn accepts_first_release_wording_when_nobody_voted() {
     };
     poll.result = vec![vec![0; 4], vec![0; 3], vec![0; 3]];
     poll.paper.questions = vec![nobody.clone(), nobody.clone(), nobody];
-    let today = poll.expected().unwrap();
-    let first = first_words::in_first_words(&today).unwrap();
-    let said = |certificate: &Certificate| match &certificate.items[2] {
+
+    let current = poll.expected().unwrap();
+    let legacy = first_words::with_legacy_wording(&current).unwrap();
+    let outcome_sentence = |certificate: &Certificate| match &certificate.items[2] {
         ItemResult::Matter(fund) => fund.sentences[1].zh.clone(),
         ItemResult::Committee(_) => panic!("the third item is a matter"),
     };
-    assert_eq!(said(&today), "续筹资金：无人参加表决，未形成有效决定（民法典第二百七十八条）。");
-    assert!(
-        said(&first).starts_with("续筹资金：同意 0 人、面积 0.00 ㎡，都达到四分之三"),
-        "{}",
-        said(&first)
+    assert_eq!(
+        outcome_sentence(&current),
+        "续筹资金：无人参加表决，未形成有效决定（民法典第二百七十八条）。"
     );
-    for certificate in [&today, &first] {
-        check(&certificate.sign(&key()).unwrap(), &key().verifying_key(), &today).unwrap();
+    assert!(
+        outcome_sentence(&legacy).starts_with("续筹资金：同意 0 人、面积 0.00 ㎡，都达到四分之三"),
+        "{}",
+        outcome_sentence(&legacy)
+    );
+
+    for certificate in [&current, &legacy] {
+        check(&certificate.sign(&key()).unwrap(), &key().verifying_key(), &current).unwrap();
     }
-    let mut other = first.clone();
+
+    let mut other = legacy.clone();
     other.items.truncate(2);
-    assert!(check(&other.sign(&key()).unwrap(), &key().verifying_key(), &today).is_err());
-    // Where somebody took part there is one form of words.
-    assert_eq!(first_words::in_first_words(&certificate()), None);
+    assert!(check(&other.sign(&key()).unwrap(), &key().verifying_key(), &current).is_err());
+
+    // With non-zero turnout, the old and new wording are identical.
+    assert_eq!(first_words::with_legacy_wording(&certificate()), None);
 }

@@ -9,52 +9,53 @@ use super::line::{Channel, Line, minute};
 use crate::log::replay::History;
 use crate::rules::Identification;
 
-/// A contradiction between `ballots.jsonl` and the log. `index` is the leaf's.
+/// A mismatch between `ballots.jsonl` and the log. `index` identifies the log entry.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ChannelsFault {
-    /// A ballot or paper of the log has no line.
+    /// An electronic or paper ballot in the log has no line in `ballots.jsonl`.
     #[error("entry {index}: it has no line")]
     Missing {
-        /// The leaf.
+        /// The index of the log entry.
         index: u64,
     },
-    /// A line for a leaf that is neither a ballot nor paper, or not there.
+    /// A line refers to a log entry that does not exist or is not a ballot.
     #[error("entry {index}: the log has no ballot and no paper there")]
     NoSuchEntry {
-        /// The leaf.
+        /// The index of the log entry.
         index: u64,
     },
     /// The line says paper and the log says electronic, or vice versa.
     #[error("entry {index}: the channel is not what the log has there")]
     Channel {
-        /// The leaf.
+        /// The index of the log entry.
         index: u64,
     },
     /// The minute differs from the leaf's.
     #[error("entry {index}: the time is not the one in the log")]
     Time {
-        /// The leaf.
+        /// The index of the log entry.
         index: u64,
     },
     /// An ID method that the rule set does not allow.
     #[error("entry {index}: the rule set does not recognise voters so")]
     Level {
-        /// The leaf.
+        /// The index of the log entry.
         index: u64,
     },
-    /// The serial of another voter's slip.
+    /// Two different voters used the same slip serial number.
     #[error("entry {index}: the serial of another voter's entry {other}")]
     Serial {
-        /// The leaf.
+        /// The index of the log entry.
         index: u64,
-        /// The other voter's.
+        /// The index of the other voter's log entry.
         other: u64,
     },
 }
 
-/// Returns every contradiction between `lines`, which are in order, and the log. `levels`: the ways
-/// in which the rule set lets voters of ballots prove who they are. A voter on paper is recognised
-/// by a teller, so `levels` does not apply there.
+/// Returns every mismatch between the sorted `lines` and the log.
+///
+/// `levels` lists the ID methods allowed for electronic ballots. It does not apply to paper voters,
+/// who are identified by a teller.
 pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> Vec<ChannelsFault> {
     let mut faults = Vec::new();
     let entries = entries(history);
@@ -68,7 +69,7 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
         };
         let Some(entry) = entries.get(at) else { continue };
 
-        // Both ascend, so the entries in between have no line.
+        // Both lists are sorted, so any skipped entries have no line.
         faults.extend(
             entries
                 .get(seen..at)
@@ -105,7 +106,7 @@ pub fn faults(lines: &[Line], history: &History, levels: &[Identification]) -> V
     faults
 }
 
-/// A ballot or paper of the log.
+/// An electronic or paper ballot in the log.
 struct Entry {
     index: u64,
     time: u64,
@@ -113,12 +114,13 @@ struct Entry {
     paper: bool,
 }
 
-/// All ballots and papers in the order of the log.
+/// Returns all electronic and paper ballots in log order.
 fn entries(history: &History) -> Vec<Entry> {
     let ballots =
         history.ballots.iter().map(|ballot| (ballot.index, ballot.time, ballot.credential, false));
     let papers =
         history.papers.iter().map(|paper| (paper.index, paper.time, paper.credential, true));
+
     let entry = |(index, time, credential, paper)| Entry { index, time, credential, paper };
     let mut entries: Vec<Entry> = ballots.chain(papers).map(entry).collect();
     entries.sort_by_key(|entry| entry.index);

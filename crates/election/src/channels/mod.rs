@@ -1,11 +1,11 @@
-//! The channel of each vote (own device, paper, or help), and how many voters took part by each
-//! channel.
+//! Records each vote's channel (online, paper or assisted) and computes turnout by channel.
 //!
-//! Why this is not in the log: everybody watches the log while people vote, and it says no more
-//! than that a ballot was cast. How its voter was recognised and who witnessed it is evidence for a
-//! dispute (民诉证据规定 93); it is published with the record and bound by the certificate.
-//! `ballots.jsonl` has one line for every `ballot` and `paper` of the log ([`mod@line`]), each
-//! compared with its leaf ([`check`]); `turnout.json` is computed from both ([`turnout`]).
+//! This data is left out of the log, which is public during voting and shows only that a ballot was
+//! cast. The ID method and witnesses are evidence in case of a dispute (民诉证据规定 93), so they are
+//! published with the record and covered by the certificate.
+//!
+//! `ballots.jsonl` has one [`mod@line`] for every `ballot` and `paper` entry in the log. [`check`]
+//! compares the two files, and [`turnout`] computes `turnout.json` from them.
 
 pub mod check;
 pub mod line;

@@ -1,4 +1,4 @@
-//! A small log and what stands beside it; every way in which the two can differ.
+//! Tests every kind of mismatch between a small log and its `ballots.jsonl`.
 
 use yepiao_crypto::group::{Encoding, Point, Scalar};
 use yepiao_crypto::hash::Digest;
@@ -27,7 +27,8 @@ fn areas() -> CredentialList {
     list
 }
 
-/// Voter 0 votes twice, 1 with help, 2's ballot is void, 3 votes on paper, 4 not at all.
+/// Voter 0 votes twice, voter 1 is assisted, voter 2's ballot is voided, voter 3 votes on paper and
+/// voter 4 does not vote.
 fn history() -> History {
     let ballot = |index, voter, fate| LoggedBallot {
         index,
@@ -78,6 +79,7 @@ fn channel_file_parses_only_in_canonical_form() {
     let bytes = to_bytes(&lines()).unwrap();
     assert_eq!(parse(&bytes), Ok(lines()));
     assert_eq!(parse(b""), Ok(Vec::new()));
+
     let text = String::from_utf8(bytes).unwrap();
     assert_eq!(text.lines().count(), 5);
     let first = text.lines().next().unwrap();
@@ -119,6 +121,7 @@ fn channel_file_parses_only_in_canonical_form() {
             "{to}: {fault}"
         );
     }
+
     assert_eq!(
         changed("\"index\":4", "\"index\":3"),
         LineFault { line: 3, problem: LineProblem::Order(3) }
@@ -130,7 +133,8 @@ fn channel_file_parses_only_in_canonical_form() {
     let cut = parse(&text.as_bytes()[..text.len() - 1]).unwrap_err();
     assert_eq!(cut, LineFault { line: 5, problem: LineProblem::NoEnd });
     assert!(parse(b"\xff\n").is_err());
-    // Eight of the longest names fit; a list of millions is not even parsed.
+
+    // Eight names of maximum length fit, but a list of a million is rejected before parsing.
     let mut longest = lines();
     longest[1].attested_by = (0..8).map(|n| format!("{n}{}", "𠮷".repeat(MAX_NAME - 1))).collect();
     assert_eq!(parse(&to_bytes(&longest).unwrap()), Ok(longest));
@@ -140,19 +144,21 @@ fn channel_file_parses_only_in_canonical_form() {
 
 #[test]
 fn witnesses_and_helpers_must_be_named() {
-    let with = |change: &dyn Fn(&mut Line)| {
+    let check_after = |change: &dyn Fn(&mut Line)| {
         let mut lines = lines();
         change(&mut lines[1]);
         to_bytes(&lines).map_err(|fault| fault.problem).err()
     };
     let names = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
-    assert_eq!(with(&|line| line.attested_by.clear()), Some(LineProblem::NotAttested));
-    // Help is attested whatever proved the voter.
-    let alone = |line: &mut Line| {
+    assert_eq!(check_after(&|line| line.attested_by.clear()), Some(LineProblem::NotAttested));
+
+    // An assisted ballot needs a witness regardless of the ID method.
+    let without_witness = |line: &mut Line| {
         line.level = Identification::Sms;
         line.attested_by.clear();
     };
-    assert_eq!(with(&alone), Some(LineProblem::NotAttested));
+    assert_eq!(check_after(&without_witness), Some(LineProblem::NotAttested));
+
     for wrong in [
         &[""][..],
         &["  "],
@@ -161,18 +167,18 @@ fn witnesses_and_helpers_must_be_named() {
         &["1", "2", "3", "4", "5", "6", "7", "8", "9"],
     ] {
         assert_eq!(
-            with(&|line| line.attested_by = names(wrong)),
+            check_after(&|line| line.attested_by = names(wrong)),
             Some(LineProblem::Attestors),
             "{wrong:?}"
         );
     }
     assert_eq!(
-        with(&|line| line.attested_by = vec!["长".repeat(MAX_NAME + 1)]),
+        check_after(&|line| line.attested_by = vec!["长".repeat(MAX_NAME + 1)]),
         Some(LineProblem::Attestors)
     );
-    assert_eq!(with(&|line| line.attested_by = vec!["长".repeat(MAX_NAME)]), None);
-    assert_eq!(with(&|line| line.attested_by = names(&["甲", "乙"])), None);
-    assert_eq!(with(&|line| line.index = 1), Some(LineProblem::Order(1)));
+    assert_eq!(check_after(&|line| line.attested_by = vec!["长".repeat(MAX_NAME)]), None);
+    assert_eq!(check_after(&|line| line.attested_by = names(&["甲", "乙"])), None);
+    assert_eq!(check_after(&|line| line.index = 1), Some(LineProblem::Order(1)));
 }
 
 #[test]
@@ -186,59 +192,67 @@ fn serial_digest_depends_on_the_secret_election_and_serial() {
 }
 
 #[test]
-fn every_ballot_and_paper_has_its_line() {
+fn reports_every_mismatch_between_the_channel_file_and_the_log() {
     assert_eq!(faults(&lines(), &history(), &LEVELS), []);
-    let with = |change: &dyn Fn(&mut Vec<Line>)| {
+    let check_after = |change: &dyn Fn(&mut Vec<Line>)| {
         let mut lines = lines();
         change(&mut lines);
         faults(&lines, &history(), &LEVELS)
     };
-    // A line missing at the beginning, in the middle, at the end; all of them.
+
+    // Remove the first, a middle and the last line, and then all of them.
     for (at, index) in [(0, 1), (2, 4), (4, 7)] {
-        assert_eq!(with(&|lines| drop(lines.remove(at))), [ChannelsFault::Missing { index }]);
+        assert_eq!(
+            check_after(&|lines| drop(lines.remove(at))),
+            [ChannelsFault::Missing { index }]
+        );
     }
     assert_eq!(
-        with(&|lines| lines.clear()),
+        check_after(&|lines| lines.clear()),
         [1, 3, 4, 5, 7].map(|index| ChannelsFault::Missing { index })
     );
-    // A line too many: for a leaf of another kind, or beyond the log.
+
+    // Add lines for a non-ballot entry and for an index past the end of the log.
     assert_eq!(
-        with(&|lines| {
+        check_after(&|lines| {
             lines.insert(1, line(2, Channel::Electronic, Identification::Sms, "x"));
             lines.push(line(8, Channel::Electronic, Identification::Sms, "y"));
         }),
         [ChannelsFault::NoSuchEntry { index: 2 }, ChannelsFault::NoSuchEntry { index: 8 }]
     );
-    // A line moved to another place of the log is both.
-    let moved = with(&|lines| lines[3].index = 6);
+
+    // A line with the wrong index is reported as both extra and missing.
+    let moved = check_after(&|lines| lines[3].index = 6);
     assert_eq!(
         moved,
         [ChannelsFault::NoSuchEntry { index: 6 }, ChannelsFault::Missing { index: 5 }]
     );
+
     assert_eq!(
-        with(&|lines| lines[0].channel = Channel::Paper),
+        check_after(&|lines| lines[0].channel = Channel::Paper),
         [ChannelsFault::Channel { index: 1 }]
     );
     assert_eq!(
-        with(&|lines| lines[4].channel = Channel::Electronic),
+        check_after(&|lines| lines[4].channel = Channel::Electronic),
         [ChannelsFault::Channel { index: 7 }]
     );
     assert_eq!(
-        with(&|lines| lines[4].channel = Channel::Assisted),
+        check_after(&|lines| lines[4].channel = Channel::Assisted),
         [ChannelsFault::Channel { index: 7 }]
     );
-    assert_eq!(with(&|lines| lines[2].time += MINUTE), [ChannelsFault::Time { index: 4 }]);
+    assert_eq!(check_after(&|lines| lines[2].time += MINUTE), [ChannelsFault::Time { index: 4 }]);
     assert_eq!(
-        with(&|lines| lines[0].level = Identification::Digits),
+        check_after(&|lines| lines[0].level = Identification::Digits),
         [ChannelsFault::Level { index: 1 }]
     );
     assert_eq!(
         faults(&lines(), &history(), &[Identification::Sms]),
         [ChannelsFault::Level { index: 3 }]
     );
+
     let serial = lines()[0].serial_digest;
     assert_eq!(
-        with(&|lines| lines[4].serial_digest = serial),
+        check_after(&|lines| lines[4].serial_digest = serial),
         [ChannelsFault::Serial { index: 7, other: 1 }]
     );
 }
@@ -255,6 +269,7 @@ fn participation_is_broken_down_by_channel() {
     );
     assert_eq!(participation.ballots(), Some(Weight { people: 2, area: AREAS[0] + AREAS[1] }));
     assert_eq!(paper_voters(&history(), &areas()), Ok(vec![(credential(3), one(3))]));
+
     let bytes = participation.to_bytes().unwrap();
     assert_eq!(Participation::parse(&bytes), Ok(participation));
     assert!(
@@ -263,7 +278,7 @@ fn participation_is_broken_down_by_channel() {
             .starts_with(r#"{"assisted":{"area":12050,"people":1},"electronic":"#)
     );
 
-    // The way of a vote that does not count is of no account.
+    // The channel of a replaced ballot does not affect turnout.
     let mut replaced = lines();
     replaced[0].channel = Channel::Assisted;
     assert_eq!(Participation::of(&history(), &replaced, &areas()), Ok(participation));
@@ -291,6 +306,7 @@ fn participation_is_broken_down_by_channel() {
         refused(&|history, _| history.papers[0].credential = credential(0)),
         TurnoutFault::Twice { index: 7 }
     );
+
     let huge =
         CredentialList::parse(&CredentialList::to_json(&[(credential(0), 1 << 60)]).unwrap()).0;
     let only = History { ballots: history().ballots[2..3].to_vec(), ..History::default() };

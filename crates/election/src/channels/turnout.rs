@@ -1,7 +1,7 @@
-//! `turnout.json`: how many voters took part, by people, area and channel; canonical JSON (RFC
-//! 8785).
+//! Computes `turnout.json`, which gives the turnout by people, area and channel in canonical JSON
+//! (RFC 8785).
 //!
-//! A voter took part if the log has a ballot of theirs that counts, or a `paper`.
+//! A voter is included if the log has a counted electronic ballot or a `paper` entry for them.
 
 use std::collections::{HashMap, HashSet};
 
@@ -15,19 +15,19 @@ use crate::json::JsonFault;
 use crate::log::replay::{History, LoggedPaper};
 use crate::weight::Weight;
 
-/// Who took part. All weights are people and 0.01 m².
+/// The turnout, in people and in units of 0.01 m².
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Participation {
-    /// All voters who could take part.
+    /// All eligible voters.
     pub entitled: Weight,
-    /// All who did: the sum of the three below.
+    /// The total turnout across all three channels.
     pub took_part: Weight,
-    /// With a ballot from a device of their own.
+    /// Voters who used their own device.
     pub electronic: Weight,
-    /// On paper.
+    /// Voters who cast a paper ballot.
     pub paper: Weight,
-    /// With a ballot made with help.
+    /// Voters who cast an assisted ballot.
     pub assisted: Weight,
 }
 
@@ -37,19 +37,19 @@ pub enum TurnoutFault {
     /// An electronic or paper ballot has an unlisted credential.
     #[error("entry {index}: the credential is not listed")]
     NotListed {
-        /// The leaf.
+        /// The index of the log entry.
         index: u64,
     },
     /// A ballot that counts has no line in `ballots.jsonl`, so its channel is unknown.
     #[error("entry {index}: ballots.jsonl has no line for this ballot")]
     NoLine {
-        /// The leaf.
+        /// The index of the log entry.
         index: u64,
     },
-    /// A voter with paper has a counting ballot.
+    /// A voter has both a paper ballot and a counted electronic ballot.
     #[error("entry {index}: the voter has a ballot that counts, and paper")]
     Twice {
-        /// The leaf of the paper.
+        /// The index of the paper ballot's log entry.
         index: u64,
     },
     /// A total above 2⁵³ − 1.
@@ -119,8 +119,8 @@ impl Participation {
     }
 }
 
-/// The voters on paper with their weights, in the order of the log. Each must be listed and have no
-/// ballot that counts.
+/// Returns the paper voters and their weights in log order. Each must be listed and have no counted
+/// electronic ballot.
 pub fn paper_voters(
     history: &History,
     area: &CredentialList,

@@ -1,30 +1,31 @@
 //! Finds the voters who are in every group that fits a total, and those who are in none.
 //!
-//! Voters with the same area cannot be told apart, so each question is asked once for such a class.
-//! A voter may be outside if the others can make the total, and inside if they can make the rest of
-//! it. That needs the table of sums of all voters but one, for each class. [`search`] gets them by
-//! halving, in voters × log(classes) additions at most, and far fewer where many groups fit.
+//! Voters with the same area are indistinguishable, so they are analysed together as a class. A
+//! voter may be outside a total if the others can add up to it, and inside if the others can add up
+//! to the remainder. Each class therefore needs a subset-sum table of all voters but one.
+//! [`search`] builds these by divide and conquer, in at most voters × log(classes) additions, and
+//! far fewer if many groups fit.
 
 use std::collections::HashMap;
 
 use super::sums::{Sums, Target};
 use crate::weight::Weight;
 
-/// Where a voter is in the groups that fit a total.
+/// Whether a voter belongs to the groups that add up to a total.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Membership {
-    /// In all of them.
+    /// The voter is in every such group.
     Inside,
-    /// In none.
+    /// The voter is in no such group.
     Outside,
     /// In some groups only, or undetermined.
     #[default]
     Unknown,
 }
 
-/// Whether a total can be made with a voter, and without.
+/// Whether a total is reachable with a given voter, and without them.
 #[derive(Clone, Copy, Default)]
-struct Ways {
+struct Reachability {
     with: bool,
     without: bool,
 }
@@ -41,15 +42,15 @@ struct Class {
     size: usize,
 }
 
-/// A total as the smaller of its two sides, in areas above the smallest: that keeps the table
-/// small.
+/// A total to analyse. To keep the table small, the target is the smaller of the total and its
+/// complement, and areas are measured above the smallest one.
 struct Case {
     total: Weight,
     target: Target,
-    /// Whether the target is that of the voters who are not in the total.
+    /// Whether the target describes the voters outside the total.
     is_complement: bool,
-    /// By class.
-    ways: Vec<Ways>,
+    /// Indexed by class.
+    reachable: Vec<Reachability>,
 }
 
 /// The voters of a channel.
@@ -57,7 +58,7 @@ pub(super) struct Voters {
     smallest: u64,
     classes: Vec<Class>,
     /// Prefix sums of the voters' excess areas, in ascending order of area.
-    least: Vec<u64>,
+    prefix_sums: Vec<u64>,
 }
 
 impl Voters {
@@ -65,8 +66,9 @@ impl Voters {
         let mut areas = areas.to_vec();
         areas.sort_unstable();
         let smallest = areas.first().copied().unwrap_or_default();
+
         let mut classes = Vec::<Class>::new();
-        let mut least = vec![0];
+        let mut prefix_sums = vec![0];
         let mut sum = 0_u64;
         for (below, area) in areas.into_iter().enumerate() {
             let index = classes.len();
@@ -76,9 +78,10 @@ impl Voters {
                 _ => classes.push(Class { index, excess, below, size: 1 }),
             }
             sum = sum.saturating_add(excess);
-            least.push(sum);
+            prefix_sums.push(sum);
         }
-        Self { smallest, classes, least }
+
+        Self { smallest, classes, prefix_sums }
     }
 
     /// The number of voters in each class.
@@ -93,28 +96,30 @@ impl Voters {
         totals: &[Weight],
         budget: u64,
     ) -> HashMap<Weight, Vec<Membership>> {
-        let (mut exact, mut rough, limit) = self.admit(totals, budget);
+        let (mut exact, mut rough, limit) = self.partition_by_budget(totals, budget);
 
-        // The table of all voters but one of each class.
-        let sums = self.add_up(limit, 1);
+        // Build the table with one voter from each class left out.
+        let sums = self.build_table(limit, 1);
         search(&sums, &self.classes, &mut exact.iter_mut().collect::<Vec<_>>());
         for case in &mut rough {
-            case.ways =
+            case.reachable =
                 self.classes.iter().map(|class| self.estimate(class, case.target)).collect();
         }
 
-        let possible = exact
-            .into_iter()
-            .chain(rough)
-            .filter(|case| case.ways.iter().all(|ways| ways.with || ways.without));
+        let possible = exact.into_iter().chain(rough).filter(|case| {
+            case.reachable.iter().all(|reachable| reachable.with || reachable.without)
+        });
         let memberships = |case: Case| {
-            let membership =
-                |ways: &Ways| match (ways.with && ways.without, ways.with == case.is_complement) {
-                    (true, _) => Membership::Unknown,
-                    (false, true) => Membership::Outside,
-                    (false, false) => Membership::Inside,
-                };
-            (case.total, case.ways.iter().map(membership).collect())
+            let membership = |reachable: &Reachability| {
+                if reachable.with && reachable.without {
+                    Membership::Unknown
+                } else if reachable.with == case.is_complement {
+                    Membership::Outside
+                } else {
+                    Membership::Inside
+                }
+            };
+            (case.total, case.reachable.iter().map(membership).collect())
         };
         possible.map(memberships).collect()
     }
@@ -122,13 +127,14 @@ impl Voters {
     /// The totals that provably match no group of voters.
     #[cfg(any(feature = "service", test))]
     pub(super) fn find_impossible(&self, totals: &[Weight], budget: u64) -> Vec<Weight> {
-        let (exact, rough, limit) = self.admit(totals, budget);
-        let sums = self.add_up(limit, 0);
+        let (exact, rough, limit) = self.partition_by_budget(totals, budget);
+        let sums = self.build_table(limit, 0);
+
         let may_fit = |case: &&Case| {
             self.classes
                 .iter()
                 .map(|class| self.estimate(class, case.target))
-                .all(|ways| ways.with || ways.without)
+                .all(|reachable| reachable.with || reachable.without)
         };
         let possible = exact
             .iter()
@@ -141,8 +147,8 @@ impl Voters {
     /// All voters.
     fn all(&self) -> Target {
         Target {
-            count: self.least.len().saturating_sub(1),
-            sum: self.least.last().copied().unwrap_or_default(),
+            count: self.prefix_sums.len().saturating_sub(1),
+            sum: self.prefix_sums.last().copied().unwrap_or_default(),
         }
     }
 
@@ -156,21 +162,27 @@ impl Voters {
         };
         let others =
             Target { count: all.count.checked_sub(own.count)?, sum: all.sum.checked_sub(own.sum)? };
+
         let target = own.min(others);
-        let ways = vec![Ways::default(); self.classes.len()];
+        let reachable = vec![Reachability::default(); self.classes.len()];
         (target.count > 0 || target.sum == 0).then_some(Case {
             total,
             target,
             is_complement: others < own,
-            ways,
+            reachable,
         })
     }
 
-    /// Admits totals from the cheapest on, as long as one table for all of them is within the
-    /// budget. Returns them, the others, and the limit of that table.
-    fn admit(&self, totals: &[Weight], budget: u64) -> (Vec<Case>, Vec<Case>, Target) {
+    /// Selects totals for exact analysis, cheapest first, while their shared table fits the budget.
+    /// Returns the selected cases, the remaining cases and the table's limit.
+    fn partition_by_budget(
+        &self,
+        totals: &[Weight],
+        budget: u64,
+    ) -> (Vec<Case>, Vec<Case>, Target) {
         let mut cases: Vec<Case> = totals.iter().filter_map(|total| self.reduce(*total)).collect();
         cases.sort_by_key(|case| (case.target.cost(), case.target));
+
         let voters = u64::try_from(self.all().count).unwrap_or(u64::MAX);
         let mut limit = Target::default();
         let (exact, rough) = cases.into_iter().partition(|case| {
@@ -184,12 +196,12 @@ impl Voters {
         (exact, rough, limit)
     }
 
-    /// The table of all voters but `spared` of each class.
-    fn add_up(&self, limit: Target, spared: usize) -> Sums {
+    /// Builds the subset-sum table, leaving out `omitted` voters from each class.
+    fn build_table(&self, limit: Target, omitted: usize) -> Sums {
         let mut sums = Sums::new(limit);
         for class in &self.classes {
             // No group in the table has more voters than it has rows.
-            for _ in 0..class.size.saturating_sub(spared).min(limit.count) {
+            for _ in 0..class.size.saturating_sub(omitted).min(limit.count) {
                 sums.add(class.excess);
             }
         }
@@ -197,48 +209,54 @@ impl Voters {
     }
 
     /// Estimates the possibilities without a table. It never rules out a real one.
-    fn estimate(&self, class: &Class, target: Target) -> Ways {
-        let may_make = |target| self.others_may_make(class, target).unwrap_or(false);
-        Ways { with: remainder(target, class).is_some_and(may_make), without: may_make(target) }
+    fn estimate(&self, class: &Class, target: Target) -> Reachability {
+        let may_reach = |target| self.others_may_reach(class, target).unwrap_or(false);
+        Reachability {
+            with: remainder(target, class).is_some_and(may_reach),
+            without: may_reach(target),
+        }
     }
 
-    /// Whether the target lies between the least and the most that the voters beside one of `class`
-    /// can make, and, if it is that of one voter, whether there is such a voter. `None` if they are
-    /// too few.
-    fn others_may_make(&self, class: &Class, target: Target) -> Option<bool> {
+    /// Whether the target is within the range reachable after removing one voter of `class`. For a
+    /// single-voter target, checks for that exact area. `None` means that there are too few voters,
+    /// or none with that area.
+    fn others_may_reach(&self, class: &Class, target: Target) -> Option<bool> {
         if target.count == 1 {
             let found = self
                 .classes
                 .get(self.classes.binary_search_by_key(&target.sum, |other| other.excess).ok()?)?;
             return Some(found.index != class.index || found.size > 1);
         }
-        let least = |count: usize| {
+
+        let min_sum = |count: usize| {
             if count <= class.below {
-                self.least.get(count).copied()
+                self.prefix_sums.get(count).copied()
             } else {
-                self.least.get(count.checked_add(1)?)?.checked_sub(class.excess)
+                self.prefix_sums.get(count.checked_add(1)?)?.checked_sub(class.excess)
             }
         };
+
         let others = remainder(self.all(), class)?;
-        let most = others.sum.checked_sub(least(others.count.checked_sub(target.count)?)?)?;
-        Some((least(target.count)?..=most).contains(&target.sum))
+        let max_sum = others.sum.checked_sub(min_sum(others.count.checked_sub(target.count)?)?)?;
+        Some((min_sum(target.count)?..=max_sum).contains(&target.sum))
     }
 }
 
-/// What is left of a target for the others if a voter of this class is in it.
+/// Subtracts one voter of this class from the target.
 fn remainder(target: Target, class: &Class) -> Option<Target> {
     Some(Target { count: target.count.checked_sub(1)?, sum: target.sum.checked_sub(class.excess)? })
 }
 
-/// Finds the ways of these classes. `sums` has all voters but one of each of them.
+/// Computes reachability for these classes. `sums` must cover all voters except one from each of
+/// them.
 fn search(sums: &Sums, classes: &[Class], cases: &mut [&mut Case]) {
     for case in cases.iter_mut() {
         let target = case.target;
         let without = sums.contains(case.target);
         for class in classes {
-            if let Some(ways) = case.ways.get_mut(class.index) {
-                ways.without |= without;
-                ways.with |= remainder(target, class).is_some_and(|rest| sums.contains(rest));
+            if let Some(reachable) = case.reachable.get_mut(class.index) {
+                reachable.without |= without;
+                reachable.with |= remainder(target, class).is_some_and(|rest| sums.contains(rest));
             }
         }
     }
@@ -247,14 +265,14 @@ fn search(sums: &Sums, classes: &[Class], cases: &mut [&mut Case]) {
         return;
     }
 
-    // Every other class, so that each half has small and large areas and most totals are settled
-    // after a step or two.
+    // Split the classes alternately, so that each half has both small and large areas. Most totals
+    // are then settled after a step or two.
     let [even, odd] =
         [0, 1].map(|first| classes.iter().skip(first).step_by(2).copied().collect::<Vec<Class>>());
     for (half, others) in [(&even, &odd), (&odd, &even)] {
         let is_open = |case: &Case, class: &Class| {
-            let ways = case.ways.get(class.index).copied().unwrap_or_default();
-            !ways.without || (!ways.with && remainder(case.target, class).is_some())
+            let reachable = case.reachable.get(class.index).copied().unwrap_or_default();
+            !reachable.without || (!reachable.with && remainder(case.target, class).is_some())
         };
         let mut open: Vec<&mut Case> = cases
             .iter_mut()

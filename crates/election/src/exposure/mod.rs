@@ -1,9 +1,11 @@
-//! Counts the voters whose choice follows from the published totals (protocol.md Part I, 16).
+//! Counts the voters whose choice can be deduced from the published totals (protocol.md Part I,
+//! 16).
 //!
-//! A record has the area of every voter of a channel, and for every answer the number and the area
-//! of those who gave it. If only a few groups of voters fit a total, some voters are in all of
-//! these groups, or in none. Totals are examined one at a time, and the costly ones only roughly,
-//! so the count is a lower bound: say "at least", never "nobody".
+//! A record reveals each voter's area and channel, and the number and total area of the voters who
+//! gave each answer. If only a few groups of voters add up to a total, some voters will be in all
+//! of those groups or in none. Totals are analysed one at a time, and expensive ones are only
+//! estimated. The count is therefore a lower bound, and must be reported as "at least", never as
+//! "nobody".
 
 mod groups;
 mod sums;
@@ -19,15 +21,14 @@ use crate::parameters::Question;
 use crate::tally::ElectionResult;
 use crate::weight::Weight;
 
-/// From about so many voters in a channel on, its totals seldom show a choice.
+/// With roughly this many voters or more, a channel's totals rarely reveal a choice.
 pub const SAFE_VOTERS: u64 = 200;
 
-/// The steps that one pass over a channel's table of sums may take. Both verifiers have the same,
-/// so that they count alike.
+/// The maximum number of steps for one pass over a channel's subset-sum table. Both verifiers use
+/// the same budget so that their counts agree.
 const BUDGET: u64 = 1 << 23;
 
-/// Whether so many voters, in a channel or in a whole estate, are too few for their totals to hide
-/// their choices.
+/// Whether a channel or community has too few voters for its totals to hide their choices.
 pub fn is_small(voters: u64) -> bool {
     (1..SAFE_VOTERS).contains(&voters)
 }
@@ -41,8 +42,8 @@ pub fn count_unique(areas: impl IntoIterator<Item = u64>) -> u64 {
     is_unique.into_values().map(u64::from).sum()
 }
 
-/// The totals that no group of voters with these areas has. One that is too costly to examine is
-/// not among them.
+/// Returns the totals that no subset of these areas can add up to. Totals that are too expensive to
+/// rule out are assumed to be possible.
 #[cfg(any(feature = "service", test))]
 pub fn find_impossible(areas: &[u64], totals: &[Weight]) -> Vec<Weight> {
     Voters::new(areas).find_impossible(totals, BUDGET)
@@ -51,9 +52,9 @@ pub fn find_impossible(areas: &[u64], totals: &[Weight]) -> Vec<Weight> {
 /// The totals of one question in one channel.
 #[derive(Debug, Clone)]
 struct Answers {
-    /// Whether the answers are candidates to mark, so that leaving one out is a choice too.
-    /// Otherwise a voter gives one answer.
-    are_marks: bool,
+    /// True if voters mark any number of candidates, so that not marking one is also a choice.
+    /// False if they give exactly one answer.
+    is_multi_select: bool,
     options: Vec<Weight>,
     /// Blank and invalid ballots.
     empty: [Weight; 2],
@@ -64,12 +65,12 @@ impl Answers {
         self.options.iter().chain(&self.empty).copied()
     }
 
-    /// Whether a voter's choice is known, given the voter's membership in each total. Not being
-    /// blank is no choice, nor is not giving one of three answers.
+    /// Whether a voter's choice can be deduced from their membership in each total. It is not
+    /// enough to rule out a blank vote, or just one of three answers.
     fn is_known(&self, membership: impl Fn(Weight) -> Membership) -> bool {
         let is_inside = self.totals().any(|total| membership(total) == Membership::Inside);
         let is_outside = |total: &Weight| membership(*total) == Membership::Outside;
-        if self.are_marks {
+        if self.is_multi_select {
             is_inside || self.options.iter().any(is_outside)
         } else {
             is_inside || self.totals().filter(|total| !is_outside(total)).count() == 1
@@ -77,7 +78,7 @@ impl Answers {
     }
 }
 
-/// What is published of the votes that were added up together: the ballots, or the papers.
+/// The published data for one separately tallied channel, either electronic or paper.
 #[derive(Debug, Clone)]
 pub struct ChannelTotals {
     areas: Vec<u64>,
@@ -104,7 +105,7 @@ impl ChannelTotals {
                     Weight::ZERO
                 };
                 Answers {
-                    are_marks: question.allows_blank(),
+                    is_multi_select: question.allows_blank(),
                     options: totals.collect(),
                     empty: [blank, Weight::ZERO],
                 }
@@ -116,14 +117,14 @@ impl ChannelTotals {
     /// The tellers' totals of the voters with these `areas`.
     pub fn from_papers(areas: Vec<u64>, questions: &[Question], totals: &[QuestionTotals]) -> Self {
         let questions = questions.iter().zip(totals).map(|(question, totals)| Answers {
-            are_marks: question.allows_blank(),
+            is_multi_select: question.allows_blank(),
             options: totals.options.clone(),
             empty: [totals.blank, totals.invalid],
         });
         Self { areas, questions: questions.collect() }
     }
 
-    /// For how many voters at least one choice follows from the totals.
+    /// Counts the voters for whom at least one choice can be deduced from the totals.
     pub fn count_exposed(&self) -> u64 {
         self.count_exposed_within(BUDGET)
     }
@@ -132,6 +133,7 @@ impl ChannelTotals {
         let voters = Voters::new(&self.areas);
         let totals: Vec<Weight> = self.questions.iter().flat_map(Answers::totals).collect();
         let found = voters.find_memberships(&totals, budget);
+
         let is_exposed = |class: usize| {
             let membership = |total| {
                 found
@@ -142,6 +144,7 @@ impl ChannelTotals {
             };
             self.questions.iter().any(|question| question.is_known(membership))
         };
+
         voters
             .class_sizes()
             .enumerate()
@@ -151,13 +154,13 @@ impl ChannelTotals {
     }
 }
 
-/// Something of each of the two channels that have totals of their own; `None` while these are not
-/// known.
+/// A value for each of the two separately tallied channels, or `None` until that channel's totals
+/// are known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 pub struct ByChannel<T> {
-    /// Ballots, also those made with help.
+    /// Electronic ballots, including assisted ones.
     pub electronic: Option<T>,
-    /// Papers.
+    /// Paper ballots.
     pub paper: Option<T>,
 }
 
@@ -167,7 +170,7 @@ impl<T> ByChannel<T> {
 }
 
 impl ByChannel<ChannelTotals> {
-    /// [`ChannelTotals::count_exposed`] of both.
+    /// Runs [`ChannelTotals::count_exposed`] on both channels.
     pub fn count_exposed(&self) -> ByChannel<u64> {
         let count =
             |totals: &Option<ChannelTotals>| totals.as_ref().map(ChannelTotals::count_exposed);

@@ -29,7 +29,7 @@ impl Target {
     }
 }
 
-/// The word and the bit of a sum.
+/// Returns the word index and bit offset that represent a sum.
 fn locate(sum: u64) -> (usize, u32) {
     (
         usize::try_from(sum.div_euclid(64)).unwrap_or(usize::MAX),
@@ -45,7 +45,7 @@ impl Sums {
         Self { rows, width: locate(limit.sum).0.saturating_add(1) }
     }
 
-    /// A copy for targets up to `limit`, which is at most this table's.
+    /// Returns a copy truncated to `limit`, which must not exceed this table's limit.
     pub(super) fn crop(&self, limit: Target) -> Self {
         let width = locate(limit.sum).0.saturating_add(1);
         let rows = self.rows.iter().take(limit.count.saturating_add(1));
@@ -62,7 +62,7 @@ impl Sums {
 
     pub(super) fn add(&mut self, number: u64) {
         let (words, bits) = locate(number);
-        // From the last row down, so that the number is used once.
+        // Work backwards from the last row, so that the number is used only once.
         let mut rows = self.rows.iter_mut().rev();
         let Some(mut target) = rows.next().filter(|_| words < self.width) else { return };
         for source in rows {
@@ -76,8 +76,8 @@ impl Sums {
     }
 }
 
-/// `target |= source << bits`. With patterns and not iterators, which take ten times as long in a
-/// debug build.
+/// Computes `target |= source << bits`. This uses slice patterns because iterators are ten times
+/// slower in a debug build.
 fn merge_shifted(mut target: &mut [u64], mut source: &[u64], bits: u32) {
     let high = u64::MAX.wrapping_shl(bits);
     let mut carry = 0;
@@ -86,6 +86,7 @@ fn merge_shifted(mut target: &mut [u64], mut source: &[u64], bits: u32) {
             *word |= carry;
             return;
         };
+
         let rotated = next.rotate_left(bits);
         *word |= rotated & high | carry;
         carry = rotated & !high;

@@ -13,7 +13,7 @@ fn list_groups(areas: &[u64], total: Weight) -> Vec<u32> {
     (0..1 << areas.len()).filter(|group| total_of(areas, *group) == total).collect()
 }
 
-/// The count by trying every group, voter by voter.
+/// Counts exposed voters by enumerating every subset.
 fn count_by_brute_force(channel: &ChannelTotals) -> u64 {
     let everybody = (1_u32 << channel.areas.len()) - 1;
     let mut exposed = 0_u32;
@@ -25,11 +25,12 @@ fn count_by_brute_force(channel: &ChannelTotals) -> u64 {
         exposed |= groups
             .iter()
             .fold(0, |any, groups| any | groups.iter().fold(everybody, |all, group| all & group));
+
         for voter in 0..channel.areas.len() {
             let may_be_in =
                 |totals: &[u32]| totals.iter().filter(|group| *group >> voter & 1 == 1).count();
             let options = &sometimes[..question.options.len()];
-            let is_known = if question.are_marks {
+            let is_known = if question.is_multi_select {
                 may_be_in(options) < options.len()
             } else {
                 may_be_in(&sometimes) == 1
@@ -40,7 +41,8 @@ fn count_by_brute_force(channel: &ChannelTotals) -> u64 {
     exposed.count_ones().into()
 }
 
-/// Few different areas, close ones, and some that are many words of the table apart.
+/// Generates areas with many duplicates, with small gaps, or with gaps that span several table
+/// words.
 fn areas() -> impl Strategy<Value = Vec<u64>> {
     let spread = prop_oneof![
         Just((3_u64, 1_u64)),
@@ -54,22 +56,23 @@ fn areas() -> impl Strategy<Value = Vec<u64>> {
     })
 }
 
-/// One question, so that no other hides a voter who was missed. A vote is 0 to 7: two marks, or one
-/// of three answers; or nothing.
+/// Generates a single question, so that another cannot mask a missed voter. Votes 0 to 5 mark up to
+/// two candidates or pick one of three answers. Vote 6 is blank and 7 is invalid.
 fn channel() -> impl Strategy<Value = ChannelTotals> {
     (areas(), prop::collection::vec(0..8_u8, 10), any::<bool>()).prop_map(
-        |(areas, votes, are_marks)| {
+        |(areas, votes, is_multi_select)| {
             let total = |chosen: &[u8]| {
                 let voters = votes.iter().enumerate().filter(|(_, vote)| chosen.contains(vote));
                 total_of(&areas, voters.fold(0, |group, (voter, _)| group | 1 << voter))
             };
-            let options: &[&[u8]] = if are_marks {
+            let options: &[&[u8]] = if is_multi_select {
                 &[&[0, 1, 2, 3], &[2, 3, 4, 5]]
             } else {
                 &[&[0, 1, 2], &[3, 4], &[5]]
             };
             let options = options.iter().map(|chosen| total(chosen)).collect();
-            let questions = vec![Answers { are_marks, options, empty: [total(&[6]), total(&[7])] }];
+            let questions =
+                vec![Answers { is_multi_select, options, empty: [total(&[6]), total(&[7])] }];
             ChannelTotals { areas, questions }
         },
     )
@@ -77,7 +80,10 @@ fn channel() -> impl Strategy<Value = ChannelTotals> {
 
 proptest! {
     #[test]
-    fn the_count_is_that_of_brute_force_and_never_more(channel in channel(), budget in 0..600_u64) {
+    fn exposure_count_matches_brute_force_and_a_low_budget_never_overcounts(
+        channel in channel(),
+        budget in 0..600_u64
+    ) {
         let expected = count_by_brute_force(&channel);
         prop_assert_eq!(channel.count_exposed(), expected);
         prop_assert!(channel.count_exposed_within(budget) <= expected);
@@ -87,10 +93,10 @@ proptest! {
     fn total_is_impossible_only_if_no_subset_of_voters_adds_up_to_it(
         areas in areas(),
         group in 0..1024_u32,
-        slip in 0..3_u64
+        area_error in 0..3_u64
     ) {
         let total = total_of(&areas, group);
-        let total = Weight { area: total.area + slip, ..total };
+        let total = Weight { area: total.area + area_error, ..total };
         let is_possible = !list_groups(&areas, total).is_empty();
         prop_assert_eq!(find_impossible(&areas, &[total]).is_empty(), is_possible);
         prop_assert!(!is_possible || Voters::new(&areas).find_impossible(&[total], 0).is_empty());
@@ -106,15 +112,17 @@ fn exposure_counts_match_the_shared_vectors() {
         questions: Vec<(bool, Vec<(u64, u64)>)>,
         exposed: u64,
     }
+
     let vectors: Vec<Vector> =
         serde_json::from_str(include_str!("../../../../tests/vectors/exposure-v1.json")).unwrap();
     assert!(vectors.len() > 10);
+
     for Vector { name, areas, questions, exposed } in vectors {
-        let questions = questions.into_iter().map(|(are_marks, totals)| {
+        let questions = questions.into_iter().map(|(is_multi_select, totals)| {
             let mut options: Vec<Weight> =
                 totals.into_iter().map(|(people, area)| Weight { people, area }).collect();
             let empty = options.split_off(options.len() - 2).try_into().unwrap();
-            Answers { are_marks, options, empty }
+            Answers { is_multi_select, options, empty }
         });
         assert_eq!(
             ChannelTotals { areas, questions: questions.collect() }.count_exposed(),

@@ -1,5 +1,5 @@
-//! The field against integers of any size, with limbs at their limits: points drawn at random would
-//! never get there.
+//! Compares field arithmetic with big integers, using extreme limb values that random points would
+//! never reach.
 
 use fearless_simd::kernel;
 use num_bigint::BigUint;
@@ -8,7 +8,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::avx512::tests::find_vectors;
 
-/// Every limb is below this.
+/// The exclusive upper bound on a limb.
 const LIMIT: i64 = (1 << 51) + (1 << 18);
 
 type Limbs = [i64; 5];
@@ -41,6 +41,7 @@ kernel! {
                 _mm512_setr_epi64(a, b, c, d, e, f, g, h)
             }))
         };
+
         let p = (BigUint::from(1_u8) << 255) - 19_u8;
         let x = load(a);
         let y = load(b);
@@ -56,11 +57,14 @@ kernel! {
             x.root_power(),
             x.invert()
         ];
+
         for limb in results.iter().flat_map(|result| result.0) {
             assert_eq!(std::arch::x86_64::_mm512_cmplt_epu64_mask(limb, splat(LIMIT)), Mask::MAX);
         }
+
         for (lane, (a, b)) in a.iter().zip(b).enumerate() {
-            let (a, b): (BigUint, BigUint) = (to_number(a) % &p, to_number(b) % &p);
+            let a: BigUint = to_number(a) % &p;
+            let b: BigUint = to_number(b) % &p;
             let powers = [(&p - 5_u8) / 8_u8, &p - 2_u8].map(|exponent| a.modpow(&exponent, &p));
             let expected = [
                 a.clone(),
@@ -70,6 +74,7 @@ kernel! {
                 &a * &b,
                 &a * &a
             ].into_iter().chain(powers);
+
             for (operation, (result, expected)) in results.iter().zip(expected).enumerate() {
                 assert_eq!(
                     BigUint::from_bytes_le(&result.to_bytes()[lane]),
@@ -82,6 +87,7 @@ kernel! {
                 (a == b, a.bit(0))
             );
         }
+
         assert_eq!(Field::from_bytes(x.to_bytes().each_ref()).equals(&x), Mask::MAX);
     }
 }
@@ -89,7 +95,7 @@ kernel! {
 proptest! {
     #[test]
     #[ignore = "needs AVX-512 IFMA"]
-    fn results_are_right_and_their_limbs_stay_below_the_limit(
+    fn field_operations_match_big_integers_and_keep_limbs_in_range(
         a in prop::array::uniform8(limbs()),
         b in prop::array::uniform8(limbs())
     ) {

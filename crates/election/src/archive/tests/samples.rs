@@ -1,5 +1,5 @@
-//! Two small archives, and what the reader finds in one. `tests/election/archive_bytes.rs` uses
-//! this file too.
+//! Two small sample archives and helpers for reading them, shared with
+//! `tests/election/archive_bytes.rs`.
 
 use super::{ArchiveFault, Count, Reader, SetupFiles, Timestamp, Writer};
 
@@ -35,7 +35,7 @@ pub(super) fn is_faulty(bytes: &[u8]) -> bool {
     Reader::new(bytes).any(|entry| !entry.faults.is_empty())
 }
 
-/// Where the archive may end: behind each event.
+/// Returns the offset after each event, where an archive may validly end.
 pub(super) fn event_ends(bytes: &[u8]) -> Vec<u64> {
     let mut reader = Reader::new(bytes);
     let mut ends = Vec::new();
