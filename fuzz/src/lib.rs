@@ -1,10 +1,9 @@
-//! What the fuzz targets share: the reference archive taken apart, and ways to spoil its parts.
+//! Shared code for the fuzz targets: the parsed reference archive and mutations of its parts.
 //!
-//! Random bytes hardly ever are canonical JSON with the right digests and signatures, so every
-//! target also starts from what the independent tool made (`tests/vectors/archives/mini.bel`,
-//! compiled in) and spoils it: bytes, JSON nodes, events. Seeds on disk are not needed. Where a
-//! check compares digests or a signature first, those are made right again after the spoiling, so
-//! that the fuzzer reaches what lies behind.
+//! Random bytes almost never form canonical JSON with correct digests and signatures. The targets
+//! therefore also mutate valid inputs, such as an archive written by Belenios
+//! (`tests/vectors/archives/mini.bel`). These are compiled in, so no seed corpus is needed. Digests
+//! and signatures are recomputed after a mutation so that the fuzzer reaches later checks.
 
 use std::sync::OnceLock;
 
@@ -18,8 +17,8 @@ use yepiao::election::credential::PrivateCredential;
 use yepiao::election::parameters::Election;
 use zeroize::Zeroizing;
 
-/// The reference archive: two questions, Single + Pedersen 2 of 3, two voters with weights, up to
-/// the result.
+/// The reference archive of a finished election with two questions, two weighted voters, one single
+/// trustee and a 2-of-3 Pedersen group.
 pub const MINI: &[u8] = include_bytes!("../../tests/vectors/archives/mini.bel");
 
 /// Private credential of the first ballot's voter (`cred` in
@@ -49,62 +48,63 @@ pub fn parts() -> &'static Parts {
                 _ => {}
             }
         }
+
         let (election, trustees) = setup.unwrap();
         Parts { election, trustees, ballots }
     })
 }
 
-/// What somebody may do to bytes.
+/// A mutation of raw bytes.
 #[derive(Debug, Arbitrary)]
 pub enum Splice {
-    /// One byte becomes another: the length, and with it every later place, stays.
+    /// Overwrites one byte, leaving the length and all offsets unchanged.
     Byte(u16, u8),
-    /// Some bytes are taken out and others put in.
+    /// Removes a range of bytes and inserts new ones.
     Replace { at: u16, remove: u8, insert: Vec<u8> },
 }
 
 pub fn splice(bytes: &mut Vec<u8>, change: &Splice) {
-    let place = |at: &u16| usize::from(*at) % (bytes.len() + 1);
+    let position = |at: &u16| usize::from(*at) % (bytes.len() + 1);
     match change {
         Splice::Byte(at, byte) => {
-            let at = place(at);
-            if let Some(place) = bytes.get_mut(at) {
-                *place = *byte;
+            let at = position(at);
+            if let Some(target) = bytes.get_mut(at) {
+                *target = *byte;
             }
         }
         Splice::Replace { at, remove, insert } => {
-            let at = place(at);
+            let at = position(at);
             let end = (at + usize::from(*remove)).min(bytes.len());
             bytes.splice(at..end, insert.iter().copied());
         }
     }
 }
 
-/// What somebody may do to a JSON value. Nodes are counted depth first.
+/// A mutation of a JSON value. Nodes are numbered depth first.
 #[derive(Debug, Arbitrary)]
 pub enum Edit {
-    /// A text becomes an interesting one.
-    Text(u16, Interesting),
-    /// A text gets other characters.
+    /// Replaces a string with an edge case.
+    Text(u16, EdgeCase),
+    /// Mutates the bytes of a string.
     Characters(u16, Splice),
-    /// A node is replaced by another node of the donor.
+    /// Replaces a node with one from the donor value.
     Replace(u16, u16),
-    /// Two nodes change places.
+    /// Swaps two nodes.
     Swap(u16, u16),
-    /// An element or a field is removed.
+    /// Removes an element or a field.
     Remove(u16),
-    /// An element is doubled.
+    /// Duplicates an array element.
     Double(u16),
-    /// A field's name is changed.
+    /// Mutates a field name.
     Rename(u16, Splice),
-    /// A number becomes another.
+    /// Replaces a number.
     Number(u16, i64),
-    /// One is added to a scalar, or the generator to a point: still canonical.
+    /// Adds one to a scalar, or the generator to a point. The encoding remains canonical.
     Next(u16),
 }
 
 #[derive(Debug, Arbitrary)]
-pub enum Interesting {
+pub enum EdgeCase {
     Zero,
     One,
     Q,
@@ -123,7 +123,7 @@ pub enum Interesting {
     Long,
 }
 
-impl Interesting {
+impl EdgeCase {
     fn text(&self, before: &str) -> String {
         let q = "7237005577332262213973186563042994240857116359379907606001950938285454250989";
         match self {
@@ -155,22 +155,23 @@ fn children(value: &mut Value) -> Vec<&mut Value> {
     }
 }
 
-fn count(value: &Value) -> usize {
+fn count_nodes(value: &Value) -> usize {
     1 + match value {
-        Value::Array(items) => items.iter().map(count).sum::<usize>(),
-        Value::Object(fields) => fields.values().map(count).sum(),
+        Value::Array(items) => items.iter().map(count_nodes).sum::<usize>(),
+        Value::Object(fields) => fields.values().map(count_nodes).sum(),
         _ => 0,
     }
 }
 
-/// The node with this number.
+/// Returns the node at this depth-first index.
 fn node(value: &mut Value, mut index: usize) -> Option<&mut Value> {
     if index == 0 {
         return Some(value);
     }
+
     index -= 1;
     for child in children(value) {
-        let size = count(child);
+        let size = count_nodes(child);
         if index < size {
             return node(child, index);
         }
@@ -179,14 +180,15 @@ fn node(value: &mut Value, mut index: usize) -> Option<&mut Value> {
     None
 }
 
-/// Spoils `value`; `donor` is another honest value of its kind.
+/// Mutates `value`. Replacement nodes come from `donor`, a valid value of the same type.
 pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
-    let total = count(value);
+    let total = count_nodes(value);
     let at = |index: &u16| usize::from(*index) % total;
+
     match change {
-        Edit::Text(index, interesting) => {
+        Edit::Text(index, edge_case) => {
             if let Some(Value::String(text)) = node(value, at(index)) {
-                *text = interesting.text(text);
+                *text = edge_case.text(text);
             }
         }
         Edit::Characters(index, change) => {
@@ -198,7 +200,7 @@ pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
         }
         Edit::Replace(index, from) => {
             let mut donor = donor.clone();
-            let from = usize::from(*from) % count(&donor);
+            let from = usize::from(*from) % count_nodes(&donor);
             if let (Some(node), Some(other)) = (node(value, at(index)), node(&mut donor, from)) {
                 *node = other.clone();
             }
@@ -208,7 +210,8 @@ pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
             let b = at(b);
             if let (Some(first), Some(second)) = (node(value, a).cloned(), node(value, b).cloned())
             {
-                // The second first: replacing a node may move those behind it.
+                // Replace the later node first, because a replacement can renumber the nodes after
+                // it.
                 if let Some(node) = node(value, a.max(b)) {
                     *node = if a > b { second.clone() } else { first.clone() };
                 }
@@ -219,8 +222,8 @@ pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
         }
         Edit::Remove(index) => match node(value, at(index)) {
             Some(Value::Array(items)) if !items.is_empty() => {
-                let last = items.len();
-                items.remove(usize::from(*index) / total % last);
+                let length = items.len();
+                items.remove(usize::from(*index) / total % length);
             }
             Some(Value::Object(fields)) if !fields.is_empty() => {
                 let name = fields.keys().nth(usize::from(*index) / total % fields.len()).cloned();
@@ -272,17 +275,19 @@ pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
     }
 }
 
-/// The JSON of a ballot that may be spoiled, signed again with the key of [`CREDENTIAL`].
+/// Signs a mutated ballot with the key of [`CREDENTIAL`] and serialises it.
 pub fn sign_again(ballot: &mut Value) -> Vec<u8> {
     let Value::Object(fields) = ballot else { return ballot.to_string().into_bytes() };
     let Some(signature) = fields.shift_remove("signature") else {
         return ballot.to_string().into_bytes();
     };
+
     let hash = Digest::of(ballot.to_string().as_bytes()).to_base64();
     let secret =
         PrivateCredential::parse(CREDENTIAL).unwrap().secret(&parts().election.parameters().uuid);
     let proof =
         signature::sign(&secret, &format!("sig|{hash}|"), &Zeroizing::new(Scalar::from(1234)));
+
     drop(signature);
     ballot["signature"] = serde_json::json!({
         "hash": hash,
@@ -294,8 +299,8 @@ pub fn sign_again(ballot: &mut Value) -> Vec<u8> {
     ballot.to_string().into_bytes()
 }
 
-/// The first reference ballot, edited at least once. Few edits: after many nothing is left to be
-/// nearly right.
+/// The first reference ballot with one or two edits. More edits would rarely leave it close to
+/// valid.
 #[derive(Debug, Arbitrary)]
 pub struct Spoiled {
     pub first: Edit,
@@ -308,10 +313,12 @@ impl Spoiled {
         static VALUES: OnceLock<[Value; 2]> = OnceLock::new();
         let [good, donor] = VALUES
             .get_or_init(|| [0, 1].map(|i| serde_json::from_slice(&parts().ballots[i]).unwrap()));
+
         let mut ballot = good.clone();
         std::iter::once(&self.first)
             .chain(&self.second)
             .for_each(|change| edit(&mut ballot, donor, change));
+
         if self.keep_signature == Some(true) {
             ballot.to_string().into_bytes()
         } else {
@@ -320,12 +327,12 @@ impl Spoiled {
     }
 }
 
-/// Something instead of `good`: anything, or a spoiled one.
+/// A replacement for a valid input, consisting of arbitrary bytes or a mutated copy.
 #[derive(Debug, Arbitrary)]
 pub enum Spoil {
     Bytes(Vec<u8>),
     Spliced(Vec<Splice>),
-    /// Of JSON only; other bytes stay.
+    /// Edits JSON. Input that is not JSON is left unchanged.
     Edited(Vec<Edit>),
 }
 
@@ -348,7 +355,7 @@ impl Spoil {
     }
 }
 
-/// The text at a JSON pointer in a file of vectors.
+/// Returns the string at a JSON pointer in a test vector file.
 pub fn vector<'a>(file: &'a Value, pointer: &str) -> &'a str {
     file.pointer(pointer).and_then(Value::as_str).unwrap_or_else(|| panic!("{pointer}"))
 }

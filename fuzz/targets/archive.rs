@@ -1,5 +1,5 @@
-//! Archives: whatever the file is, the audit ends without a panic; what it calls valid has one
-//! form, which reading and writing again gives byte by byte.
+//! Fuzzes archives. The audit must never panic, and reading and rewriting a valid archive must
+//! reproduce it byte for byte.
 
 #![no_main]
 
@@ -15,7 +15,7 @@ use yepiao_fuzz::{Edit, MINI, Splice, edit, splice};
 enum Case {
     Bytes(Vec<u8>),
     Spliced(Vec<Splice>),
-    /// The events are spoiled, then digests and chain are made right again.
+    /// Mutates events, then recomputes the digests and the hash chain.
     Events(Vec<Change>),
     Cut(u16),
 }
@@ -38,12 +38,12 @@ enum MemberChange {
     Json(Vec<Edit>),
 }
 
-/// An event and its data members; of those that only carry digests, the fields that are no digest.
+/// An event and its data members, without the digests that are recomputed on writing.
 #[derive(Clone)]
 struct Event {
     kind: &'static str,
     data: Vec<Vec<u8>>,
-    /// `owned` or the sizes.
+    /// The owner of a partial decryption, or the ballot count and total weight of a tally.
     extra: Value,
 }
 
@@ -66,6 +66,7 @@ fn events() -> Vec<Event> {
             }
             Payload::Result(result) => (vec![result], Value::Null),
         };
+
         let kind = KINDS[[
             EventKind::Setup,
             EventKind::Ballot,
@@ -79,16 +80,17 @@ fn events() -> Vec<Event> {
         .unwrap()];
         Event { kind, data: data.into_iter().flatten().collect(), extra }
     };
+
     Reader::new(MINI).filter_map(|entry| entry.content).map(event).collect()
 }
 
-/// The time in every header.
+/// Returns the timestamp used in every header.
 fn time() -> u64 {
     Reader::new(MINI).timestamp().unwrap().seconds()
 }
 
-/// One tar member, written once more here so that the crate's writer is not its own judge.
-fn member(out: &mut Vec<u8>, name: &str, body: &[u8], time: u64) {
+/// Writes one tar member. This is independent of the library's writer so that it can check it.
+fn write_member(out: &mut Vec<u8>, name: &str, body: &[u8], time: u64) {
     let mut header = [0_u8; 512];
     let mut put = |at: usize, bytes: &[u8]| header[at..at + bytes.len()].copy_from_slice(bytes);
     put(0, name.as_bytes());
@@ -99,8 +101,10 @@ fn member(out: &mut Vec<u8>, name: &str, body: &[u8], time: u64) {
     put(136, format!("{time:011o}").as_bytes());
     put(148, b"        ");
     put(156, b"0");
+
     let sum: u32 = header.iter().map(|byte| u32::from(*byte)).sum();
     header[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
+
     out.extend_from_slice(&header);
     out.extend_from_slice(body);
     out.resize(out.len().next_multiple_of(512), 0);
@@ -108,17 +112,19 @@ fn member(out: &mut Vec<u8>, name: &str, body: &[u8], time: u64) {
 
 fn write(events: &[Event], time: u64) -> Vec<u8> {
     let mut out = Vec::new();
-    member(
+    write_member(
         &mut out,
         "BELENIOS",
         json!({"version": 1, "timestamp": time.to_string()}).to_string().as_bytes(),
         time,
     );
+
     let mut parent: Option<String> = None;
     for (height, Event { kind, data, extra }) in events.iter().enumerate() {
         let digest = |bytes: &[u8]| Digest::of(bytes).to_string();
         let mut data = data.clone();
         let digests: Vec<String> = data.iter().map(|bytes| digest(bytes)).collect();
+
         let reference = match (*kind, digests.as_slice()) {
             ("Setup", [election, trustees, credentials, ..]) => Some(
                 json!({"election": election, "trustees": trustees, "credentials": credentials}),
@@ -134,6 +140,7 @@ fn write(events: &[Event], time: u64) -> Vec<u8> {
             _ => None,
         };
         data.extend(reference.map(|value| value.to_string().into_bytes()));
+
         let mut event = serde_json::Map::new();
         if let Some(parent) = &parent {
             event.insert("parent".into(), json!(parent));
@@ -143,18 +150,20 @@ fn write(events: &[Event], time: u64) -> Vec<u8> {
         if let Some(last) = data.last() {
             event.insert("payload".into(), json!(digest(last)));
         }
+
         for bytes in &data {
-            member(&mut out, &format!("{}.data.json", digest(bytes)), bytes, time);
+            write_member(&mut out, &format!("{}.data.json", digest(bytes)), bytes, time);
         }
+
         let event = Value::Object(event).to_string();
         let name = digest(event.as_bytes());
-        member(&mut out, &format!("{name}.event.json"), event.as_bytes(), time);
+        write_member(&mut out, &format!("{name}.event.json"), event.as_bytes(), time);
         parent = Some(name);
     }
     out
 }
 
-fn spoil(changes: &[Change]) -> Vec<u8> {
+fn mutate(changes: &[Change]) -> Vec<u8> {
     let mut events = events();
     let mut time = time();
     for change in changes.iter().take(4) {
@@ -162,6 +171,7 @@ fn spoil(changes: &[Change]) -> Vec<u8> {
         if count == 0 {
             break;
         }
+
         let at = |index: &u8| usize::from(*index) % count;
         match change {
             Change::Remove(index) => drop(events.remove(at(index))),
@@ -200,6 +210,7 @@ fn spoil(changes: &[Change]) -> Vec<u8> {
             }
         }
     }
+
     write(&events, time)
 }
 
@@ -207,6 +218,7 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
     let reader = Reader::new(bytes);
     let time = reader.timestamp().unwrap();
     let mut writer: Option<Writer<Vec<u8>>> = None;
+
     for entry in reader {
         assert_eq!(entry.faults, []);
         let payload = entry.content.unwrap().payload;
@@ -220,6 +232,7 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
             );
             continue;
         }
+
         let writer = writer.as_mut().unwrap();
         match payload {
             Payload::Setup { .. } => unreachable!(),
@@ -240,6 +253,7 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
         }
         .unwrap();
     }
+
     writer.unwrap().into_inner()
 }
 
@@ -259,9 +273,10 @@ fuzz_target!(
                 splices.iter().take(4).for_each(|change| splice(&mut bytes, change));
                 bytes
             }
-            Case::Events(changes) => spoil(changes),
+            Case::Events(changes) => mutate(changes),
             Case::Cut(length) => MINI[..usize::from(*length).min(MINI.len())].to_vec(),
         };
+
         let report = audit(bytes.as_slice(), &mut |_| {});
         if report.is_valid() {
             assert!(rewrite(&bytes) == bytes, "two files for one content");

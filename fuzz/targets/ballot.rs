@@ -1,5 +1,5 @@
-//! Ballots: whatever is sent, checking it does not panic; what parses is canonical; nothing but the
-//! honest ballot's content passes under the honest voter's signature.
+//! Fuzzes ballots. Checking must never panic, only canonical input may parse, and a ballot with
+//! mutated content must be rejected even if it is correctly signed.
 
 #![no_main]
 
@@ -19,7 +19,7 @@ enum Case {
     Edited(Spoiled),
 }
 
-/// Everything but the signature.
+/// Returns the ballot without its signature.
 fn content(ballot: &[u8]) -> Value {
     let mut value: Value = serde_json::from_slice(ballot).unwrap();
     value.as_object_mut().unwrap().shift_remove("signature");
@@ -37,13 +37,15 @@ fuzz_target!(|case: Case| {
         }
         Case::Edited(spoiled) => spoiled.bytes(),
     };
+
     if let Ok(ballot) = Ballot::parse(&bytes) {
         assert_eq!(json::to_canonical(&ballot).unwrap(), bytes);
     }
+
     let verdict = check(&parts().election, &bytes);
     if verdict.is_ok() {
         assert!(Hints::of_ballot(&parts().election, &bytes).is_ok());
-        // Anything else would be a forged proof or a second text for the same ballot.
+        // Accepting any other content would mean a forged proof or a non-canonical encoding.
         assert!(parts().ballots.iter().any(|good| content(good) == content(&bytes)), "accepted");
     }
 });

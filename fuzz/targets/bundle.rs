@@ -1,5 +1,5 @@
-//! Records: whatever the zip holds, opening and auditing it ends without a panic; and nothing is
-//! valid but what the service's keys signed: no file that the certificate names can be another one.
+//! Fuzzes records. Opening and auditing must never panic, and the audit must fail if any file
+//! covered by the certificate has changed.
 
 #![no_main]
 
@@ -13,15 +13,15 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::record::{Record, RecordStage, RecordWriter, audit, files};
 use yepiao_fuzz::{Splice, Spoil, splice};
 
-/// A small counted poll.
+/// The record of a small, finished poll.
 const RECORD: &[u8] = include_bytes!("../../tests/vectors/record.zip");
 
 #[derive(Debug, Arbitrary)]
 enum Case {
     Bytes(Vec<u8>),
-    /// The zip itself.
+    /// Mutates the raw bytes of the zip.
     Spliced(Vec<Splice>),
-    /// Files, whose manifest is made to fit.
+    /// Mutates files and regenerates the manifest to match.
     Files(Vec<Change>),
 }
 
@@ -30,9 +30,9 @@ enum Change {
     Remove(u8),
     Exchange(u8, u8),
     Bytes(u8, Splice),
-    /// The whole of a file that is one line of JSON.
+    /// Mutates a whole file, usually a single JSON document.
     Whole(u8, Spoil),
-    /// One line of a file.
+    /// Mutates one line of a file.
     Line(u8, u8, Spoil),
     RemoveLine(u8, u8),
     DoubleLine(u8, u8),
@@ -50,11 +50,13 @@ fn honest() -> &'static Honest {
         let record = Record::open(Cursor::new(RECORD)).unwrap();
         let audited = audit(&record, &mut |_| {});
         assert!(audited.report.is_valid());
+
         let read = |name: &String| {
             let mut bytes = Vec::new();
             std::io::Read::read_to_end(&mut record.stream(name).unwrap(), &mut bytes).unwrap();
             (name.clone(), bytes)
         };
+
         let digests = audited.report.digests;
         let files = digests.keys().filter(|name| *name != files::MANIFEST).map(read).collect();
         Honest { files, digests }
@@ -78,13 +80,14 @@ fn apply(files: &mut BTreeMap<String, Vec<u8>>, change: &Change) -> Option<()> {
     | Change::RemoveLine(which, _)
     | Change::DoubleLine(which, _)
     | Change::SwapLines(which, ..)) = change;
-    let name_of = name(files, *which)?;
-    let mut bytes = files.get(&name_of)?.clone();
+    let file_name = name(files, *which)?;
+    let mut bytes = files.get(&file_name)?.clone();
     let mut parts = lines(&bytes);
     let at = |line: u8| usize::from(line) % parts.len().max(1);
+
     match change {
         Change::Remove(_) => {
-            files.remove(&name_of);
+            files.remove(&file_name);
             return Some(());
         }
         Change::Exchange(_, other) => {
@@ -117,7 +120,8 @@ fn apply(files: &mut BTreeMap<String, Vec<u8>>, change: &Change) -> Option<()> {
             bytes = parts.concat();
         }
     }
-    files.insert(name_of, bytes);
+
+    files.insert(file_name, bytes);
     Some(())
 }
 
@@ -146,16 +150,19 @@ fuzz_target!(|case: Case| {
             zip
         }
     };
+
     let Ok(record) = Record::open(Cursor::new(zip)) else { return };
     let audited = audit(&record, &mut |_| {});
     if !audited.report.is_valid() {
         assert!(audited.decryption.is_none());
         return;
     }
-    // An earlier stage has no certificate.
+
+    // A record has no certificate until the votes are counted.
     if audited.report.stage != RecordStage::Counted {
         return;
     }
+
     let certified = |digests: &BTreeMap<String, Digest>| {
         digests
             .iter()

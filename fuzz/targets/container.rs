@@ -1,5 +1,5 @@
-//! Repacked zips and unpacked folders: opening one never panics, the limits hold, and whatever
-//! passes the audit has exactly the files that were signed.
+//! Fuzzes repacked zips and unpacked folders. Opening must never panic or exceed the limits, and a
+//! container may only pass the audit if it has exactly the signed files.
 
 #![no_main]
 
@@ -14,7 +14,7 @@ use yepiao::election::evidence::file::find_limit;
 use yepiao::election::record::container::{Container, MAX_ENTRIES, UnpackedFile};
 use yepiao_fuzz::{Splice, splice};
 
-/// Together they have descriptors, extra fields, Unicode paths, folders and metadata files.
+/// These zips cover data descriptors, extra fields, Unicode paths, folders and metadata files.
 const ZIPS: [&[u8]; 5] = [
     include_bytes!("../../tests/vectors/repacked/valid/finder.zip"),
     include_bytes!("../../tests/vectors/repacked/valid/winrar.zip"),

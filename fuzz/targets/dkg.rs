@@ -1,5 +1,5 @@
-//! A key ceremony in which any message is spoiled: nobody panics, and whoever accepts gets the
-//! honest key and no other.
+//! Fuzzes the messages of a key ceremony. No participant may panic, and a participant who accepts
+//! the messages must derive the original key.
 
 #![no_main]
 
@@ -16,17 +16,17 @@ use yepiao_fuzz::{Spoil, vector};
 
 #[derive(Debug, Arbitrary)]
 enum Case {
-    /// Step 1, of this member; `other` members' places are taken by it as well.
+    /// Mutates a member's certificate (step 1). With `copied`, it also replaces the first member's.
     Certificate { member: u8, spoil: Spoil, copied: bool },
-    /// Step 3.
+    /// Mutates a member's polynomial (step 3).
     Polynomial { member: u8, spoil: Spoil },
-    /// What the administrator sends before step 5.
+    /// Mutates the message that the administrator sends before step 5.
     Input { member: u8, spoil: Spoil },
-    /// Step 5.
+    /// Mutates a member's output (step 5).
     Output { member: u8, spoil: Spoil },
-    /// The sealed share, for decrypting.
+    /// Mutates the encrypted key share used for decryption.
     Share { member: u8, spoil: Spoil },
-    /// The private file of a Single.
+    /// Mutates a single trustee's private key file.
     Single(Spoil),
 }
 
@@ -67,19 +67,21 @@ fn honest() -> &'static Honest {
                 }
             })
             .collect();
+
         let shape = Shape::new(3, 2).unwrap();
         let all =
             |of: fn(&Messages) -> &Vec<u8>| members.iter().map(of).cloned().collect::<Vec<_>>();
         let certificates = Certificates::read(shape, &all(|m| &m.certificate)).unwrap();
         let polynomials = Polynomials::read(&certificates, &all(|m| &m.polynomial)).unwrap();
         let joint = polynomials.assemble(&all(|m| &m.voutput)).unwrap().joint;
+
         let keys = joint.verification_keys.iter().map(|key| key.public_key.to_string()).collect();
         Honest { shape, members, joint, keys }
     })
 }
 
-/// All messages of one kind, with one spoiled.
-fn with(of: fn(&Messages) -> &Vec<u8>, member: u8, spoil: &Spoil) -> Vec<Vec<u8>> {
+/// Returns every member's message for one step, with one message mutated.
+fn mutate_messages(of: fn(&Messages) -> &Vec<u8>, member: u8, spoil: &Spoil) -> Vec<Vec<u8>> {
     let mut messages: Vec<Vec<u8>> =
         honest().members.iter().map(|member| of(member).clone()).collect();
     let at = usize::from(member) % messages.len();
@@ -96,10 +98,11 @@ fuzz_target!(|case: Case| {
     let Honest { shape, members, joint, keys } = honest();
     match case {
         Case::Certificate { member, spoil, copied } => {
-            let mut messages = with(|m| &m.certificate, member, &spoil);
+            let mut messages = mutate_messages(|m| &m.certificate, member, &spoil);
             if copied {
                 messages[0] = messages[usize::from(member) % 3].clone();
             }
+
             if Certificates::read(*shape, &messages).is_ok() {
                 assert!(
                     messages.iter().eq(members.iter().map(|member| &member.certificate)),
@@ -109,13 +112,14 @@ fuzz_target!(|case: Case| {
         }
         Case::Polynomial { member, spoil } => {
             let certificates = certificates();
-            let messages = with(|m| &m.polynomial, member, &spoil);
+            let messages = mutate_messages(|m| &m.polynomial, member, &spoil);
             let Ok(polynomials) = Polynomials::read(&certificates, &messages) else { return };
-            // The sealed secrets are for the members to judge; what is public is as it was signed.
+
+            // Only the members can check the encrypted shares, so run each member's next step.
             for (index, honest) in (1..).zip(members) {
                 let input = polynomials.for_member(index).unwrap();
-                let own = Member::new(&honest.seed);
-                let participant = certificates.participant(&own).unwrap();
+                let trustee = Member::new(&honest.seed);
+                let participant = certificates.participant(&trustee).unwrap();
                 if let Ok(output) =
                     participant.receive(input.as_bytes(), &mut ChaCha20Rng::from_seed([1; 32]))
                 {
@@ -126,9 +130,10 @@ fuzz_target!(|case: Case| {
         Case::Input { member, spoil } => {
             let certificates = certificates();
             let at = usize::from(member) % 3;
-            let own = Member::new(&members[at].seed);
+            let trustee = Member::new(&members[at].seed);
             let input = spoil.of(&members[at].vinput);
-            let participant = certificates.participant(&own).unwrap();
+            let participant = certificates.participant(&trustee).unwrap();
+
             if let Ok(output) = participant.receive(&input, &mut ChaCha20Rng::from_seed([1; 32])) {
                 assert!(output.contains(&keys[at]), "another key");
                 assert_eq!(input, members[at].vinput, "forged");
@@ -139,7 +144,10 @@ fuzz_target!(|case: Case| {
             let polynomials: Vec<&Vec<u8>> =
                 members.iter().map(|member| &member.polynomial).collect();
             let polynomials = Polynomials::read(&certificates, &polynomials).unwrap();
-            if let Ok(assembled) = polynomials.assemble(&with(|m| &m.voutput, member, &spoil)) {
+
+            if let Ok(assembled) =
+                polynomials.assemble(&mutate_messages(|m| &m.voutput, member, &spoil))
+            {
                 let found =
                     assembled.joint.verification_keys.iter().map(|key| key.public_key.to_string());
                 assert!(found.eq(keys.iter().cloned()), "another key");

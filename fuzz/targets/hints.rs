@@ -1,5 +1,5 @@
-//! Hints: whatever stands in them, and whatever else is in the batch, a ballot is admitted exactly
-//! if the compact check admits it.
+//! Fuzzes verification hints. The batch check must accept the same ballots as the compact check,
+//! regardless of the hints or the other ballots in the batch.
 
 #![no_main]
 
@@ -16,35 +16,35 @@ use yepiao_fuzz::{Spoiled, parts};
 
 #[derive(Debug, Arbitrary)]
 struct Case {
-    first: One,
-    second: Option<One>,
+    first: Submission,
+    second: Option<Submission>,
 }
 
 #[derive(Debug, Arbitrary)]
-struct One {
-    ballot: Which,
-    hints: Given,
+struct Submission {
+    ballot: BallotInput,
+    hints: HintInput,
 }
 
 #[derive(Debug, Arbitrary)]
-enum Which {
+enum BallotInput {
     First,
     Second,
     Spoiled(Spoiled),
 }
 
 #[derive(Debug, Arbitrary)]
-enum Given {
+enum HintInput {
     Text(String),
-    /// Of the first or the second reference ballot or of the ballot itself, then changed.
+    /// Mutates the correct hints for a reference ballot or for the ballot under test.
     Changed {
-        of: Of,
+        source: HintSource,
         changes: Vec<Change>,
     },
 }
 
 #[derive(Debug, Arbitrary)]
-enum Of {
+enum HintSource {
     First,
     Second,
     Itself,
@@ -54,9 +54,9 @@ enum Of {
 enum Change {
     Bit(u16, u8),
     Bytes(u16, [u8; 32]),
-    /// A multiple of the generator is added.
+    /// Adds a multiple of the generator to a hint.
     Shift(u16, u8),
-    /// The same multiple is added to one and taken from the other.
+    /// Adds a multiple of the generator to one hint and subtracts it from another.
     Balanced(u16, u16, u8),
     Swap(u16, u16),
     Remove(u16),
@@ -64,43 +64,49 @@ enum Change {
     Character(u16, char),
 }
 
-impl Given {
+impl HintInput {
     fn text(&self, ballot: &[u8]) -> String {
-        let (of, changes) = match self {
+        let (source, changes) = match self {
             Self::Text(text) => return text.clone(),
-            Self::Changed { of, changes } => (of, changes),
+            Self::Changed { source, changes } => (source, changes),
         };
-        let honest = match of {
-            Of::First => Hints::of_ballot(&parts().election, &parts().ballots[0]),
-            Of::Second => Hints::of_ballot(&parts().election, &parts().ballots[1]),
-            Of::Itself => Hints::of_ballot(&parts().election, ballot),
+
+        let honest = match source {
+            HintSource::First => Hints::of_ballot(&parts().election, &parts().ballots[0]),
+            HintSource::Second => Hints::of_ballot(&parts().election, &parts().ballots[1]),
+            HintSource::Itself => Hints::of_ballot(&parts().election, ballot),
         };
         let Ok(honest) = honest else { return String::new() };
-        let mut all = decode(&honest.to_text());
+
+        let mut points = decode(&honest.to_text());
         let mut characters = Vec::new();
         for change in changes.iter().take(6) {
-            let count = all.len();
+            let count = points.len();
             if count == 0 {
                 break;
             }
+
             let at = |index: &u16| usize::from(*index) % count;
             match change {
-                Change::Bit(index, bit) => all[at(index)][usize::from(*bit) / 8] ^= 1 << (bit % 8),
-                Change::Bytes(index, bytes) => all[at(index)] = *bytes,
+                Change::Bit(index, bit) => {
+                    points[at(index)][usize::from(*bit) / 8] ^= 1 << (bit % 8)
+                }
+                Change::Bytes(index, bytes) => points[at(index)] = *bytes,
                 Change::Shift(index, times) => {
-                    shift(&mut all[at(index)], Scalar::from(u64::from(*times)))
+                    shift(&mut points[at(index)], Scalar::from(u64::from(*times)))
                 }
                 Change::Balanced(a, b, times) => {
-                    shift(&mut all[at(a)], Scalar::from(u64::from(*times)));
-                    shift(&mut all[at(b)], -Scalar::from(u64::from(*times)));
+                    shift(&mut points[at(a)], Scalar::from(u64::from(*times)));
+                    shift(&mut points[at(b)], -Scalar::from(u64::from(*times)));
                 }
-                Change::Swap(a, b) => all.swap(at(a), at(b)),
-                Change::Remove(index) => drop(all.remove(at(index))),
-                Change::Double(index) => all.insert(at(index), all[at(index)]),
+                Change::Swap(a, b) => points.swap(at(a), at(b)),
+                Change::Remove(index) => drop(points.remove(at(index))),
+                Change::Double(index) => points.insert(at(index), points[at(index)]),
                 Change::Character(index, character) => characters.push((*index, *character)),
             }
         }
-        let mut text: Vec<char> = encode(&all).chars().collect();
+
+        let mut text: Vec<char> = encode(&points).chars().collect();
         for (index, character) in characters {
             let count = text.len();
             if let Some(place) = text.get_mut(usize::from(index) % count.max(1)) {
@@ -119,16 +125,16 @@ fn shift(hint: &mut [u8; 32], by: Scalar) {
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
-/// Base64 written once more here, so that the crate's is not its own judge.
-fn encode(all: &[[u8; 32]]) -> String {
-    let bytes = all.concat();
+/// Encodes Base64 independently of the library, so that a bug in its encoder cannot go unnoticed.
+fn encode(points: &[[u8; 32]]) -> String {
+    let bytes = points.concat();
     let mut text = String::new();
-    for three in bytes.chunks(3) {
+    for chunk in bytes.chunks(3) {
         let number =
-            (0..3).fold(0_u32, |n, i| n << 8 | u32::from(three.get(i).copied().unwrap_or(0)));
+            (0..3).fold(0_u32, |n, i| n << 8 | u32::from(chunk.get(i).copied().unwrap_or(0)));
         for i in 0..4_usize {
             let digit = usize::try_from(number >> (18 - 6 * i) & 63).unwrap();
-            text.push(if i <= three.len() { char::from(ALPHABET[digit]) } else { '=' });
+            text.push(if i <= chunk.len() { char::from(ALPHABET[digit]) } else { '=' });
         }
     }
     text
@@ -140,33 +146,39 @@ fn decode(text: &str) -> Vec<[u8; 32]> {
         .filter_map(|b| ALPHABET.iter().position(|a| *a == b))
         .map(|d| u32::try_from(d).unwrap())
         .collect();
+
     let mut bytes = Vec::new();
-    for four in digits.chunks(4) {
-        let number = (0..4).fold(0_u32, |n, i| n << 6 | four.get(i).copied().unwrap_or(0));
-        bytes.extend((0..four.len() - 1).map(|i| (number >> (16 - 8 * i) & 255) as u8));
+    for chunk in digits.chunks(4) {
+        let number = (0..4).fold(0_u32, |n, i| n << 6 | chunk.get(i).copied().unwrap_or(0));
+        bytes.extend((0..chunk.len() - 1).map(|i| (number >> (16 - 8 * i) & 255) as u8));
     }
     bytes.chunks_exact(32).map(|hint| hint.try_into().unwrap()).collect()
 }
 
 fuzz_target!(|case: Case| {
-    let made: Vec<(Vec<u8>, String)> = std::iter::once(&case.first)
+    let submissions: Vec<(Vec<u8>, String)> = std::iter::once(&case.first)
         .chain(&case.second)
-        .map(|one| {
-            let ballot = match &one.ballot {
-                Which::First => parts().ballots[0].clone(),
-                Which::Second => parts().ballots[1].clone(),
-                Which::Spoiled(spoiled) => spoiled.bytes(),
+        .map(|submission| {
+            let ballot = match &submission.ballot {
+                BallotInput::First => parts().ballots[0].clone(),
+                BallotInput::Second => parts().ballots[1].clone(),
+                BallotInput::Spoiled(spoiled) => spoiled.bytes(),
             };
-            let hints = one.hints.text(&ballot);
+            let hints = submission.hints.text(&ballot);
             (ballot, hints)
         })
         .collect();
     let batch: Vec<Hinted<'_>> =
-        made.iter().map(|(ballot, hints)| Hinted { ballot, hints }).collect();
-    // Weights depend on everything, as they do where they are drawn after the hints are fixed.
+        submissions.iter().map(|(ballot, hints)| Hinted { ballot, hints }).collect();
+
+    // Derive the batch weights from the whole input. As in production, the hints cannot be chosen
+    // to suit the weights.
     let mut hasher = Sha256::new();
-    made.iter().for_each(|(ballot, hints)| hasher.update([ballot, hints.as_bytes()].concat()));
+    submissions
+        .iter()
+        .for_each(|(ballot, hints)| hasher.update([ballot, hints.as_bytes()].concat()));
     let mut rng = ChaCha20Rng::from_seed(hasher.finalize().into());
+
     for (hinted, verdict) in batch.iter().zip(check_batch(
         &parts().election,
         &CredentialList::default(),

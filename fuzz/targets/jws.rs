@@ -1,7 +1,7 @@
-//! Signed documents: whatever is sent, reading it does not panic; what is accepted is letter for
-//! letter what signing its content gives, also where header and payload are an attacker's and the
-//! signature is right. Sheets of paper ballots that are accepted are judged without panic, and one
-//! without fault adds up.
+//! Fuzzes signed documents, including correctly signed ones with a malicious header or payload.
+//!
+//! Reading must never panic, and signing an accepted document's content must reproduce it exactly.
+//! Checking a paper tally sheet must never panic, and an accepted sheet's totals must add up.
 
 #![no_main]
 
@@ -23,17 +23,17 @@ use yepiao_fuzz::{Spoil, vector};
 struct Case {
     certificate: bool,
     form: Form,
-    /// Areas of the voters on paper.
+    /// The floor areas of the voters who cast paper ballots.
     areas: Vec<u32>,
 }
 
 #[derive(Debug, Arbitrary)]
 enum Form {
-    /// The whole document.
+    /// Mutates the whole document.
     Document(Spoil),
-    /// Its header and payload, signed with the right key.
+    /// Mutates the header and payload, then signs them with the correct key.
     Signed { header: Option<Spoil>, payload: Spoil },
-    /// Its parts in base64url, signed with the right key.
+    /// Mutates the base64url-encoded parts, then signs them with the correct key.
     Parts { header: Option<Spoil>, payload: Spoil },
 }
 
@@ -65,20 +65,24 @@ impl Form {
         let spoiled = |spoil: &Option<Spoil>, good: &[u8]| {
             spoil.as_ref().map_or(good.to_vec(), |spoil| spoil.of(good))
         };
+
         match self {
             Self::Document(spoil) => spoil.of(good("document")),
             Self::Signed { header, payload } => {
-                let [header, payload] =
-                    [spoiled(header, good("header")), payload.of(good("payload"))];
+                let header = spoiled(header, good("header"));
+                let payload = payload.of(good("payload"));
                 sign(
                     URL_SAFE_NO_PAD.encode(header).as_bytes(),
                     URL_SAFE_NO_PAD.encode(payload).as_bytes(),
                 )
             }
             Self::Parts { header, payload } => {
-                let [own_header, own_payload] =
+                let [encoded_header, encoded_payload] =
                     ["header", "payload"].map(|part| URL_SAFE_NO_PAD.encode(good(part)));
-                sign(&spoiled(header, own_header.as_bytes()), &payload.of(own_payload.as_bytes()))
+                sign(
+                    &spoiled(header, encoded_header.as_bytes()),
+                    &payload.of(encoded_payload.as_bytes()),
+                )
             }
         }
     }
@@ -92,13 +96,16 @@ fuzz_target!(|case: Case| {
     };
     let key = SigningKey::from_seed(&[seed; 32]).unwrap();
     let bytes = case.form.bytes(name, &key);
+
     if let Ok(value) = jws::open::<Value>(purpose, &key.verifying_key(), &bytes) {
         assert_eq!(jws::sign(purpose, &key, &value).unwrap().as_bytes(), bytes);
     }
+
     let Ok(sheet) = Sheet::open(&bytes, &key.verifying_key()) else { return };
     assert_eq!(sheet.sign(&key).unwrap(), bytes);
+
     let areas: Vec<u64> = case.areas.iter().map(|area| u64::from(*area)).collect();
-    // Only the log is missing: everything else can be right.
+    // The log is empty, so an otherwise valid sheet fails with `NotLogged` alone.
     let faults = check::faults(&sheet, &bytes, &honest().election, &History::default(), &areas);
     if faults == [check::PaperFault::NotLogged] {
         let total: u64 = areas.iter().sum();

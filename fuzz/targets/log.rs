@@ -1,6 +1,7 @@
-//! What stands in a log and what is signed about it: whatever is sent, reading it does not panic;
-//! what is read is written again letter for letter; nothing is believed under the service's keys
-//! that it did not sign; and a log that is read says the same about a leaf as one that is written.
+//! Fuzzes log entries and the signed notes about them.
+//!
+//! Parsing must never panic and must round-trip exactly. Forged notes must be rejected, and reading
+//! a leaf must give the same verdict as appending it.
 
 #![no_main]
 
@@ -30,7 +31,7 @@ enum Case {
     Closing(Spoil),
     Statement(Spoil),
     Annex(Spoil),
-    /// A log in which leaves are spoiled, by their place, and some left out.
+    /// Mutates the leaves at the given positions and optionally removes one.
     Log {
         spoiled: Vec<(u8, Spoil)>,
         without: Option<u8>,
@@ -76,18 +77,20 @@ fn replay(paper_prevails: bool, revote: u8) -> Replay {
     })
 }
 
-fn log(leaves: &[Vec<u8>], mut replay: Replay) {
+fn check_log(leaves: &[Vec<u8>], mut replay: Replay) {
     for (index, bytes) in (0..).zip(leaves) {
         let allowed = Leaf::parse(bytes).ok().map(|leaf| replay.clone().append(leaf));
         replay.read(bytes);
         let faults = replay.clone().finish().faults;
         let fault = faults.last().filter(|fault| fault.index == index);
+
         match allowed {
             None => assert!(fault.is_some()),
             Some(Ok(written)) => assert!(fault.is_none() && written == *bytes),
             Some(Err(refused)) => assert_eq!(Some(&refused), fault),
         }
     }
+
     let history = replay.finish();
     assert_eq!(history.leaf_hashes.len(), leaves.len());
     if let Ok(lines) = line::parse(honest().annex.as_bytes()) {
@@ -109,6 +112,7 @@ fuzz_target!(|case: Case| {
             let bytes = spoil.of(good.as_bytes());
             let Ok(note) = Note::parse(&bytes) else { return };
             assert_eq!(note.to_string().as_bytes(), bytes);
+
             let cosigners = opening.cosigner_keys().unwrap();
             if Checkpoint::open(&note, &opening.log_key().unwrap(), &cosigners).is_ok() {
                 assert_eq!(note.text(), Note::parse(good.as_bytes()).unwrap().text(), "forged");
@@ -128,7 +132,7 @@ fuzz_target!(|case: Case| {
             let bytes = spoil.of(vector(file, "/opening/text").as_bytes());
             if let Ok(opening) = Opening::parse(&bytes) {
                 assert_eq!(opening.to_bytes().unwrap(), bytes);
-                // Names and keys of a stranger.
+                // Untrusted names and keys must not cause a panic.
                 let _ = (opening.log_key(), opening.receipt_key(), opening.cosigner_keys());
             }
         }
@@ -160,7 +164,8 @@ fuzz_target!(|case: Case| {
             if let Some(at) = without {
                 leaves.remove(usize::from(at) % leaves.len());
             }
-            log(&leaves, replay(paper_prevails, revote));
+
+            check_log(&leaves, replay(paper_prevails, revote));
         }
     }
 });

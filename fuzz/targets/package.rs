@@ -1,6 +1,5 @@
-//! Announced packages and the questions made from them: whatever stands in a `package.json`,
-//! reading it does not panic, what is admitted is written again as it was, and every ballot asked
-//! for can be held.
+//! Fuzzes `package.json`. Parsing must never panic, an accepted package must round-trip exactly,
+//! and its questions must form a valid ballot.
 
 #![no_main]
 
@@ -24,7 +23,7 @@ enum Case {
     Serial(String),
 }
 
-/// The first package of the vectors of a version.
+/// Returns the first test vector for the given package version.
 fn good(is_version_2: bool) -> &'static str {
     static GOOD: OnceLock<[String; 2]> = OnceLock::new();
     let both = GOOD.get_or_init(|| {
@@ -50,7 +49,7 @@ fuzz_target!(|case: Case| {
             let donor: Value = serde_json::from_str(good(*is_version_2)).unwrap();
             let mut value = donor.clone();
             edits.iter().take(4).for_each(|change| edit(&mut value, &donor, change));
-            // Canonical again, so that what lies behind the reader is reached.
+            // Serialise canonically so that the input gets past the parser.
             to_jcs(&value).unwrap_or_default()
         }
         Case::Serial(text) => {
@@ -61,19 +60,23 @@ fuzz_target!(|case: Case| {
             return;
         }
     };
+
     let package = Agenda::parse(&bytes).ok();
     assert_eq!(Package::parse(&bytes).ok(), package.as_ref().and_then(Agenda::to_package));
     let Some(package) = package else { return };
     assert_eq!(package.to_bytes().unwrap(), bytes);
+
     let questions = package.questions();
     let size: u64 = questions
         .iter()
         .map(|q| u64::try_from(q.ciphertexts()).unwrap() + q.overall_branches())
         .sum();
     assert!(!questions.is_empty() && size <= MAX_BALLOT);
+
     for question in &questions {
         assert!(1 <= question.min && question.min <= question.max);
         assert!(usize::try_from(question.max).unwrap() <= question.answers.len());
+
         let mut answers = question.answers.clone();
         answers.sort();
         answers.dedup();

@@ -1,5 +1,5 @@
-//! 32 bytes, or a text: a point of the group in its one encoding, or refused. The curve's library
-//! is the oracle.
+//! Fuzzes point decoding. Only the canonical encoding of a point in the prime-order subgroup may be
+//! accepted. The results are compared with `curve25519_dalek`.
 
 #![no_main]
 
@@ -13,11 +13,11 @@ use yepiao::crypto::group::{Encoding, Scalar};
 #[derive(Debug, Arbitrary)]
 enum Case {
     Bytes([u8; 32]),
-    /// y = p + this, with and without sign: second spellings live here,
+    /// A y coordinate near p, with either sign bit. These include non-canonical encodings.
     NearP(i8, bool),
-    /// and here: y small.
+    /// A small y coordinate, with either sign bit. These also include non-canonical encodings.
     NearZero(u8, bool),
-    /// A point of the subgroup plus a point of small order, then perhaps one bit flipped.
+    /// A subgroup point plus a small-order point, optionally with one bit flipped.
     WithTorsion([u8; 32], u8, Option<u8>),
     Text(String),
 }
@@ -27,20 +27,21 @@ fuzz_target!(|case: Case| {
         Case::Bytes(bytes) => bytes,
         Case::NearP(offset, sign) => {
             let mut bytes = [0xff; 32];
-            // p ends in 0xed; beyond 0xff there is no number of 255 bits.
+            // The lowest byte of p is 0xed. Going past 0xff would overflow 255 bits.
             bytes[0] = 0xed_u8.saturating_add_signed(offset);
             bytes[31] = 0x7f | u8::from(sign) << 7;
             bytes
         }
         Case::NearZero(y, sign) => {
             let mut bytes = [0; 32];
-            (bytes[0], bytes[31]) = (y, u8::from(sign) << 7);
+            bytes[0] = y;
+            bytes[31] = u8::from(sign) << 7;
             bytes
         }
         Case::WithTorsion(scalar, torsion, flip) => {
-            let inside = EdwardsPoint::mul_base(&DalekScalar::from_bytes_mod_order(scalar));
+            let subgroup_point = EdwardsPoint::mul_base(&DalekScalar::from_bytes_mod_order(scalar));
             let mut bytes =
-                (inside + EIGHT_TORSION[usize::from(torsion) % 8]).compress().to_bytes();
+                (subgroup_point + EIGHT_TORSION[usize::from(torsion) % 8]).compress().to_bytes();
             if let Some(bit) = flip {
                 bytes[usize::from(bit) / 8] ^= 1 << (bit % 8);
             }
@@ -53,18 +54,21 @@ fuzz_target!(|case: Case| {
             return;
         }
     };
+
     let encoding = Encoding::from_bytes(bytes);
     let text = encoding.to_string();
     assert_eq!(text.parse(), Ok(encoding));
+
     let mut reversed = bytes;
     reversed.reverse();
     assert_eq!(text, hex::encode(reversed));
 
     let oracle = CompressedEdwardsY(bytes).decompress();
-    let admitted =
+    let is_valid =
         oracle.is_some_and(|point| point.compress().to_bytes() == bytes && point.is_torsion_free());
     let decoded = encoding.decode();
-    assert_eq!(decoded.is_ok(), admitted, "{encoding}: {decoded:?}");
+    assert_eq!(decoded.is_ok(), is_valid, "{encoding}: {decoded:?}");
+
     let eight_times = encoding.decode_times_eight();
     assert_eq!(eight_times.is_ok(), oracle.is_some());
     if let (Some(oracle), Ok(eight_times)) = (oracle, eight_times) {
@@ -74,6 +78,7 @@ fuzz_target!(|case: Case| {
         );
         assert!(eight_times.encode().decode().is_ok());
     }
+
     if let Ok(point) = decoded {
         assert_eq!(point.encode(), encoding);
         assert_eq!(Encoding::of_all(&[point, point]), [encoding; 2]);

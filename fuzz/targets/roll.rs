@@ -1,5 +1,5 @@
-//! Owners' rolls: whatever the file is, reading it does not panic, what is in is a roll, and no row
-//! is both in and waiting.
+//! Fuzzes the roll import. Reading must never panic, the imported rows must form a valid roll, and
+//! no row may be both imported and held for review.
 
 #![no_main]
 
@@ -16,14 +16,14 @@ use yepiao_fuzz::{Splice, splice};
 #[derive(Debug, Arbitrary)]
 enum Case {
     Bytes(Vec<u8>),
-    /// A text with some bytes changed.
+    /// Mutates a CSV file.
     Text(Vec<Splice>),
-    /// A workbook whose packed bytes are changed.
+    /// Mutates the raw bytes of a workbook.
     Packed(Vec<Splice>),
-    /// A workbook with one part changed and packed again, so that checksums hold.
+    /// Mutates one part of a workbook and repacks it, so that the checksums are correct.
     Part(u8, Vec<Splice>),
-    /// A workbook of Excel 97 with single bytes changed: its parts lie at fixed places.
-    Old(Vec<(u16, u8)>),
+    /// Overwrites single bytes of an Excel 97 workbook, since that format relies on fixed offsets.
+    Excel97(Vec<(u16, u8)>),
 }
 
 const TEXT: &str = "业主名册,,,,,,,\n楼栋,单元,房号,用途,专有面积,权利人姓名,证件号码,手机号,份额,建设单位持有,备注\n\
@@ -45,6 +45,7 @@ fn workbook() -> &'static [(String, Vec<u8>)] {
         }
         sheet.write_formula(9, 2, "=ROUND(SUM(C9:D9)-10,2)&\"\"").unwrap();
         sheet.merge_range(10, 0, 11, 0, "4", &rust_xlsxwriter::Format::new()).unwrap();
+
         let bytes = book.save_to_buffer().unwrap();
         let mut parts = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
         (0..parts.len())
@@ -78,7 +79,7 @@ fuzz_target!(|case: Case| {
         Case::Bytes(bytes) => bytes.clone(),
         Case::Text(splices) => spoiled(TEXT.as_bytes().to_vec(), splices),
         Case::Packed(splices) => spoiled(packed(workbook()), splices),
-        Case::Old(changes) => {
+        Case::Excel97(changes) => {
             let mut bytes = include_bytes!("../../tests/data/rolls/small.xls").to_vec();
             let length = bytes.len();
             changes.iter().take(16).for_each(|(at, byte)| bytes[usize::from(*at) % length] = *byte);
@@ -91,6 +92,7 @@ fuzz_target!(|case: Case| {
             packed(&parts)
         }
     };
+
     let Ok(book) = read(&bytes) else { return };
     let today = jiff::civil::date(2026, 6, 1);
     let Ok(preview) =
@@ -98,6 +100,7 @@ fuzz_target!(|case: Case| {
     else {
         return;
     };
+
     assert!(preview.roll.is_ok(), "what is in is no roll: {:?}", preview.roll.err());
     let taken: BTreeSet<_> = preview.taken.iter().map(|taken| taken.at).collect();
     assert!(preview.waiting.iter().all(|wait| !taken.contains(&wait.at)), "a row is in and waits");

@@ -1,6 +1,5 @@
-//! Rule sets: whatever the text is, reading it does not panic; what is accepted keeps the law's
-//! bounds, has the digest of its bytes, and its calendar answers any question about any day without
-//! panic.
+//! Fuzzes rule sets. Parsing and calendar queries must never panic. An accepted rule set must be
+//! within the legal limits and have the correct digest.
 
 #![no_main]
 
@@ -23,16 +22,17 @@ struct Case {
 enum Text {
     Bytes(Vec<u8>),
     Spliced(Vec<Splice>),
-    /// A line becomes another line of the same text; lines are what a rule set is made of.
+    /// Replaces lines with other lines of the same file, which usually keeps the syntax valid.
     Lines(Vec<(u16, u16)>),
-    /// The value of a line becomes another one's.
+    /// Replaces a setting's value with the value of another setting.
     Values(Vec<(u16, u16)>),
 }
 
 impl Text {
     fn bytes(&self, good: &str) -> Vec<u8> {
         let lines: Vec<&str> = good.lines().collect();
-        let place = |at: &u16| usize::from(*at) % lines.len();
+        let position = |at: &u16| usize::from(*at) % lines.len();
+
         match self {
             Self::Bytes(bytes) => bytes.clone(),
             Self::Spliced(splices) => {
@@ -45,17 +45,17 @@ impl Text {
                 changes
                     .iter()
                     .take(3)
-                    .for_each(|(to, from)| changed[place(to)] = lines[place(from)]);
+                    .for_each(|(to, from)| changed[position(to)] = lines[position(from)]);
                 changed.join("\n").into_bytes()
             }
             Self::Values(changes) => {
                 let mut changed: Vec<String> =
                     lines.iter().map(|line| (*line).to_owned()).collect();
                 for (to, from) in changes.iter().take(3) {
-                    let value = lines[place(from)].split_once('=').map(|(_, value)| value);
-                    let key = lines[place(to)].split_once('=').map(|(key, _)| key);
+                    let value = lines[position(from)].split_once('=').map(|(_, value)| value);
+                    let key = lines[position(to)].split_once('=').map(|(key, _)| key);
                     if let (Some(key), Some(value)) = (key, value) {
-                        changed[place(to)] = format!("{key}={value}");
+                        changed[position(to)] = format!("{key}={value}");
                     }
                 }
                 changed.join("\n").into_bytes()
@@ -75,6 +75,7 @@ fuzz_target!(|case: Case| {
         }
     };
     assert_eq!(set.digest(), Digest::of(&bytes));
+
     let rules = set.rules();
     let seats = rules.seats.value;
     assert!(rules.notice_days.value.count >= 15 && rules.filing_days.value.count <= 30);
@@ -86,6 +87,7 @@ fuzz_target!(|case: Case| {
             && seats.max % 2 == 1
     );
     assert!(!rules.identity_level.value.is_empty());
+
     let calendar = &rules.calendar.value;
     if let Ok(day) = calendar.date_at(case.time) {
         let _ = (calendar.end_of(day), calendar.is_rest_day(day));

@@ -1,4 +1,5 @@
-//! A text: a number below q in its one decimal spelling, or refused. Comparing texts is the oracle.
+//! Fuzzes scalar parsing. Only the canonical decimal form of a number below q may be accepted. The
+//! expected result is computed by string comparison.
 
 #![no_main]
 
@@ -15,26 +16,28 @@ enum Case {
     Text(String),
     /// Decimal digits only.
     Digits(Vec<u8>),
-    /// q with some of its digits replaced.
+    /// The group order q with some digits replaced.
     NearQ(Vec<(u8, u8)>),
     Wide([u8; 32], [u8; 32]),
 }
 
 fn is_canonical(text: &str) -> bool {
     let digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let plain = text == "0" || !text.starts_with('0');
-    digits && plain && (text.len(), text) < (Q.len(), Q)
+    let has_no_leading_zero = text == "0" || !text.starts_with('0');
+    digits && has_no_leading_zero && (text.len(), text) < (Q.len(), Q)
 }
 
-fn try_text(text: &str) {
+fn check_parsing(text: &str) {
     let parsed = text.parse::<Scalar>();
     assert_eq!(parsed.is_ok(), is_canonical(text), "{text}");
+
     let quoted = serde_json::to_string(text).unwrap();
     assert_eq!(
         json::from_canonical::<Scalar>(quoted.as_bytes()).is_ok(),
         parsed.is_ok(),
         "{quoted}"
     );
+
     if let Ok(scalar) = parsed {
         assert_eq!(scalar.to_string(), text);
         if let Some(inverse) = scalar.invert() {
@@ -45,26 +48,28 @@ fn try_text(text: &str) {
 
 fuzz_target!(|case: Case| {
     match case {
-        Case::Text(text) => try_text(&text),
-        Case::Digits(bytes) => {
-            try_text(&bytes.iter().map(|byte| char::from(b'0' + byte % 10)).collect::<String>())
-        }
+        Case::Text(text) => check_parsing(&text),
+        Case::Digits(bytes) => check_parsing(
+            &bytes.iter().map(|byte| char::from(b'0' + byte % 10)).collect::<String>(),
+        ),
         Case::NearQ(changes) => {
             let mut digits = Q.as_bytes().to_vec();
             for (at, digit) in changes {
                 let at = usize::from(at) % digits.len();
                 digits[at] = b'0' + digit % 10;
             }
-            try_text(std::str::from_utf8(&digits).unwrap());
+            check_parsing(std::str::from_utf8(&digits).unwrap());
         }
         Case::Wide(high, low) => {
             let mut wide = [0; 64];
             wide[..32].copy_from_slice(&high);
             wide[32..].copy_from_slice(&low);
-            // It wipes what it was given.
+
+            // Pass a copy, because `from_wide_bytes` zeroes its input.
             let scalar = Scalar::from_wide_bytes(&mut wide.clone());
-            try_text(&scalar.to_string());
-            // Value and text agree with the library's: both are the big-endian number mod q.
+            check_parsing(&scalar.to_string());
+
+            // The decimal text must equal the big-endian input mod q, as computed by dalek.
             wide.reverse();
             let oracle = DalekScalar::from_bytes_mod_order_wide(&wide);
             let digits = scalar.to_string();

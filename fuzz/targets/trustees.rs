@@ -1,5 +1,5 @@
-//! Lists of trustees: whatever they are, reading them does not panic, and no key is taken that did
-//! not prove its secret.
+//! Fuzzes trustee lists. Parsing must never panic, and no key may be accepted without a valid proof
+//! of knowledge.
 
 #![no_main]
 
@@ -18,13 +18,13 @@ enum Case {
 }
 
 fn keys(items: &[Item]) -> Vec<String> {
-    let of = |item: &Item| match item {
+    let item_keys = |item: &Item| match item {
         Item::Single(key) => vec![key.public_key.to_string()],
         Item::Pedersen(joint) => {
             joint.verification_keys.iter().map(|key| key.public_key.to_string()).collect()
         }
     };
-    items.iter().flat_map(of).collect()
+    items.iter().flat_map(item_keys).collect()
 }
 
 fuzz_target!(|case: Case| {
@@ -43,12 +43,14 @@ fuzz_target!(|case: Case| {
             value.to_string().into_bytes()
         }
     };
+
     let (trustees, faults) = Trustees::parse(&bytes);
     let items = json::from_canonical::<Vec<Item>>(&bytes);
     if let Ok(items) = &items {
         assert_eq!(trustees.groups().len(), items.len());
         assert_eq!(trustees.owners().len(), keys(items).len());
     }
+
     if faults.is_empty() {
         let honest = keys(&json::from_canonical::<Vec<Item>>(good).unwrap());
         let items = items.unwrap();

@@ -1,5 +1,5 @@
-//! Packages of version 2, choices and shares: the vectors that `tests/vectors/README.md` describes,
-//! and the properties of shares.
+//! Tests version 2 packages, multiple-choice items and cost shares. `tests/vectors/README.md`
+//! describes the vectors.
 
 use proptest::prelude::*;
 use serde::de::DeserializeOwned;
@@ -52,7 +52,8 @@ fn valid_packages_have_the_expected_digests_and_questions() {
             (json!(agenda.digest().unwrap()), json!(agenda.questions())),
             (case["digest"].clone(), case["questions"].clone())
         );
-        // The released type reads version 1 and nothing else.
+
+        // The released `Package` type only supports version 1.
         assert_eq!(
             Package::parse(package_bytes(&case)).ok(),
             agenda.to_package(),
@@ -67,18 +68,18 @@ fn valid_packages_have_the_expected_digests_and_questions() {
 fn invalid_packages_are_rejected_with_the_expected_error() {
     for case in cases(PACKAGES, "refused") {
         let fault = Agenda::parse(package_bytes(&case)).unwrap_err();
-        let said = if matches!(fault, AgendaFault::Json(_)) {
+        let message = if matches!(fault, AgendaFault::Json(_)) {
             "json".to_owned()
         } else {
             fault.to_string()
         };
-        assert_eq!(case["fault"], said, "{}", case["name"]);
+        assert_eq!(case["fault"], message, "{}", case["name"]);
         assert_eq!(PackageFault::from(fault.clone()).to_string(), fault.to_string());
     }
 }
 
 #[test]
-fn only_a_draft_may_lack_offers() {
+fn draft_may_have_too_few_options_but_not_too_many() {
     let rules = RuleSet::parse(include_bytes!("../vectors/rules-2026.toml")).unwrap();
     for (name, is_draft) in [("one offer", true), ("ten offers", false)] {
         let case =
@@ -96,6 +97,7 @@ fn choice_results_and_wording_match_the_vectors() {
         let expected = &case["expected"];
         let name = &case["name"];
         assert_eq!(json!(choice.readings), expected["readings"], "{name}");
+
         let names: Vec<String> = read(&case["names"]);
         let answers: Vec<_> =
             names.iter().map(String::as_str).zip(read::<Vec<Weight>>(&case["answers"])).collect();
@@ -113,6 +115,7 @@ fn choice_results_and_wording_match_the_vectors() {
             .zip(say(Language::English))
             .map(|(zh, en)| json!({"zh": zh, "en": en}));
         assert_eq!(sentences.collect::<Value>(), expected["sentences"], "{name}");
+
         let second = followed_choice(&choice, read(&case["silent"])).unwrap();
         let second =
             second.map(|(answers, reading)| json!({"answers": answers, "reading": reading}));
@@ -191,7 +194,7 @@ proptest! {
     }
 
     #[test]
-    fn the_order_of_units_changes_nothing(
+    fn shares_do_not_depend_on_unit_order(
         amount: u64,
         (units, shuffled) in units().prop_flat_map(
             |units| (Just(units.clone()), Just(units).prop_shuffle())

@@ -1,8 +1,8 @@
 //! Checks that every bit flip and truncation of an archive is detected. These are integration tests
 //! because they take minutes without optimisation.
 //!
-//! The work grows with the square of the archive's length, so the longer sweeps count as tests of
-//! scale.
+//! The cost is quadratic in the archive's length, so the longer sweeps only run with the scale
+//! tests.
 
 #![allow(clippy::as_conversions, reason = "the numbers are small and known")]
 

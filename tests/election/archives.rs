@@ -1,10 +1,10 @@
-//! The reference archives: valid ones accepted with exactly their results, tampered ones refused,
-//! one by one.
+//! Checks that valid reference archives produce the expected results and tampered ones are
+//! rejected.
 //!
-//! `tests/vectors/archives.tar.zst` holds archives made by the independent tool and by its forgers,
-//! with what each one is in `manifest.tsv`: name, verdict, story. Where the verdict is neither
-//! `accept` nor `reject`, [`decided`] says what we decided; the reasons stand at the checks
-//! concerned.
+//! `tests/vectors/archives.tar.zst` contains Belenios archives and forgeries of them. Its
+//! `manifest.tsv` lists each one's name, verdict and description. If the verdict is neither
+//! `accept` nor `reject`, [`expected_verdict`] gives our expected result. The relevant checks document the
+//! reasons.
 
 use crate::pack;
 
@@ -15,8 +15,8 @@ use yepiao::election::audit::{Check, Report, Stage, Status, Totals, audit};
 
 const BUNDLE: &[u8] = include_bytes!("../vectors/archives.tar.zst");
 
-/// Name of a tampered archive → the checks that fail on it, in the order of the report.
-const CULPRITS: &str = include_str!("../vectors/archives-culprits.tsv");
+/// Maps each tampered archive to the checks that must fail, in report order.
+const EXPECTED_FAILURES: &str = include_str!("../vectors/archives-culprits.tsv");
 
 static FILES: LazyLock<BTreeMap<String, Vec<u8>>> = LazyLock::new(|| pack::files(BUNDLE));
 
@@ -25,7 +25,7 @@ fn run(bytes: &[u8]) -> Report {
 }
 
 /// Our expected result for archives whose verdict the manifest leaves open.
-fn decided(name: &str) -> Result<(), Check> {
+fn expected_verdict(name: &str) -> Result<(), Check> {
     match name {
         // With zero randomness, anyone can read the vote.
         "p_identity_r0_open" | "p_identity_r0_closed" => Err(Check::Ballots),
@@ -45,15 +45,17 @@ fn tampered_archives_are_refused_and_honest_ones_accepted() {
     let manifest = String::from_utf8(FILES["manifest.tsv"].clone()).unwrap();
     // Pin the failing checks, so that a broken check is not masked by another that catches the same
     // fault.
-    let culprits: BTreeMap<&str, &str> =
-        CULPRITS.lines().filter_map(|line| line.split_once('\t')).collect();
-    let mut wrong = Vec::new();
-    let mut judged = 0;
+    let expected_failures: BTreeMap<&str, &str> =
+        EXPECTED_FAILURES.lines().filter_map(|line| line.split_once('\t')).collect();
+
+    let mut mismatches = Vec::new();
+    let mut checked = 0;
     for line in manifest.lines() {
         let mut columns = line.split('\t');
         let name = columns.next().unwrap();
         let verdict = columns.next().unwrap();
         let report = run(&FILES[&format!("tampered/{name}.bel")]);
+
         let failed: Vec<Check> = report
             .checks
             .iter()
@@ -63,20 +65,22 @@ fn tampered_archives_are_refused_and_honest_ones_accepted() {
         let expected = match verdict {
             "accept" => report.is_valid(),
             "reject" => !failed.is_empty() && !report.is_valid(),
-            _ => match decided(name) {
+            _ => match expected_verdict(name) {
                 Ok(()) => report.is_valid(),
                 Err(check) => failed.contains(&check),
             },
         };
-        judged += 1;
+
+        checked += 1;
         let codes = failed.iter().map(|check| check.code()).collect::<Vec<_>>().join(" ");
         println!("{name}\t{codes}");
-        if !expected || culprits.get(name) != Some(&codes.as_str()) {
-            wrong.push(format!("{line}: {codes}, expected {:?}", culprits.get(name)));
+        if !expected || expected_failures.get(name) != Some(&codes.as_str()) {
+            mismatches.push(format!("{line}: {codes}, expected {:?}", expected_failures.get(name)));
         }
     }
-    assert_eq!(judged, 111);
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+
+    assert_eq!(checked, 111);
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
 #[test]
@@ -88,6 +92,7 @@ fn valid_archives_produce_the_expected_results() {
         rows.map(|row| row.as_array().unwrap().iter().map(|n| n.as_u64().unwrap()).collect())
             .collect()
     };
+
     for (name, expected) in [
         ("valid/mini.bel", mini),
         ("valid/people.bel", stated("valid/result.count")),

@@ -32,20 +32,23 @@ struct Honest {
 }
 
 impl Honest {
-    fn hold(n: usize, threshold: u32, name: &str) -> Self {
+    fn run(n: usize, threshold: u32, name: &str) -> Self {
         let shape = Shape::new(n, threshold).unwrap();
         let rng = &mut rng(name);
         let members: Vec<Member> = (0..n).map(|_| Member::new(&MemberSeed::random(rng))).collect();
+
         let certificates: Vec<String> = (1..)
             .zip(&members)
             .map(|(index, member)| member.certify(shape, index, rng).unwrap())
             .collect();
         let checked = Certificates::read(shape, &certificates).unwrap();
+
         let participants: Vec<Participant<'_>> =
             members.iter().map(|member| checked.participant(member).unwrap()).collect();
         let polynomials: Vec<String> =
             participants.iter().map(|member| member.deal(rng).unwrap()).collect();
         let sorted = Polynomials::read(&checked, &polynomials).unwrap();
+
         let received: Vec<String> =
             (1..=n).map(|index| sorted.for_member(index).unwrap()).collect();
         let finish = |(member, message): (&Participant<'_>, &String)| {
@@ -60,12 +63,12 @@ impl Honest {
         Certificates::read(self.shape, &self.certificates).unwrap()
     }
 
-    /// Step 2 with these certificates.
+    /// Runs step 2 with these certificates.
     fn step_2(&self, certificates: &[Vec<u8>]) -> Option<CeremonyFault> {
         Certificates::read(self.shape, certificates).err()
     }
 
-    /// Steps 4 and 5 with these polynomials: the administrator's verdict, else the members'.
+    /// Runs steps 4 and 5, and returns the first error found by the administrator or a member.
     fn steps_4_and_5(&self, polynomials: &[Vec<u8>]) -> Option<CeremonyFault> {
         let checked = self.checked();
         let sorted = match Polynomials::read(&checked, polynomials) {
@@ -76,7 +79,7 @@ impl Honest {
             .find_map(|index| self.step_5(index, sorted.for_member(index).unwrap().as_bytes()))
     }
 
-    /// Step 5 of one member with this message.
+    /// Runs step 5 for one member.
     fn step_5(&self, index: usize, message: &[u8]) -> Option<CeremonyFault> {
         let checked = self.checked();
         checked
@@ -86,7 +89,7 @@ impl Honest {
             .err()
     }
 
-    /// Step 6 with these messages; a share that is not the member's is found when it is opened.
+    /// Runs step 6, then has each member decrypt their share to check that it is correct.
     fn step_6(&self, finished: &[Vec<u8>]) -> Option<Result<CeremonyFault, (usize, OpenFault)>> {
         let checked = self.checked();
         let sorted = Polynomials::read(&checked, &self.polynomials).unwrap();
@@ -125,7 +128,7 @@ fn fault_of(fault: Option<CeremonyFault>) -> (usize, MessageFault) {
 #[test]
 fn any_threshold_of_members_decrypts_and_fewer_do_not() {
     for (n, threshold) in [(3, 2), (5, 3)] {
-        let honest = Honest::hold(n, threshold, "combine");
+        let honest = Honest::run(n, threshold, "combine");
         // Surround the joint key with individual keys, so that member numbers and trustee numbers
         // differ.
         let rng = &mut rng("singles");
@@ -137,6 +140,7 @@ fn any_threshold_of_members_decrypts_and_fewer_do_not() {
         ];
         let (trustees, faults) = Trustees::parse(&json::to_canonical(&items).unwrap());
         assert_eq!(faults, []);
+
         let y = SecretBase::new(&trustees.joint_key().unwrap());
         let encrypt = |m: u64| Ciphertext::encrypt(&y, &Scalar::from(m + 77), &Scalar::from(m));
         let tally = vec![vec![encrypt(3), encrypt(0)], vec![encrypt(9)]];
@@ -149,6 +153,7 @@ fn any_threshold_of_members_decrypts_and_fewer_do_not() {
             assert!(!format!("{share:?}").contains(&share.secret.to_string()));
             secrets.push((share.index + 1, *share.secret));
         }
+
         for (owner, secret) in secrets {
             let key = trustees.owner(owner).unwrap().key.as_ref().unwrap();
             let factors =
@@ -159,6 +164,7 @@ fn any_threshold_of_members_decrypts_and_fewer_do_not() {
                 all.insert(owner, factors);
             }
         }
+
         for subset in 0..1_u32 << n {
             let mut present = shares.clone();
             present.extend(
@@ -177,7 +183,7 @@ fn any_threshold_of_members_decrypts_and_fewer_do_not() {
 
 #[test]
 fn share_decrypts_only_for_its_own_member_and_joint_key() {
-    let [one, two] = ["one", "two"].map(|name| Honest::hold(3, 2, name));
+    let [one, two] = ["one", "two"].map(|name| Honest::run(3, 2, name));
     let joint = &one.assembled.joint;
     let shares = &one.assembled.shares;
     for (i, member) in one.members.iter().enumerate() {
@@ -185,9 +191,11 @@ fn share_decrypts_only_for_its_own_member_and_joint_key() {
             assert_eq!(member.open(share.as_bytes(), joint).is_ok(), i == j);
         }
     }
+
     let not_among = two.members[0].open(shares[0].as_bytes(), joint);
     assert_eq!(not_among.err(), Some(OpenFault::NotAmong));
-    // The same certificates, other polynomials.
+
+    // Repeat the ceremony with the same certificates and new polynomials.
     let checked = one.checked();
     let rng = &mut rng("again");
     let participants: Vec<_> =
@@ -204,9 +212,11 @@ fn share_decrypts_only_for_its_own_member_and_joint_key() {
         one.members[0].open(shares[0].as_bytes(), &again.joint).err(),
         Some(OpenFault::OtherKey)
     );
+
     // Shares from one ceremony are rejected in the other.
     let fault = sorted.assemble(&one.finished).err();
     assert_eq!(fault_of(fault), (1, MessageFault::ShareKey));
+
     let mut empty = joint.clone();
     empty.verification_keys.clear();
     assert_eq!(one.members[0].open(shares[0].as_bytes(), &empty).err(), Some(OpenFault::NotAmong));
@@ -214,7 +224,7 @@ fn share_decrypts_only_for_its_own_member_and_joint_key() {
 
 #[test]
 fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
-    let honest = Honest::hold(3, 2, "certificates");
+    let honest = Honest::run(3, 2, "certificates");
     let certificates = bytes(&honest.certificates);
     let with = |position: usize, certificate: String| {
         let mut changed = certificates.clone();
@@ -224,6 +234,7 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
     let rng = &mut rng("others");
     let other = Member::new(&MemberSeed::random(rng));
     let shape = Shape::new(4, 3).unwrap();
+
     assert_eq!(with(2, other.certify(shape, 3, rng).unwrap()), (3, MessageFault::Context));
     assert_eq!(with(2, other.certify(honest.shape, 1, rng).unwrap()), (3, MessageFault::Context));
     assert_eq!(with(2, honest.certificates[0].clone()), (3, MessageFault::Context));
@@ -231,6 +242,7 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
         with(2, honest.members[0].certify(honest.shape, 3, rng).unwrap()),
         (3, MessageFault::KeyTwice(1))
     );
+
     assert_eq!(other.certify(honest.shape, 0, rng), Err(CeremonyFault::NoMember(0)));
     assert_eq!(other.certify(honest.shape, 4, rng), Err(CeremonyFault::NoMember(4)));
     assert_eq!(
@@ -249,6 +261,7 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
     let identity = Point::identity().encode().to_string();
     let order_8 = "05fc536d880238b13933c6d305acdfd5f098eff289f4c345b027b2c28f95e826";
     let not_canonical = Encoding::from_bytes([0xff; 32]).to_string();
+
     for key in ["verification", "encryption"] {
         let own = key_of(key);
         let replaced = |with_key: &str| with(1, honest.certificates[1].replace(&own, with_key));
@@ -269,7 +282,7 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
 /// The signatures are valid, so only the mathematical checks can detect these.
 #[test]
 fn detects_false_messages_with_valid_signatures() {
-    let honest = Honest::hold(3, 2, "liar");
+    let honest = Honest::run(3, 2, "liar");
     let checked = honest.checked();
     let liar = checked.participant(&honest.members[1]).unwrap();
     let own = bytes(&honest.polynomials);
@@ -286,10 +299,11 @@ fn detects_false_messages_with_valid_signatures() {
         all[1] = format!("{{{}}}", fields.join(",")).into_bytes();
         fault_of(honest.steps_4_and_5(&all))
     };
+
     // A fresh polynomial is valid, but mixing parts of two is not.
-    let mut dealt_anew = own.clone();
-    dealt_anew[1] = again.clone().into_bytes();
-    assert_eq!(honest.steps_4_and_5(&dealt_anew), None);
+    let mut regenerated = own.clone();
+    regenerated[1] = again.clone().into_bytes();
+    assert_eq!(honest.steps_4_and_5(&regenerated), None);
     assert_eq!(mixed(&["secrets"]), (2, MessageFault::SecretDiffers { recipient: 1 }));
     assert_eq!(mixed(&["coefexps"]), (2, MessageFault::CertificatesSignature));
     assert_eq!(mixed(&["signature"]), (2, MessageFault::CertificatesSignature));
@@ -302,8 +316,8 @@ fn detects_false_messages_with_valid_signatures() {
         (2, MessageFault::OwnPolynomialDiffers)
     );
 
-    // A server that shows each member certificates of its own: the others' signatures are over
-    // other certificates.
+    // If the server shows one member a different set of certificates, that member's signature does
+    // not match the set that the others saw.
     let mut rng = rng("two ceremonies");
     let other_third = Member::new(&MemberSeed::random(&mut rng));
     let mut certificates = honest.certificates.clone();
@@ -314,7 +328,7 @@ fn detects_false_messages_with_valid_signatures() {
     all[0] = fooled.into_bytes();
     assert_eq!(fault_of(honest.steps_4_and_5(&all)), (1, MessageFault::CertificatesSignature));
 
-    // Another degree, in a ceremony of another shape with the same seeds.
+    // Get a polynomial of the wrong degree from a 3-of-4 ceremony with the same seeds.
     let shape = Shape::new(4, 3).unwrap();
     let fourth = Member::new(&MemberSeed::random(&mut rng));
     let members = honest.members.iter().chain([&fourth]);
@@ -327,6 +341,7 @@ fn detects_false_messages_with_valid_signatures() {
         fault_of(honest.steps_4_and_5(&all)),
         (2, MessageFault::SecretCount { found: 4, expected: 3 })
     );
+
     let dealt = value(std::str::from_utf8(&all[1]).unwrap());
     let text = honest.polynomials[1]
         .replace(&first["coefexps"].to_string(), &dealt["coefexps"].to_string());
@@ -339,7 +354,7 @@ fn detects_false_messages_with_valid_signatures() {
 
 #[test]
 fn step_6_checks_keys_against_polynomials_and_certificates() {
-    let honest = Honest::hold(3, 2, "step 6");
+    let honest = Honest::run(3, 2, "step 6");
     let value = |i: usize| serde_json::from_str::<serde_json::Value>(&honest.finished[i]).unwrap();
     let part = |i: usize, path: &str| value(i).pointer(path).unwrap().to_string();
     let with = |path: &str, from: usize| {
@@ -347,11 +362,13 @@ fn step_6_checks_keys_against_polynomials_and_certificates() {
         finished[1] = honest.finished[1].replace(&part(1, path), &part(from, path)).into_bytes();
         honest.step_6(&finished).unwrap()
     };
+
     assert_eq!(fault_of(with("/public_key", 0).ok()), (2, MessageFault::ShareKey));
     assert_eq!(fault_of(with("/public_key/pok", 0).ok()), (2, MessageFault::ShareKnowledge));
     assert_eq!(fault_of(with("/public_key/signature", 0).ok()), (2, MessageFault::ShareSignature));
     // Only the member can detect this, when decrypting the share.
     assert!(matches!(with("/private_key", 0), Err((2, OpenFault::Envelope(_)))));
+
     let mut finished = bytes(&honest.finished);
     finished[1] = honest.finished[1]
         .replace(&format!(",\"signature\":{}", part(1, "/public_key/signature")), "")
@@ -359,7 +376,7 @@ fn step_6_checks_keys_against_polynomials_and_certificates() {
     assert_eq!(fault_of(honest.step_6(&finished).unwrap().ok()), (2, MessageFault::ShareSignature));
 }
 
-/// A byte flipped somewhere in a member's message of steps 1, 3, 6.
+/// Copies the messages and flips one bit in the given member's.
 fn flipped(texts: &[String], member: usize, at: usize, bit: u8) -> Vec<Vec<u8>> {
     let mut all = bytes(texts);
     all[member][at] ^= 1 << bit;
@@ -368,7 +385,7 @@ fn flipped(texts: &[String], member: usize, at: usize, bit: u8) -> Vec<Vec<u8>> 
 
 #[test]
 fn every_flipped_byte_of_a_certificate_is_refused() {
-    let honest = Honest::hold(3, 2, "flip");
+    let honest = Honest::run(3, 2, "flip");
     for at in 0..honest.certificates[1].len() {
         let fault = honest
             .step_2(&flipped(&honest.certificates, 1, at, u8::try_from(at % 8).unwrap()))
@@ -388,6 +405,7 @@ fn owners_of(received: &str, recipient: usize) -> Vec<(std::ops::Range<usize>, u
         at = start + text.len();
         owners.push((start..at, owner));
     };
+
     find(&value["polynomial"], recipient);
     for list in ["secrets", "coefexps", "signatures"] {
         value[list]
@@ -422,6 +440,7 @@ proptest! {
         let at = at.index(message.len());
         message[at] ^= 1 << bit;
         let fault = honest.step_5(member + 1, &message).unwrap();
+
         let owners = owners_of(&honest.received[member], member + 1);
         let owner = owners.into_iter().find_map(
             |(range, owner)| range.contains(&at).then_some(owner)
@@ -461,12 +480,12 @@ proptest! {
 
 fn shared() -> &'static Honest {
     static HONEST: std::sync::OnceLock<Honest> = std::sync::OnceLock::new();
-    HONEST.get_or_init(|| Honest::hold(3, 2, "flip"))
+    HONEST.get_or_init(|| Honest::run(3, 2, "flip"))
 }
 
 #[test]
 fn rejects_any_two_swapped_messages() {
-    let honest = Honest::hold(3, 2, "exchange");
+    let honest = Honest::run(3, 2, "exchange");
     for (a, b) in [(0, 1), (0, 2), (1, 2)] {
         let swapped = |texts: &[String]| {
             let mut all = bytes(texts);
@@ -477,14 +496,15 @@ fn rejects_any_two_swapped_messages() {
         assert_eq!(culprit(&honest.step_2(&swapped(&honest.certificates)).unwrap()), first);
         assert_eq!(culprit(&honest.steps_4_and_5(&swapped(&honest.polynomials)).unwrap()), first);
         assert_eq!(culprit(&honest.step_6(&swapped(&honest.finished)).unwrap().unwrap()), first);
-        // A member who gets another's message cannot open the polynomial that is said to be its
-        // own, or the first secret in it.
+
+        // A member who receives someone else's message cannot decrypt its polynomial or its first
+        // secret.
         let fault = honest.step_5(a + 1, honest.received[b].as_bytes()).unwrap();
         assert_eq!(culprit(&fault), Some(1), "{fault}");
     }
-    // Within a message: secrets of one sender for two recipients, two senders' secrets for one
-    // recipient, every list. (Where the parts are objects, their fields happen to stand in the
-    // order in which `Value` writes them.)
+
+    // Swap list elements within a message. Text replacement works here because `Value` serialises
+    // these objects with their original field order.
     let swap_in = |text: &str, path: &str, a: usize, b: usize| {
         let mut parts: serde_json::Value = serde_json::from_str(text).unwrap();
         let before = parts[path].to_string();
@@ -504,7 +524,8 @@ fn rejects_any_two_swapped_messages() {
             assert_eq!(culprit(&fault), Some(a + 1), "{list}: {fault}");
         }
     }
-    // Too few, too many, none.
+
+    // Reject the wrong number of messages.
     let certificates = honest.checked();
     for texts in [
         &honest.polynomials[..2],
@@ -515,6 +536,7 @@ fn rejects_any_two_swapped_messages() {
         assert_eq!(Polynomials::read(&certificates, texts).err(), Some(count.clone()));
         assert_eq!(honest.step_6(&bytes(texts)), Some(Ok(count)));
     }
+
     let sorted = Polynomials::read(&certificates, &honest.polynomials).unwrap();
     for index in [0, 4, usize::MAX] {
         assert_eq!(sorted.for_member(index), Err(CeremonyFault::NoMember(index)));

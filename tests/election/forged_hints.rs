@@ -1,7 +1,8 @@
-//! Ballots forged so that only the equations of a batch can tell: every challenge fits the hash of
-//! the commitments that the hints claim, but the commitments do not satisfy the equations. Whoever
-//! makes ballot and hints together can do this, so it is the one attack that hints add; spoiling
-//! honest ballots or hints stops at an earlier step.
+//! Forges ballots that only the batch equations can detect.
+//!
+//! Every challenge matches the hash of the hinted commitments, but the commitments do not satisfy
+//! the equations. Anyone who creates both a ballot and its hints can try this. It is the only
+//! attack that hints add, since corrupting an honest ballot or its hints fails an earlier check.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -22,7 +23,7 @@ use yepiao::election::json::to_canonical;
 use yepiao::election::parameters::Election;
 use zeroize::Zeroizing;
 
-/// The credential's secret key, and the election's.
+/// The secret keys of the credential and the election.
 const SECRET: u64 = 815;
 const KEY: u64 = 4711;
 
@@ -35,14 +36,14 @@ fn election() -> Election {
     Election::parse(text.as_bytes()).unwrap()
 }
 
-/// What a forger has: an honest ballot whose first choice encrypts 1, and all its secrets.
+/// An honest ballot whose first choice encrypts 1, along with its secrets.
 struct Forger {
     election: Election,
     ballot: Ballot,
     /// Randomness of the first choice.
     r: Scalar,
-    /// Of its first individual proof: A_0, B_0 (the choice encrypts 0, which is false), A_1, B_1
-    /// (it encrypts 1).
+    /// The commitments of the first individual proof. `A_0` and `B_0` belong to the false branch
+    /// (the choice encrypts 0), and `A_1` and `B_1` to the true one.
     commitments: [Point; 4],
 }
 
@@ -56,11 +57,13 @@ impl Forger {
             .seal(&credential, &[Selection::Answers(vec![true, false])], seed())
             .unwrap();
         let ballot = sealed.sign(&secret, &mut ChaCha20Rng::from_seed([4; 32])).unwrap();
+
         let r = *seed().scalar(&format!(
             "yepiao/ballot/v1|{}|{}|0|0|r|0",
             election.phi(),
             credential.encode()
         ));
+
         let choice = ballot.answers[0].choices[0].decode().unwrap();
         let commit = |branch: usize| {
             let beta =
@@ -77,8 +80,8 @@ impl Forger {
         Self { r, commitments: [a_0, b_0, a_1, b_1], ballot, election }
     }
 
-    /// Claims these commitments, with hints for them. The challenge of branch 0 is what makes the
-    /// sum fit the hash, its response what `response` says; branch 1 stays. All is signed again.
+    /// Builds a re-signed ballot and hints that claim these commitments. Branch 0 gets the
+    /// challenge needed to match the hash and the result of `response`. Branch 1 is unchanged.
     fn forge(
         &self,
         claimed: &[Point; 4],
@@ -103,7 +106,7 @@ impl Forger {
         let honest = Hints::of_ballot(&self.election, &bytes).unwrap().to_text();
         let mut hints: Vec<[u8; 32]> = STANDARD.decode(honest).unwrap().as_chunks().0.to_vec();
         let eighth = Scalar::from(8).invert().unwrap();
-        // Two ciphertexts come first: four hints.
+        // Skip the four hints for the two ciphertexts.
         for (hint, point) in hints.iter_mut().skip(4).zip(claimed) {
             *hint = *point.times(&eighth).encode().as_bytes();
         }
@@ -116,9 +119,10 @@ impl Forger {
 }
 
 #[track_caller]
-fn is_refused(election: &Election, batch: &[&(Vec<u8>, String)]) {
+fn assert_rejected(election: &Election, batch: &[&(Vec<u8>, String)]) {
     let hinted: Vec<_> = batch.iter().map(|(ballot, hints)| Hinted { ballot, hints }).collect();
     batch.iter().for_each(|(ballot, _)| assert!(check(election, ballot).is_err()));
+
     let place = Place { question: 0, part: Part::Individual(0) };
     for verdict in check_batch(
         election,
@@ -146,6 +150,7 @@ fn forging_without_changes_produces_the_honest_ballot() {
         })
         .unwrap()
     );
+
     let batch = [Hinted { ballot: &ballot, hints: &hints }];
     let verdicts = check_batch(
         &forger.election,
@@ -157,14 +162,14 @@ fn forging_without_changes_produces_the_honest_ballot() {
 }
 
 #[test]
-fn moved_commitments_are_refused() {
+fn rejects_commitments_shifted_by_the_generator() {
     let forger = Forger::new();
     for moved in 0..4 {
         let mut claimed = forger.commitments;
         claimed[moved] = claimed[moved] + Point::generator();
         let forged = forger.forge(&claimed, |_| forger.honest_response());
-        is_refused(&forger.election, &[&forged]);
-        is_refused(&forger.election, &[&forged, &forged]);
+        assert_rejected(&forger.election, &[&forged]);
+        assert_rejected(&forger.election, &[&forged, &forged]);
     }
 }
 
@@ -178,19 +183,21 @@ fn one_made_up_commitment_is_refused() {
     let a_0 = Point::generator_times(&w);
     let claimed = [a_0, forger.election.public_key().point().times(&w), a_1, b_1];
     let forged = forger.forge(&claimed, |challenge| w - challenge * forger.r);
+
     let ballot = Ballot::parse(&forged.0).unwrap();
     let alpha = ballot.answers[0].choices[0].alpha.decode().unwrap();
     let proof = ballot.answers[0].individual_proofs[0][0];
     assert_eq!(alpha.times_plus_generator_times(&proof.challenge, &proof.response), a_0);
-    is_refused(&forger.election, &[&forged]);
-    is_refused(&forger.election, &[&forged, &forged, &forged]);
+
+    assert_rejected(&forger.election, &[&forged]);
+    assert_rejected(&forger.election, &[&forged, &forged, &forged]);
 }
 
-/// Two false equations whose errors add up to nothing: only a weight of its own for each equation
-/// shows them. The error of A_0 is `A_0 − t·G − c·alpha`, that of B_0 `B_0 − t·y − c·beta`; whoever
-/// knows the election's key can choose t for their sum.
+/// Errors that cancel out are only detected if each equation has its own weight. The two errors are
+/// `A_0 − t·G − c·alpha` and `B_0 − t·y − c·beta`, and anyone who knows the election key can choose
+/// t so that they sum to zero.
 #[test]
-fn errors_that_cancel_are_refused() {
+fn rejects_false_equations_whose_errors_cancel_out() {
     let forger = Forger::new();
     let [_, _, a_1, b_1] = forger.commitments;
     let a = Scalar::from(77);
@@ -198,10 +205,11 @@ fn errors_that_cancel_are_refused() {
     let y = Scalar::from(KEY);
     let claimed = [Point::generator_times(&a), Point::generator_times(&b), a_1, b_1];
     let one_plus_y = Scalar::ONE + y;
-    // Logarithm of alpha + beta: the choice encrypts 1.
+    // This is the discrete logarithm of alpha + beta, given that the choice encrypts 1.
     let both = forger.r * one_plus_y + Scalar::ONE;
     let forged = forger
         .forge(&claimed, |challenge| (a + b - challenge * both) * one_plus_y.invert().unwrap());
+
     let ballot = Ballot::parse(&forged.0).unwrap();
     let Proof { challenge: c, response: t } = ballot.answers[0].individual_proofs[0][0];
     let choice = ballot.answers[0].choices[0].decode().unwrap();
@@ -210,6 +218,7 @@ fn errors_that_cancel_are_refused() {
         claimed[1] - forger.election.public_key().times_plus(&t, &c, &choice.beta),
     ];
     assert!(!errors[0].is_identity() && (errors[0] + errors[1]).is_identity());
-    is_refused(&forger.election, &[&forged]);
-    is_refused(&forger.election, &[&forged, &forged]);
+
+    assert_rejected(&forger.election, &[&forged]);
+    assert_rejected(&forger.election, &[&forged, &forged]);
 }

@@ -1,5 +1,5 @@
-//! The library's cryptography, rules and audits: on vectors, on forged archives and records, and
-//! against `belenios-tool`.
+//! Tests the library's cryptography, rules and audits using test vectors, forged archives and
+//! records, and `belenios-tool`.
 
 #![allow(
     clippy::unwrap_used,

@@ -2,9 +2,9 @@
 //! them with the files, and checks them against the ballots. `tests/vectors/README.md` describes
 //! their fields.
 //!
-//! `YEPIAO_VECTORS=write cargo test --test election own_vectors::` writes the files anew. A change
-//! in them means that ballots sealed by older pages can no longer be checked with their seed: it
-//! needs a new version in the domain tag, not new files.
+//! `YEPIAO_VECTORS=write cargo test --test election own_vectors::` regenerates the files. If they
+//! change, ballots from older clients can no longer be checked against their seed. Such a change
+//! requires a new version in the domain tag.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -35,7 +35,7 @@ struct Seeds {
     ballots: Vec<Sealed>,
 }
 
-/// A scalar from a seed alone.
+/// A scalar derived directly from a seed.
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Derived {
@@ -55,30 +55,30 @@ struct Sealed {
     credential_secret: String,
     credential: String,
     seed: String,
-    /// For each question null (blank) or 0 and 1 for its answers.
+    /// One entry per question, which is null for a blank vote or has a 0 or 1 for each answer.
     selections: Vec<Option<Vec<u8>>>,
     /// Every scalar used to make the ballot. Omitted for the large ballot.
     #[serde(skip_serializing_if = "Option::is_none")]
-    randomness: Option<Vec<Used>>,
+    randomness: Option<Vec<UsedScalar>>,
     /// Omitted for the large ballot, where the hash is enough.
     #[serde(skip_serializing_if = "Option::is_none")]
     unsigned: Option<String>,
     hash: String,
     signature_w: String,
-    signature: Texts,
+    signature: ProofText,
     tracker: String,
 }
 
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Used {
+struct UsedScalar {
     info: String,
     scalar: String,
 }
 
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Texts {
+struct ProofText {
     challenge: String,
     response: String,
 }
@@ -94,20 +94,20 @@ struct HintVectors {
     points: Vec<String>,
     count: usize,
     hints: String,
-    right: Vec<Other>,
-    wrong: Vec<Wrong>,
+    right: Vec<ValidHints>,
+    wrong: Vec<InvalidHints>,
 }
 
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Other {
+struct ValidHints {
     name: String,
     hints: String,
 }
 
 #[derive(Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Wrong {
+struct InvalidHints {
     name: String,
     hints: String,
     fault: String,
@@ -160,6 +160,7 @@ fn seal(
     let private = PrivateCredential::random(&mut ChaCha20Rng::from_seed(seed(100 + number)));
     let secret = private.secret(&election.parameters().uuid);
     let point = Point::generator_times(&secret);
+
     let chosen = |selection: &Option<Vec<u8>>| {
         selection.as_ref().map_or(Selection::Blank, |marks| {
             Selection::Answers(marks.iter().map(|mark| *mark == 1).collect())
@@ -169,6 +170,7 @@ fn seal(
     let sealed = Sealer::new(&election).seal(&point, &chosen, Seed::new(seed(number))).unwrap();
     let unsigned = String::from_utf8(to_canonical(&sealed.unsigned()).unwrap()).unwrap();
     let hash = sealed.unsigned().hash().unwrap();
+
     // Production code always draws a fresh nonce w. The vector needs a fixed one.
     let w = Zeroizing::new(Scalar::from_wide_bytes(&mut [number; 64]));
     let proof = signature::sign(&secret, &format!("sig|{hash}|"), &w);
@@ -178,6 +180,7 @@ fn seal(
     );
     let ballot = format!(r#"{},"signature":{signed}}}"#, unsigned.strip_suffix('}').unwrap());
     check(&election, ballot.as_bytes()).unwrap();
+
     let scope = format!("yepiao/ballot/v1|{}|{}", election.phi(), point.encode());
     let randomness =
         whole.then(|| randomness(&scope, &Seed::new(seed(number)), &election, selections));
@@ -195,7 +198,7 @@ fn seal(
         unsigned: whole.then_some(unsigned),
         hash,
         signature_w: w.to_string(),
-        signature: Texts {
+        signature: ProofText {
             challenge: proof.challenge.to_string(),
             response: proof.response.to_string(),
         },
@@ -208,7 +211,7 @@ fn size(number: u32) -> usize {
     usize::try_from(number).unwrap()
 }
 
-/// A proof of a question: its kind, the answer's index, how many branches, which one is true.
+/// A proof's kind, answer index, number of branches and true branch.
 type Shape = (&'static str, usize, usize, usize);
 
 fn shapes(asked: &Question, selection: Option<&Vec<u8>>) -> Vec<Shape> {
@@ -217,6 +220,7 @@ fn shapes(asked: &Question, selection: Option<&Vec<u8>>) -> Vec<Shape> {
     plain.extend(selection.map_or(vec![0; asked.answers.len()], |marks| {
         marks.iter().map(|m| usize::from(*m)).collect()
     }));
+
     let mut shapes: Vec<Shape> =
         plain.iter().enumerate().map(|(i, m)| ("individual", i, 2, *m)).collect();
     let chosen: usize = plain.iter().skip(blank).sum();
@@ -228,13 +232,14 @@ fn shapes(asked: &Question, selection: Option<&Vec<u8>>) -> Vec<Shape> {
     shapes
 }
 
-/// What a ballot uses: r of every ciphertext; w of the true branch, c and t of the others.
+/// Lists a ballot's random scalars: r for each ciphertext, w for each true branch, and c and t for
+/// the other branches.
 fn randomness(
     scope: &str,
     seed: &Seed,
     election: &Election,
     selections: &[Option<Vec<u8>>],
-) -> Vec<Used> {
+) -> Vec<UsedScalar> {
     let mut infos = Vec::new();
     for (q, (asked, selection)) in
         election.parameters().questions.iter().zip(selections).enumerate()
@@ -249,7 +254,10 @@ fn randomness(
             }
         }
     }
-    infos.into_iter().map(|info| Used { scalar: seed.scalar(&info).to_string(), info }).collect()
+    infos
+        .into_iter()
+        .map(|info| UsedScalar { scalar: seed.scalar(&info).to_string(), info })
+        .collect()
 }
 
 fn ballots() -> Vec<(Sealed, String)> {
@@ -263,6 +271,7 @@ fn ballots() -> Vec<(Sealed, String)> {
         vec![question("Q", &names, Some(true), 1, 5), matter(), matter(), matter()]
     };
     let one_of_three = || Some(vec![0, 1, 0]);
+
     vec![
         seal("blank allowed, blank chosen", 1, vec![committee()], &[None], true),
         seal(
@@ -311,13 +320,14 @@ fn seeds() -> Seeds {
     Seeds { scalars, ballots: ballots().into_iter().map(|(sealed, _)| sealed).collect() }
 }
 
-/// Compares with the file, or writes it.
-fn held<T: Serialize + DeserializeOwned + PartialEq>(name: &str, made: &T) {
+/// Compares the value with the vector file, first rewriting the file if `YEPIAO_VECTORS=write`.
+fn check_or_write<T: Serialize + DeserializeOwned + PartialEq>(name: &str, made: &T) {
     let path = format!("{}/tests/vectors/{name}", env!("CARGO_MANIFEST_DIR"));
     let text = serde_json::to_string_pretty(made).unwrap() + "\n";
     if std::env::var_os("YEPIAO_VECTORS").is_some_and(|value| value == "write") {
         std::fs::write(&path, &text).unwrap();
     }
+
     let file = std::fs::read_to_string(&path).unwrap();
     // Report only the line number, because the values are too long to print.
     let differs = file.lines().zip(text.lines()).zip(1..).find(|((file, made), _)| file != made);
@@ -328,7 +338,7 @@ fn held<T: Serialize + DeserializeOwned + PartialEq>(name: &str, made: &T) {
 
 #[test]
 fn seeds_reproduce_the_ballot_vectors() {
-    held("ballot-seed-v1.json", &seeds());
+    check_or_write("ballot-seed-v1.json", &seeds());
 }
 
 /// Without this check, two implementations could agree on the same mistake.
@@ -340,7 +350,7 @@ fn each_named_scalar_is_used_in_its_documented_position() {
         let ballot = Ballot::parse(ballot.as_bytes()).unwrap();
         let election = Election::parse(sealed.election.as_bytes()).unwrap();
         let mut responses = 0;
-        for Used { info, scalar } in used {
+        for UsedScalar { info, scalar } in used {
             let scalar: Scalar = scalar.parse().unwrap();
             let parts: Vec<&str> = info.split('|').collect();
             let [_, _, _, question, answer, role, branch] = parts.as_slice() else {
@@ -350,6 +360,7 @@ fn each_named_scalar_is_used_in_its_documented_position() {
                 [question, answer, branch].map(|number| number.parse::<usize>().unwrap());
             let given = &ballot.answers[question];
             roles.insert((*role).to_owned());
+
             if *role == "r" {
                 assert_eq!(
                     given.choices[answer].alpha,
@@ -358,6 +369,7 @@ fn each_named_scalar_is_used_in_its_documented_position() {
                 );
                 continue;
             }
+
             let (kind, role) = role.split_once('-').unwrap();
             let asked = &election.parameters().questions[question];
             let (proof, claimed) = branch_of(given, asked, kind, answer, branch);
@@ -377,6 +389,7 @@ fn each_named_scalar_is_used_in_its_documented_position() {
             }
             responses += usize::from(role != "c");
         }
+
         // Each branch has one t or one w.
         let branches = |a: &Answer| {
             a.individual_proofs.concat().len()
@@ -405,6 +418,7 @@ fn branch_of(
         given.choices.iter().map(|choice| choice.decode().unwrap()).collect();
     let blank = usize::from(asked.allows_blank());
     let sum = choices.iter().skip(blank).copied().sum::<Ciphertext>();
+
     let (proof, ciphertext, value) = match kind {
         "individual" => (given.individual_proofs[answer][branch], choices[answer], branch),
         "overall" if branch < blank => (given.overall_proof[branch], choices[0], 1),
@@ -413,20 +427,22 @@ fn branch_of(
         "blank" => (given.blank_proof.as_ref().unwrap()[branch], sum, 0),
         other => panic!("{other}"),
     };
+
     let shift = Point::generator_times(&Scalar::from(u64::try_from(value).unwrap()));
     (proof, Ciphertext { alpha: ciphertext.alpha, beta: ciphertext.beta - shift })
 }
 
-/// The hints as strings of 32 bytes.
-fn apart(hints: &str) -> Vec<[u8; 32]> {
+/// Decodes hints into 32-byte values.
+fn decode_hints(hints: &str) -> Vec<[u8; 32]> {
     STANDARD.decode(hints).unwrap().as_chunks().0.to_vec()
 }
 
-fn together(hints: &[[u8; 32]]) -> String {
+fn encode_hints(hints: &[[u8; 32]]) -> String {
     STANDARD.encode(hints.concat())
 }
 
-/// (x, y) + (0, −1) = (−x, −y): y negated mod p, the sign flipped.
+/// Adds the point of order 2. Since (x, y) + (0, −1) = (−x, −y), this negates y mod p and flips the
+/// sign bit.
 fn plus_order_2(mut bytes: [u8; 32]) -> [u8; 32] {
     let sign = bytes[31] & 0x80 ^ 0x80;
     bytes[31] &= 0x7f;
@@ -446,20 +462,22 @@ fn hint_vectors() -> HintVectors {
     let (sealed, ballot) = seal("", 8, vec![asked], &[Some(vec![0, 1])], true);
     let election = Election::parse(sealed.election.as_bytes()).unwrap();
     let hints = Hints::of_ballot(&election, ballot.as_bytes()).unwrap().to_text();
-    let good = apart(&hints);
+    let good = decode_hints(&hints);
     let changed = |change: &dyn Fn(&mut Vec<[u8; 32]>)| {
         let mut all = good.clone();
         change(&mut all);
-        together(&all)
+        encode_hints(&all)
     };
+
     let eight = Scalar::from(8);
     let points: Vec<Point> =
         good.iter().map(|h| Encoding::from_bytes(*h).decode().unwrap().times(&eight)).collect();
-    // The smallest y that no point has.
+    // Find the smallest y coordinate that is not on the curve.
     let off_curve = (2_u8..).map(|y| [[y].as_slice(), &[0; 31]].concat()).find_map(|bytes| {
         let bytes: [u8; 32] = bytes.try_into().unwrap();
         Encoding::from_bytes(bytes).decode_times_eight().is_err().then_some(bytes)
     });
+
     let right = vec![
         ("the honest hints", hints.clone()),
         (
@@ -468,6 +486,7 @@ fn hint_vectors() -> HintVectors {
         ),
         ("the same with a commitment", changed(&|all| all[9] = plus_order_2(all[9]))),
     ];
+
     let wrong = vec![
         ("empty", String::new()),
         ("the last is missing", changed(&|all| all.truncate(25))),
@@ -490,9 +509,10 @@ fn hint_vectors() -> HintVectors {
             changed(&|all| all[25] = *Point::identity().encode().as_bytes()),
         ),
     ];
+
     let wrong = wrong.into_iter().map(|(name, hints)| {
         let fault = verdict(&election, &ballot, &hints).unwrap_err();
-        Wrong { name: name.into(), hints, fault }
+        InvalidHints { name: name.into(), hints, fault }
     });
     HintVectors {
         ballot: ballot.clone(),
@@ -500,7 +520,10 @@ fn hint_vectors() -> HintVectors {
         points: points.iter().map(|point| point.encode().to_string()).collect(),
         count: good.len(),
         hints,
-        right: right.into_iter().map(|(name, hints)| Other { name: name.into(), hints }).collect(),
+        right: right
+            .into_iter()
+            .map(|(name, hints)| ValidHints { name: name.into(), hints })
+            .collect(),
         wrong: wrong.collect(),
         election: sealed.election,
     }
@@ -521,7 +544,7 @@ fn verdict(election: &Election, ballot: &str, hints: &str) -> Result<(), String>
 
 #[test]
 fn hints_match_the_vectors() {
-    held("hints-v1.json", &hint_vectors());
+    check_or_write("hints-v1.json", &hint_vectors());
 }
 
 /// Recomputes the vector's hints from the ballot.
@@ -532,9 +555,10 @@ fn hints_are_the_points_divided_by_eight_in_the_specified_order() {
     let ballot = Ballot::parse(vectors.ballot.as_bytes()).unwrap();
     let answer = &ballot.answers[0];
     let asked = &election.parameters().questions[0];
+
     let mut expected: Vec<String> =
         answer.choices.iter().flat_map(|c| [c.alpha.to_string(), c.beta.to_string()]).collect();
-    // A and B of each branch.
+    // Append the commitments A and B of each branch.
     let kinds = [
         ("individual", answer.choices.len(), 2),
         ("overall", 1, answer.overall_proof.len()),
@@ -551,22 +575,25 @@ fn hints_are_the_points_divided_by_eight_in_the_specified_order() {
     }
     assert_eq!(expected, vectors.points);
     assert_eq!(vectors.count, 26);
+
     let eighth: Scalar = vectors.eighth.parse().unwrap();
-    let halves = vectors
+    let eighths = vectors
         .points
         .iter()
         .map(|point| point.parse::<Encoding>().unwrap().decode().unwrap().times(&eighth));
-    let bytes: Vec<[u8; 32]> = halves.map(|point| *point.encode().as_bytes()).collect();
-    assert_eq!(together(&bytes), vectors.hints);
-    for Other { name, hints } in &vectors.right {
+    let bytes: Vec<[u8; 32]> = eighths.map(|point| *point.encode().as_bytes()).collect();
+    assert_eq!(encode_hints(&bytes), vectors.hints);
+
+    for ValidHints { name, hints } in &vectors.right {
         assert_eq!(verdict(&election, &vectors.ballot, hints), Ok(()), "{name}");
     }
+
     let faults: Vec<&str> = vectors.wrong.iter().map(|wrong| wrong.fault.as_str()).collect();
     let text = "not base64 of 32-byte strings";
     let point = |index: usize| format!("hint {index} is not a point");
     let other = "the hints do not fit the ciphertexts";
     let fit = "the hints do not fit the proofs";
-    // Hexadecimal digits are base64 as well: 39 strings.
+    // Hexadecimal text is also valid base64, and decodes to 39 hints.
     let count = |found: usize| format!("{found} instead of 26 hints");
     assert_eq!(
         faults,

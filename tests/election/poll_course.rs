@@ -36,7 +36,7 @@ fn roll(number: u8) -> Digest {
     Digest::of(&[b'r', number])
 }
 
-/// A package of a roll, with candidates of a list or without an election.
+/// Builds a package for the given roll. It has an election if `list` is set, or else a proposal.
 fn package(roll_number: u8, list: Option<u8>) -> Package {
     let candidate = |name: String| Candidate {
         name,
@@ -64,6 +64,7 @@ fn package(roll_number: u8, list: Option<u8>) -> Package {
             text: String::new(),
         }),
     };
+
     Package {
         version: 1,
         community: "湖光示范小区".into(),
@@ -108,7 +109,7 @@ fn opening(roll_number: u8, list: Option<u8>, at: i64, extend_until: Option<i64>
 #[derive(Debug, Clone)]
 struct Attempt {
     /// Values 0 to 9 choose an action that advances the poll. Others choose an arbitrary one.
-    what: u8,
+    selector: u8,
     kind: u8,
     hours: i64,
     roll: u8,
@@ -144,6 +145,7 @@ fn attempt() -> impl Strategy<Value = Attempt> {
         1 => Just(Some("街道要求".to_owned())),
     ];
     let by = prop_oneof![10 => Just(1_u8), 1 => 0_u8..8];
+
     (
         0..13_u8,
         0..13_u8,
@@ -157,7 +159,7 @@ fn attempt() -> impl Strategy<Value = Attempt> {
     )
         .prop_map(
             |(
-                what,
+                selector,
                 kind,
                 (hours, opens, lasts, extend),
                 (roll, list, frozen),
@@ -167,7 +169,7 @@ fn attempt() -> impl Strategy<Value = Attempt> {
                 reason,
                 by,
             )| Attempt {
-                what,
+                selector,
                 kind,
                 hours,
                 roll,
@@ -185,11 +187,11 @@ fn attempt() -> impl Strategy<Value = Attempt> {
         )
 }
 
-/// The package announced last, remembered by the test: (roll, list).
-type Memory = Option<(u8, Option<u8>)>;
+/// The roll and candidate list of the most recently announced package.
+type LastAnnounced = Option<(u8, Option<u8>)>;
 
-fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
-    let helpful = match course.phase() {
+fn act(course: &Course, now: i64, attempt: &Attempt, last_announced: LastAnnounced) -> Act {
+    let advancing_action = match course.phase() {
         Phase::Draft => 0,
         Phase::RollPublished if attempt.list.is_some() => 1,
         Phase::RollPublished => 3,
@@ -203,12 +205,14 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
         Phase::Published => 9,
         Phase::Final | Phase::Filed | Phase::Cancelled => 10,
     };
+
     let at = now + attempt.hours * HOUR;
     let certificate =
         if attempt.good { Digest::of(b"certificate") } else { Digest::of(b"another") };
     let objections = Objections { unanswered: attempt.unanswered };
     let ends = course.ends().unwrap_or(at);
-    let action = match if attempt.what < 10 { helpful } else { attempt.kind } {
+
+    let action = match if attempt.selector < 10 { advancing_action } else { attempt.kind } {
         0 => Action::PublishRoll { roll: roll(attempt.roll), waiting_rows: attempt.waiting },
         1 => Action::OpenNomination { objections },
         2 => Action::PublishCandidates {
@@ -228,7 +232,7 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
             }
         }
         4 => {
-            let (roll, list) = memory.unwrap_or((attempt.roll, attempt.list));
+            let (roll, list) = last_announced.unwrap_or((attempt.roll, attempt.list));
             let roll = if attempt.good { roll } else { attempt.roll };
             let until = ends + attempt.extend * HOUR;
             let shown =
@@ -258,6 +262,7 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
         }
         _ => Action::Cancel { reason: attempt.reason.clone().unwrap_or_default() },
     };
+
     // Use the announced date, because a poll would never open at a random time.
     let at = match (&action, course.announced()) {
         (Action::Open { .. }, Some(announced)) if attempt.good => announced.opens.max(now),
@@ -274,18 +279,21 @@ fn act(course: &Course, now: i64, attempt: &Attempt, memory: Memory) -> Act {
 }
 
 /// Checks the last entry in a journal of accepted actions and their resulting phases.
-fn judge(journal: &[(Act, Phase)]) {
+fn check_last_action(journal: &[(Act, Phase)]) {
     let (act, phase) = journal.last().unwrap();
     let before = &journal[..journal.len() - 1];
-    let set_aside = act.override_reason.as_ref().is_some_and(|reason| !reason.trim().is_empty());
+    let is_overridden =
+        act.override_reason.as_ref().is_some_and(|reason| !reason.trim().is_empty());
     let back = |entries: &[(Act, Phase)]| {
         entries.iter().rposition(|(act, _)| matches!(act.action, Action::GoBack { .. }))
     };
-    // The last time each was published, and whether it was thrown away since.
+
+    // Find the latest publications of the roll and the candidate list.
     let published_roll =
         before.iter().rposition(|(act, _)| matches!(act.action, Action::PublishRoll { .. }));
     let published_list =
         before.iter().rposition(|(act, _)| matches!(act.action, Action::PublishCandidates { .. }));
+
     if let Some((last, _)) = before.last() {
         assert!(last.at <= act.at, "time went back");
     }
@@ -300,9 +308,10 @@ fn judge(journal: &[(Act, Phase)]) {
         Action::Count { .. } => assert!(matches!(person, None | Some(Role::Chair | Role::Teller))),
         _ => assert_eq!(person, Some(Role::Chair)),
     }
-    let roll_hung = || {
+
+    let roll_was_displayed = || {
         let since = published_roll.unwrap().max(back(before).unwrap_or(0));
-        act.at - before[since].0.at >= 7 * DAY || set_aside
+        act.at - before[since].0.at >= 7 * DAY || is_overridden
     };
     match (&act.action, phase) {
         (Action::PublishRoll { waiting_rows, .. }, Phase::RollPublished) => {
@@ -310,7 +319,7 @@ fn judge(journal: &[(Act, Phase)]) {
         }
         (Action::OpenNomination { objections }, Phase::Nominating) => {
             assert_eq!(objections.unanswered, 0);
-            assert!(roll_hung(), "{journal:?}");
+            assert!(roll_was_displayed(), "{journal:?}");
         }
         (Action::PublishCandidates { count, undecided, .. }, Phase::CandidatesPublished) => {
             assert!(*count > 0 && *undecided == 0);
@@ -322,41 +331,47 @@ fn judge(journal: &[(Act, Phase)]) {
             Phase::Announced,
         ) => {
             assert_eq!(objections.unanswered, 0);
-            let Action::PublishRoll { roll: hung, .. } = &before[published_roll.unwrap()].0.action
+            let Action::PublishRoll { roll: published, .. } =
+                &before[published_roll.unwrap()].0.action
             else {
                 panic!()
             };
-            assert_eq!(frozen_roll.as_ref(), Some(hung));
+            assert_eq!(frozen_roll.as_ref(), Some(published));
+
             // Identify the package by generating every possible one.
             let same = |list| {
-                (0..3).any(|number| shown(number, list) == *package && roll(number) == *hung)
+                (0..3).any(|number| shown(number, list) == *package && roll(number) == *published)
             };
             match published_list.filter(|list| back(before).is_none_or(|back| back < *list)) {
                 None => {
                     assert!(same(None));
-                    assert!(roll_hung(), "{journal:?}");
+                    assert!(roll_was_displayed(), "{journal:?}");
                 }
                 Some(list) => {
                     let (publication, _) = &before[list];
-                    let Action::PublishCandidates { candidates: hung, .. } = &publication.action
+                    let Action::PublishCandidates { candidates: published, .. } =
+                        &publication.action
                     else {
                         panic!()
                     };
-                    assert!((0..3).any(|number| candidates(number) == *hung && same(Some(number))));
-                    assert!(act.at - publication.at >= 7 * DAY || set_aside, "{journal:?}");
+                    assert!(
+                        (0..3).any(|number| candidates(number) == *published && same(Some(number)))
+                    );
+                    assert!(act.at - publication.at >= 7 * DAY || is_overridden, "{journal:?}");
                 }
             }
+
             assert!(opens < closes && *opens >= act.at);
-            assert!(opens - act.at >= 15 * DAY || set_aside);
-            assert!((5 * DAY..=60 * DAY).contains(&(closes - opens)) || set_aside);
+            assert!(opens - act.at >= 15 * DAY || is_overridden);
+            assert!((5 * DAY..=60 * DAY).contains(&(closes - opens)) || is_overridden);
         }
         (Action::Open { opening: Some(_), notice_since: Some(since) }, Phase::Open) => {
             let (opens, closes) = announced(before);
             assert!(opens <= act.at && act.at < closes);
             let (announcement, _) =
                 before.iter().find(|(_, phase)| *phase == Phase::Announced).unwrap();
-            let set_aside_then = announcement.override_reason.is_some();
-            assert!(act.at - since >= 15 * DAY || set_aside || set_aside_then, "{journal:?}");
+            let was_overridden = announcement.override_reason.is_some();
+            assert!(act.at - since >= 15 * DAY || is_overridden || was_overridden, "{journal:?}");
         }
         (Action::Extend { until }, Phase::Open) => {
             let (_, closes) = announced(before);
@@ -383,7 +398,7 @@ fn judge(journal: &[(Act, Phase)]) {
             assert_eq!(objections.unanswered, 0);
             let (publication, _) =
                 before.iter().find(|(_, phase)| *phase == Phase::Published).unwrap();
-            assert!(act.at - publication.at >= 7 * DAY || set_aside);
+            assert!(act.at - publication.at >= 7 * DAY || is_overridden);
         }
         (Action::File, Phase::Filed) => assert_eq!(before.last().unwrap().1, Phase::Final),
         (Action::GoBack { to, reason }, phase) => {
@@ -416,20 +431,22 @@ fn play(attempts: &[Attempt]) -> (Vec<(Act, Phase)>, Course) {
     let mut course = Course::draft(BEGIN);
     let mut journal: Vec<(Act, Phase)> = Vec::new();
     let mut now = BEGIN;
-    let mut memory = None;
+    let mut last_announced = None;
+
     for attempt in attempts {
-        let act = act(&course, now, attempt, memory);
+        let act = act(&course, now, attempt, last_announced);
         let Ok(next) = course.apply(&act, rules()) else { continue };
         if let Action::Announce { .. } = act.action {
-            memory = Some((
+            last_announced = Some((
                 attempt.roll,
                 if course.candidates().is_some() { attempt.list } else { None },
             ));
         }
+
         now = act.at;
         course = next;
         journal.push((act, course.phase()));
-        judge(&journal);
+        check_last_action(&journal);
     }
     (journal, course)
 }
@@ -443,11 +460,12 @@ proptest! {
     ) {
         let (journal, course) = play(&attempts);
         // Every override is recorded with its reason, and there are no others.
-        prop_assert!(course.overrides().iter().all(|set_aside| set_aside.reason == "街道要求"));
+        prop_assert!(course.overrides().iter().all(|entry| entry.reason == "街道要求"));
         let reasons = journal.iter().filter(
             |(act, _)| act.override_reason.as_deref() == Some("街道要求")
         ).count();
-        // One act can set aside three periods at most: candidates, notice, window.
+        // An action can override at most three periods: candidate display, meeting notice and
+        // voting.
         prop_assert!(course.overrides().len() <= 3 * reasons);
         prop_assert_eq!(course.cancelled().is_some(), course.phase() == Phase::Cancelled);
         prop_assert!(usize::try_from(course.version()).unwrap() <= 1 + journal.len());
@@ -466,7 +484,8 @@ fn random_actions_reach_every_state() {
             prop::collection::vec(attempt(), 60).new_tree(&mut runner).unwrap().current();
         reached.extend(play(&attempts).0.into_iter().map(|(_, phase)| phase));
     }
-    // A draft is reached by going back.
+
+    // The draft phase is only reached through `GoBack`.
     for phase in Phase::ALL {
         assert!(reached.contains(&phase), "{phase:?} was never reached");
     }

@@ -1,7 +1,7 @@
-//! Test data that others published, unchanged: RFC 6962 proofs (transparency-dev/merkle), Ed25519
-//! edge cases (C2SP/CCTV), Ed25519 and JSON Web Signatures in general (C2SP/wycheproof).
+//! Runs unmodified third-party test vectors: RFC 6962 proofs (transparency-dev/merkle), Ed25519
+//! edge cases (C2SP/CCTV), and Ed25519 and JSON Web Signatures (C2SP/wycheproof).
 //!
-//! `tests/vectors/README.md` says under which licences.
+//! `tests/vectors/README.md` lists their licences.
 
 use crate::pack;
 
@@ -20,7 +20,7 @@ use yepiao::election::log::tree::{verify_consistency, verify_inclusion};
 
 const PACK: &[u8] = include_bytes!("../vectors/public.tar.zst");
 
-/// The content of a file.
+/// Parses a JSON file from the vector archive.
 fn read<T: DeserializeOwned>(file: &str) -> T {
     let files = pack::files(PACK);
     serde_json::from_slice(files.get(file).unwrap()).unwrap()
@@ -106,6 +106,7 @@ struct EdgeCase {
 fn ed25519_edge_cases_follow_our_validation_rules() {
     let cases = read::<Vec<EdgeCase>>("cctv-ed25519.json");
     assert_eq!(cases.len(), 914);
+
     let mut keys = 0;
     let mut valid = 0;
     for case in cases {
@@ -133,6 +134,7 @@ fn ed25519_edge_cases_follow_our_validation_rules() {
             }
             Ok(key) => key,
         };
+
         assert!(
             !has("low_order_A") && !has("low_order_component_A") && !has("non_canonical_A"),
             "{number}"
@@ -289,34 +291,36 @@ impl Ours {
     fn with_the_fault(&self, good: &str, bad: &str) -> String {
         let parts = |text: &'_ str| text.split('.').map(str::to_owned).collect::<Vec<_>>();
         let ours = parts(&self.text);
-        let of_good = parts(good);
-        let of_bad = parts(bad);
-        let [header, payload, signature] = &of_bad[..] else {
-            // Parts left out, added or written another way.
-            return of_good
+        let good_parts = parts(good);
+        let bad_parts = parts(bad);
+        let [header, payload, signature] = &bad_parts[..] else {
+            // The document does not have exactly three parts.
+            return good_parts
                 .iter()
                 .zip(&ours)
                 .fold(bad.to_owned(), |text, (part, own)| text.replace(part, own));
         };
-        let like = |index: usize, part: &str| {
-            let (start, end) = common(&of_good[index], part);
-            part.is_empty() || (start + end) * 2 >= of_good[index].len()
+
+        let is_similar = |index: usize, part: &str| {
+            let (start, end) = common(&good_parts[index], part);
+            part.is_empty() || (start + end) * 2 >= good_parts[index].len()
         };
-        let header = match (decoded(&of_good[0]), decoded(header), decoded(&ours[0])) {
+        let header = match (decoded(&good_parts[0]), decoded(header), decoded(&ours[0])) {
             (Some(good), Some(bad), Some(own)) if !bad.is_empty() => {
                 URL_SAFE_NO_PAD.encode(same_edit(&good, &bad, &own))
             }
-            _ => same_edit(&of_good[0], header, &ours[0]),
+            _ => same_edit(&good_parts[0], header, &ours[0]),
         };
         let payload = match decoded(payload) {
-            _ if like(1, payload) => same_edit(&of_good[1], payload, &ours[1]),
+            _ if is_similar(1, payload) => same_edit(&good_parts[1], payload, &ours[1]),
             // A different payload is valid, but a non-canonical encoding is not.
             Some(_) => ours[1].clone(),
             None => payload.clone(),
         };
+
         let signed = format!("{header}.{payload}");
-        let signature = if like(2, signature) {
-            same_edit(&of_good[2], signature, &ours[2])
+        let signature = if is_similar(2, signature) {
+            same_edit(&good_parts[2], signature, &ours[2])
         } else {
             URL_SAFE_NO_PAD.encode(self.key.sign(signed.as_bytes()))
         };
@@ -330,6 +334,7 @@ fn faults_from_the_vectors_give_the_same_result_in_our_documents() {
     let file = read::<JwsFile>("wycheproof-json_web_signature.json");
     let ours = Ours::new();
     let deviates = |case: &JwsCase| DEVIATIONS.iter().any(|(id, _)| *id == case.tc_id);
+
     let mut accepted = 0;
     let mut refused = 0;
     for group in file
@@ -343,6 +348,7 @@ fn faults_from_the_vectors_give_the_same_result_in_our_documents() {
             .filter(|case| case.result == "valid" && !deviates(case))
             .map(|case| case.jws.as_str())
             .collect();
+
         for case in &group.tests {
             let near = |good: &&&str| {
                 let (start, end) = common(good, &case.jws);
@@ -351,16 +357,16 @@ fn faults_from_the_vectors_give_the_same_result_in_our_documents() {
             let text = ours.with_the_fault(good.iter().max_by_key(near).unwrap(), &case.jws);
             let verdict =
                 jws::open::<Value>(Purpose::Paper, &ours.key.verifying_key(), text.as_bytes());
-            let given = (case.result == "valid") != deviates(case);
+            let should_pass = (case.result == "valid") != deviates(case);
             assert_eq!(
                 verdict.is_ok(),
-                given,
+                should_pass,
                 "case {}: {}: {text}: {verdict:?}",
                 case.tc_id,
                 case.comment
             );
-            accepted += usize::from(given);
-            refused += usize::from(!given);
+            accepted += usize::from(should_pass);
+            refused += usize::from(!should_pass);
         }
     }
     assert_eq!((accepted, refused), (7, 46));

@@ -31,8 +31,8 @@ fn rng(text: &str) -> Rng {
 
 const AREAS: [u64; 5] = [9_873, 12_050, 8_801, 7_350, 10_444];
 
-/// Five voters, one matter, one Single trustee.
-struct Estate {
+/// An election with five voters, one proposal and one trustee.
+struct Community {
     trustee: SingleKey,
     trustees: Vec<u8>,
     json: Vec<u8>,
@@ -40,7 +40,7 @@ struct Estate {
     voters: Vec<(Zeroizing<Scalar>, Encoding)>,
 }
 
-impl Estate {
+impl Community {
     fn new() -> Self {
         let rng = &mut rng("estate");
         let trustee = SingleKey::random(rng);
@@ -64,6 +64,7 @@ impl Estate {
             language: None,
         };
         let json = json::to_canonical(&parameters).unwrap();
+
         let voter = |secret: Zeroizing<Scalar>| {
             let credential = Point::generator_times(&secret).encode();
             (secret, credential)
@@ -114,7 +115,7 @@ impl Estate {
     }
 }
 
-/// The digest of the EncryptedTally event, as everybody reads it from the archive.
+/// Reads the digest of the archive's EncryptedTally event.
 fn tally_event(archive: &[u8]) -> Digest {
     let contents = Reader::new(archive).filter_map(|entry| entry.content);
     let mut tallies =
@@ -123,33 +124,35 @@ fn tally_event(archive: &[u8]) -> Digest {
 }
 
 #[test]
-fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
-    let estate = Estate::new();
-    let phi = estate.election.phi();
-    let x = estate.trustee.secret();
+fn colluding_trustee_and_voter_can_forge_the_v1_proof_but_not_the_strong_proof() {
+    let community = Community::new();
+    let phi = community.election.phi();
+    let x = community.trustee.secret();
     let mut rng = rng("attack");
 
-    // Four honest voters: 3 × 同意, 1 × 反对.
-    let mut pair = estate.pair();
-    let mut so_far = vec![Ciphertext::zero(); 3];
+    // Three honest voters vote in favour and one votes against.
+    let mut pair = community.pair();
+    let mut partial_sums = vec![Ciphertext::zero(); 3];
     for (voter, choice) in [(0, 0), (1, 0), (2, 0), (3, 1)] {
-        let ballot = estate.ballot(voter, choice);
-        let checked = check(&estate.election, &ballot).unwrap();
-        so_far.iter_mut().zip(&checked.choices[0]).for_each(|(sum, c)| *sum = *sum + *c);
+        let ballot = community.ballot(voter, choice);
+        let checked = check(&community.election, &ballot).unwrap();
+        partial_sums.iter_mut().zip(&checked.choices[0]).for_each(|(sum, c)| *sum = *sum + *c);
         pair.ballot(&ballot, checked).unwrap();
     }
 
-    // The trustee fixes the proofs of the people's tally; then the last voter votes, honestly but
-    // for the randomness: 同意 shall lose 3 and 反对 gain 3. (One ballot has one r for both
-    // archives, so that only one of them can be steered.)
-    let prepared: Vec<Prepared> =
-        so_far.iter().map(|sum| Prepared::new(phi, &estate.key(), &sum.alpha, &mut rng)).collect();
+    // The trustee fixes the proofs for the tally by people. The last voter then picks randomness
+    // that moves three votes from "for" to "against". Both archives share that randomness, so only
+    // one of them can be manipulated.
+    let prepared: Vec<Prepared> = partial_sums
+        .iter()
+        .map(|sum| Prepared::new(phi, &community.key(), &sum.alpha, &mut rng))
+        .collect();
     let three = Scalar::from(3);
     let shift = [three, -three, Scalar::ZERO];
     let r = [0, 1, 2].map(|i| prepared[i].randomness(1, shift[i]));
-    let (secret, credential) = &estate.voters[4];
-    let last = ballot_with(&estate.election, secret, credential, 1, &r, self::rng("last voter"));
-    pair.ballot(&last, check(&estate.election, &last).unwrap()).unwrap();
+    let (secret, credential) = &community.voters[4];
+    let last = ballot_with(&community.election, secret, credential, 1, &r, self::rng("last voter"));
+    pair.ballot(&last, check(&community.election, &last).unwrap()).unwrap();
     let [people, area] = pair.close().unwrap().map(<[_]>::to_vec);
 
     // Every forged factor is false, and its version-1 proof verifies.
@@ -161,21 +164,24 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
     for (i, (factor, proof)) in factors.iter().zip(&proofs).enumerate() {
         let alpha = &people[0][i].alpha;
         assert_eq!(*factor, alpha.times(x) + Point::generator_times(&shift[i]));
-        assert!(decryption::verify(phi, &estate.key(), alpha, factor, proof));
+        assert!(decryption::verify(phi, &community.key(), alpha, factor, proof));
     }
+
     let forged = PartialDecryption {
         decryption_factors: vec![Encoding::of_all(&factors)],
         decryption_proofs: vec![proofs],
     };
     let honest = make_share(phi, x, &people, &mut rng);
-    let of_area = make_share(phi, x, &area, &mut rng);
-    pair.share(1, &forged, &of_area).unwrap();
+    let area_share = make_share(phi, x, &area, &mut rng);
+    pair.share(1, &forged, &area_share).unwrap();
+
     let result =
         pair.result().map(|results| results.map(|result| json::to_canonical(&result).unwrap()));
     let area_truth = [AREAS[0] + AREAS[1] + AREAS[2], AREAS[3] + AREAS[4], 0];
     let area_text = format!(r#"{{"result":[[{},{},0]]}}"#, area_truth[0], area_truth[1]);
     // The true result is 3, 2, 0.
     assert_eq!(result.unwrap(), [br#"{"result":[[0,5,0]]}"#.to_vec(), area_text.into_bytes()]);
+
     let [people_archive, area_archive] = pair.into_inner();
     let report = audit(people_archive.as_slice(), &mut |_| {});
     assert!(report.is_valid(), "an archive of version 1 cannot show it");
@@ -188,14 +194,15 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
     let decryption = |share| Decryption {
         phi,
         owner: 1,
-        key: estate.key(),
+        key: community.key(),
         people: Side { event: people_event, tally: &people, share },
-        area: Side { event: area_event, tally: &area, share: &of_area },
+        area: Side { event: area_event, tally: &area, share: &area_share },
     };
     let good = json::to_canonical(&decryption(&honest).prove(x, &mut rng).unwrap()).unwrap();
     assert_eq!(decryption(&honest).verify(&good), Ok(()));
     assert_eq!(decryption(&forged).prove(x, &mut rng), Err(StrongFault::Proof));
     assert_eq!(decryption(&forged).verify(&good), Err(StrongFault::Proof));
+
     // It also resists the same trick of fixing the commitments and then fitting the response to one
     // equation.
     let w = Scalar::random(&mut rng);
@@ -209,30 +216,31 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
 
 #[test]
 fn strong_proof_is_rejected_in_any_other_context() {
-    let estate = Estate::new();
-    let phi = estate.election.phi();
-    let x = estate.trustee.secret();
+    let community = Community::new();
+    let phi = community.election.phi();
+    let x = community.trustee.secret();
     let mut rng = rng("strong");
-    let mut pair = estate.pair();
-    let ballot = estate.ballot(0, 0);
-    pair.ballot(&ballot, check(&estate.election, &ballot).unwrap()).unwrap();
+    let mut pair = community.pair();
+    let ballot = community.ballot(0, 0);
+    pair.ballot(&ballot, check(&community.election, &ballot).unwrap()).unwrap();
     let [people, area] = pair.close().unwrap().map(<[_]>::to_vec);
-    let of_people = make_share(phi, x, &people, &mut rng);
-    let of_area = make_share(phi, x, &area, &mut rng);
+
+    let people_share = make_share(phi, x, &people, &mut rng);
+    let area_share = make_share(phi, x, &area, &mut rng);
     let [people_archive, area_archive] = pair.into_inner();
     let decryption = Decryption {
         phi,
         owner: 1,
-        key: estate.key(),
-        people: Side { event: tally_event(&people_archive), tally: &people, share: &of_people },
-        area: Side { event: tally_event(&area_archive), tally: &area, share: &of_area },
+        key: community.key(),
+        people: Side { event: tally_event(&people_archive), tally: &people, share: &people_share },
+        area: Side { event: tally_event(&area_archive), tally: &area, share: &area_share },
     };
     let proof = json::to_canonical(&decryption.prove(x, &mut rng).unwrap()).unwrap();
     assert_eq!(decryption.verify(&proof), Ok(()));
 
-    let mut short = of_area.clone();
+    let mut short = area_share.clone();
     short.decryption_factors[0].pop();
-    let mut bad = of_people.clone();
+    let mut bad = people_share.clone();
     bad.decryption_factors[0][1] = Encoding::from_bytes([0; 32]);
     let with_area = |share| Decryption { area: Side { share, ..decryption.area }, ..decryption };
     let with_people =
@@ -243,6 +251,7 @@ fn strong_proof_is_rejected_in_any_other_context() {
         factor,
         Err(StrongFault::Factor { archive: "people", question: 0, answer: 1, .. })
     ));
+
     assert_eq!(Decryption { owner: 2, ..decryption }.verify(&proof), Err(StrongFault::Owner(1)));
     let exchanged = Decryption { people: decryption.area, area: decryption.people, ..decryption };
     assert_eq!(exchanged.verify(&proof), Err(StrongFault::Proof));

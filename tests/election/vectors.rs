@@ -32,21 +32,21 @@ const MINI: &[u8] = include_bytes!("../vectors/archives/mini.bel");
 /// The vectors, and the keys that tests have read.
 struct Vectors {
     values: Map<String, Value>,
-    asked: RefCell<BTreeSet<String>>,
+    used_keys: RefCell<BTreeSet<String>>,
 }
 
 impl Vectors {
     fn read() -> Self {
-        Self { values: serde_json::from_str(FILE).unwrap(), asked: RefCell::default() }
+        Self { values: serde_json::from_str(FILE).unwrap(), used_keys: RefCell::default() }
     }
 
     fn text(&self, key: &str) -> &str {
-        self.asked.borrow_mut().insert(key.to_owned());
+        self.used_keys.borrow_mut().insert(key.to_owned());
         self.values[key].as_str().unwrap()
     }
 
     fn texts(&self, key: &str) -> Vec<&str> {
-        self.asked.borrow_mut().insert(key.to_owned());
+        self.used_keys.borrow_mut().insert(key.to_owned());
         self.values[key].as_array().unwrap().iter().map(|text| text.as_str().unwrap()).collect()
     }
 
@@ -137,7 +137,7 @@ macro_rules! checks {
 }
 
 checks! {
-    fn points_have_these_texts(v) {
+    fn point_encodings_match_belenios(v) {
         for (key, value) in [
             ("generator", Point::generator()),
             ("identity", Point::identity()),
@@ -149,13 +149,14 @@ checks! {
         }
         assert_eq!(Point::generator_times(&Scalar::from(2)), point(v.text("2G")));
         assert!(point(v.text("identity")).is_identity());
+
         let order2: Encoding = v.text("order2").parse().unwrap();
         assert_eq!(order2.to_string(), v.text("order2"));
         assert_eq!(order2.decode(), Err(NotAPoint::NotPrimeOrder));
         assert_eq!(order2.decode_times_eight(), Ok(Point::identity()));
     }
 
-    fn scalars_end_below_q(v) {
+    fn scalars_must_be_less_than_q(v) {
         let q = v.text("q");
         assert!(q.parse::<Scalar>().is_err());
         // q ends in 9, so q − 1 differs only in its last digit.
@@ -165,7 +166,7 @@ checks! {
         assert!(Point::generator_times(&(-Scalar::ONE)) == point(v.text("-G")));
     }
 
-    fn the_election_has_this_fingerprint(v) {
+    fn election_fingerprint_matches_belenios(v) {
         let text = v.text("election").as_bytes();
         assert_eq!(Mini::read().election, text);
         let election = v.election();
@@ -176,9 +177,10 @@ checks! {
         assert_eq!(to_canonical(election.parameters()).unwrap(), text);
     }
 
-    fn a_credential_derives_its_key(v) {
+    fn credential_key_derivation_matches_belenios(v) {
         let credential = PrivateCredential::parse(v.text("cred")).unwrap();
         assert_eq!(credential.expose(), v.text("cred"));
+
         let election = v.election();
         let uuid = &election.parameters().uuid;
         let mut wide = [0; 64];
@@ -192,6 +194,7 @@ checks! {
             assert_eq!(digest.to_string(), v.text(&format!("cred_x{index}")));
             half.copy_from_slice(&digest.0);
         }
+
         let secret = credential.secret(uuid);
         assert_eq!(secret.to_string(), v.text("cred_secret"));
         assert!(*secret == v.text("cred_secret").parse().unwrap());
@@ -200,10 +203,11 @@ checks! {
         assert_eq!(Point::generator_times(&secret).encode().to_string(), v.text("cred_public"));
     }
 
-    fn the_ballot_has_these_hashes_and_this_signature(v) {
+    fn ballot_hashes_and_signature_match_belenios(v) {
         let bytes = &Mini::read().ballots[0];
         assert_eq!(tracker(bytes), v.text("ballot_tracker"));
         assert_eq!(tracker(bytes), Digest::of(bytes).to_base64());
+
         let ballot = Ballot::parse(bytes).unwrap();
         assert_eq!(&to_canonical(&ballot).unwrap(), bytes);
         let unsigned = to_canonical(&ballot.unsigned()).unwrap();
@@ -226,13 +230,14 @@ checks! {
         assert!(signature::verify(&credential, &signed, &ballot.signature.proof));
     }
 
-    /// The pieces are of the first choice of the first question, and of the second question, which
-    /// allows blank.
-    fn the_ballots_proofs_hash_these_texts(v) {
+    /// The vectors cover the first question and its first choice, and the second question, which
+    /// allows blank votes.
+    fn ballot_proof_transcripts_match_belenios(v) {
         let election = v.election();
         let bytes = &Mini::read().ballots[0];
         check(&election, bytes).unwrap();
         let ballot = Ballot::parse(bytes).unwrap();
+
         let y = election.public_key();
         let points: Vec<Vec<Ciphertext>> =
             ballot.answers.iter().map(
@@ -243,6 +248,7 @@ checks! {
         );
         let sum = |question: usize, skip: usize| points[question].iter().skip(skip).copied().sum::<Ciphertext>();
         let pair = |c: &Ciphertext| joined(&[c.alpha, c.beta]);
+
         let scope = format!("{}|{}", v.text("phi"), v.text("cred_public"));
         let first = &ballot.answers[0];
         let second = &ballot.answers[1];
@@ -250,6 +256,7 @@ checks! {
         let chosen = sum(0, 0);
         let blank = &points[1][0];
         let others = sum(1, 1);
+
         for (name, prefix, branches, proofs) in [
             (
                 "indiv",
@@ -293,6 +300,7 @@ checks! {
                 v.text(&format!("{name}_sha256")),
                 "{name}"
             );
+
             let encodings: Vec<Encoding> = made.iter().map(Point::encode).collect();
             assert!(
                 Transcript::new(prefix.as_bytes()).points(&encodings).challenge() == hash_to_scalar(preimage),
@@ -306,12 +314,13 @@ checks! {
         }
     }
 
-    fn the_trustees_are_of_these_kinds(v) {
+    fn trustee_encodings_and_proofs_match_belenios(v) {
         let mini = Mini::read();
         let items: Vec<Item> = from_canonical(&mini.trustees).unwrap();
         assert_eq!(to_canonical(&items).unwrap(), mini.trustees);
         let kind = |item: &Item| if matches!(item, Item::Single(_)) { "Single" } else { "Pedersen" };
         assert_eq!(items.iter().map(kind).collect::<Vec<_>>(), v.texts("trustees_kinds"));
+
         for (item, key) in items.iter().zip(["single_keys", "threshold_keys"]) {
             // The order of the fields is part of the format; serde_json's map would sort them.
             let json = String::from_utf8(to_canonical(item).unwrap()).unwrap();
@@ -324,6 +333,7 @@ checks! {
             names.sort_unstable();
             assert_eq!(value[1].as_object().unwrap().keys().collect::<Vec<_>>(), names, "{key}");
         }
+
         let (trustees, faults) = Trustees::parse(&mini.trustees);
         assert_eq!(faults, []);
         assert_eq!(trustees.joint_key(), Some(v.election().public_key().point()));
@@ -338,8 +348,8 @@ checks! {
         assert!(signature::verify(&x, &text, &key.pok));
     }
 
-    /// The first ciphertext of the first trustee's share.
-    fn a_decryption_proof_hashes_this_text(v) {
+    /// The vector covers the first trustee's proof for the first ciphertext.
+    fn decryption_proof_transcript_matches_belenios(v) {
         let mini = Mini::read();
         let (owner, share) = &mini.shares[0];
         let (trustees, _) = Trustees::parse(&mini.trustees);
@@ -351,6 +361,7 @@ checks! {
         let alpha = tally[0][0].decode().unwrap().alpha;
         let factor = share.decryption_factors[0][0].decode().unwrap();
         let proof = share.decryption_proofs[0][0];
+
         let a = key.times_plus_generator_times(&proof.challenge, &proof.response);
         let b = Point::weighted_sum(&[proof.response, proof.challenge], &[alpha, factor]);
         let text = format!("decrypt|{}|{}|{}", v.text("phi"), key.encode(), joined(&[a, b]));
@@ -360,8 +371,9 @@ checks! {
         assert!(decryption::verify(v.text("phi"), key, &alpha, &factor, &proof));
     }
 
-    /// A member's keys follow from the seed; the certificate is signed with the first of them.
-    fn a_seed_gives_the_keys_of_a_certificate(v) {
+    /// The seed determines a member's signing and encryption keys. The former signs the
+    /// certificate.
+    fn certificate_keys_are_derived_from_the_seed(v) {
         let seed = v.text("dkg_seed");
         assert_eq!(format!("sk|{seed}"), v.text("dkg_sk_preimage"));
         let sk = hash_to_scalar(v.text("dkg_sk_preimage"));
@@ -370,12 +382,14 @@ checks! {
         let ek = Point::generator_times(&dk);
         assert_eq!(vk.encode().to_string(), v.text("dkg_vk"));
         assert_eq!(ek.encode().to_string(), v.text("dkg_ek"));
+
         let cert: SignedMessage = from_canonical(v.text("dkg_cert").as_bytes()).unwrap();
         assert_eq!(to_canonical(&cert).unwrap(), v.text("dkg_cert").as_bytes());
         assert_eq!(cert.message, format!(
             r#"{{"context":{{"group":"Ed25519","size":3,"threshold":2,"index":1}},"verification":"{vk}","encryption":"{ek}"}}"#,
             vk = v.text("dkg_vk"), ek = v.text("dkg_ek"),
         ));
+
         let commitment = vk.times_plus_generator_times(
             &cert.signature.challenge,
             &cert.signature.response
@@ -398,7 +412,9 @@ checks! {
             &format!("sigmsg|{}|", v.text("coefexps_message")),
             &joint.coefexps[0].signature
         ));
-        // {"certs":[…],"coefexps":[…]}, the second part as it stands in the message.
+
+        // The signed text is `{"certs":[…],"coefexps":[…]}`, with `coefexps` copied from the
+        // message.
         let certs = String::from_utf8(to_canonical(&joint.certs).unwrap()).unwrap();
         let coefexps = v.text("coefexps_message").strip_prefix('{').unwrap();
         let text = format!("certs_sig|{{\"certs\":{certs},{coefexps}");
@@ -407,7 +423,7 @@ checks! {
     }
 
     /// Covers everything except message encryption, which `vectors_ceremony.rs` tests.
-    fn a_decryption_key_fits_its_polynomials(v) {
+    fn decryption_key_matches_the_polynomials(v) {
         let dk = hash_to_scalar(&format!("dk|{}", v.text("dkg_seed")));
         let encrypted: Value = serde_json::from_str(v.part("dkey")).unwrap();
         let alpha = point(encrypted["alpha"].as_str().unwrap());
@@ -427,6 +443,7 @@ checks! {
             &format!("sigmsg|{}|", signed.message),
             &signed.signature
         ));
+
         let inner = v.text("dkey_inner_message");
         let quoted = String::from_utf8(to_canonical(&inner).unwrap()).unwrap();
         assert_eq!(
@@ -450,6 +467,7 @@ checks! {
             &by_certificate,
             key.signature.as_ref().unwrap()
         ));
+
         let joint = Mini::read().pedersen();
         assert_eq!(joint.verification_keys[0], key);
         let polynomial = |sent: &SignedMessage| -> Vec<Point> {
@@ -464,7 +482,7 @@ checks! {
         assert_eq!(at_1, x);
     }
 
-    fn the_setup_names_its_parts(v) {
+    fn setup_data_contains_the_digests_of_its_files(v) {
         let mini = Mini::read();
         let data = v.text("setup_data");
         assert_eq!(mini.setup_data, Some(Digest::of(data.as_bytes())));
@@ -480,6 +498,7 @@ checks! {
             )
         );
         assert_eq!(election.to_string(), v.text("election_sha256"));
+
         // The type is private, so test it through the writer's output.
         let time = Reader::new(MINI).timestamp().unwrap();
         let parts = SetupFiles {
@@ -492,7 +511,7 @@ checks! {
         assert!(made.windows(data.len()).any(|window| window == data.as_bytes()));
     }
 
-    fn the_credentials_have_weights(v) {
+    fn weighted_credential_list_round_trips(v) {
         let text = v.text("credentials");
         assert_eq!(Mini::read().credentials, text.as_bytes());
         let (list, faults) = CredentialList::parse(text.as_bytes());
@@ -500,13 +519,14 @@ checks! {
         assert_eq!(list.total_weight(), 12050 + 9873);
         let (index, credential) = list.find(&v.text("cred_public").parse().unwrap()).unwrap();
         assert_eq!((index, credential.weight), (1, 9873));
+
         let entries: Vec<(Encoding, u64)> = list.entries().iter().map(
             |entry| (entry.point.encode(), entry.weight)
         ).collect();
         assert_eq!(CredentialList::to_json(&entries).unwrap(), text.as_bytes());
     }
 
-    fn the_tally_and_the_result_follow_from_the_ballots(v) {
+    fn recomputed_tally_and_result_match_belenios(v) {
         let election = v.election();
         let mini = Mini::read();
         let sized: SizedEncryptedTally = from_canonical(v.text("sized").as_bytes()).unwrap();
@@ -543,6 +563,7 @@ checks! {
             let share: PartialDecryption = from_canonical(share).unwrap();
             shares.insert(owner, check_share(election.phi(), key, &sums, &share).unwrap());
         }
+
         let opened = combine(&trustees, &sums, &shares).unwrap();
         let result = solve(&opened, sized.total_weight.0).unwrap();
         assert_eq!(to_canonical(&result).unwrap(), v.text("result").as_bytes());
@@ -558,13 +579,13 @@ const ELSEWHERE: &[&str] = &["dkey", "polynomial_keys", "vinput_keys", "voutput_
 fn every_value_is_tested() {
     let vectors = Vectors::read();
     CHECKS.iter().for_each(|check| check(&vectors));
-    let asked = vectors.asked.into_inner();
+    let used_keys = vectors.used_keys.into_inner();
     let elsewhere: BTreeSet<String> = ELSEWHERE.iter().map(|key| (*key).to_owned()).collect();
     let present: BTreeSet<String> = vectors.values.keys().cloned().collect();
     assert_eq!(
-        asked.intersection(&elsewhere).collect::<Vec<_>>(),
+        used_keys.intersection(&elsewhere).collect::<Vec<_>>(),
         [""; 0],
         "tested here after all"
     );
-    assert_eq!(asked.union(&elsewhere).cloned().collect::<BTreeSet<_>>(), present);
+    assert_eq!(used_keys.union(&elsewhere).cloned().collect::<BTreeSet<_>>(), present);
 }

@@ -1,16 +1,15 @@
 //! Test vectors for key ceremonies and strong proofs. Some come from Belenios, and others are
 //! generated for the TypeScript implementation.
 //!
-//! `tests/vectors/belenios-v1-ed25519.json`: every value of the key generation, in both directions
-//! where there are two: where the secret key is known, a signature's nonce is `w = t + x·c`, and
-//! with it the same bytes must come out again.
+//! `tests/vectors/belenios-v1-ed25519.json` covers key generation. If the secret key is known, we
+//! recover a signature's nonce as `w = t + x·c` and check that signing reproduces the same bytes.
 //!
-//! `tests/vectors/ceremony-v1.json`, ours: a ceremony of 2 of 3 with every message. `randomness`
-//! lists the scalars of a step in the order in which they are drawn (`election::ceremony`, module
-//! documentation); `share` is S_j. `channel`: one encryption with everything in between.
+//! Our `tests/vectors/ceremony-v1.json` contains every message of a 2-of-3 ceremony. `randomness`
+//! lists each step's scalars in the order they are drawn (see `election::ceremony`), `share` is
+//! `S_j`, and `channel` shows one encryption with its intermediate values.
 //!
-//! `tests/vectors/strong-v1.json`, ours: a strong proof with everything in between, and others that
-//! are refused.
+//! Our `tests/vectors/strong-v1.json` contains a strong proof with its intermediate values, and
+//! several invalid proofs.
 //!
 //! `YEPIAO_VECTORS=write cargo test --test election vectors_ceremony::` regenerates our two files.
 //! Any change in them is a protocol change.
@@ -80,7 +79,7 @@ impl TryRng for Source {
         let wide: &mut [u8; 64] = bytes.try_into().unwrap();
         match self {
             Self::Script(scalars) => {
-                // The number below q in 64 big-endian bytes.
+                // Encode the scalar as 64 big-endian bytes.
                 let mut number = scalars.pop_front().unwrap().to_string();
                 for byte in wide.iter_mut().rev() {
                     let mut rest = 0;
@@ -147,7 +146,7 @@ fn keys(text: &str) -> Vec<String> {
 
 // Vectors from Belenios
 
-struct Stock {
+struct BeleniosVectors {
     values: Value,
     member: Member,
     sk: Scalar,
@@ -155,12 +154,13 @@ struct Stock {
     joint: Pedersen,
 }
 
-impl Stock {
+impl BeleniosVectors {
     fn read() -> Self {
         let values: Value =
             serde_json::from_str(include_str!("../vectors/belenios-v1-ed25519.json")).unwrap();
         let seed = values["dkg_seed"].as_str().unwrap();
         let member = Member::new(&MemberSeed::parse(seed).unwrap());
+
         let mini: &[u8] = include_bytes!("../vectors/archives/mini.bel");
         let trustees = Reader::new(mini)
             .find_map(|entry| match entry.content?.payload {
@@ -173,6 +173,7 @@ impl Stock {
             Item::Pedersen(joint) => Some(joint),
             Item::Single(_) => None,
         });
+
         let sk = hash_to_scalar(&format!("sk|{seed}"));
         let dk = hash_to_scalar(&format!("dk|{seed}"));
         Self { sk, dk, member, joint: joint.unwrap(), values }
@@ -198,7 +199,7 @@ fn nonce(x: &Scalar, proof: &Proof) -> Zeroizing<Scalar> {
 
 #[test]
 fn reproduces_belenios_keys_and_certificate() {
-    let v = Stock::read();
+    let v = BeleniosVectors::read();
     assert_eq!(format!("sk|{}", v.text("dkg_seed")), v.text("dkg_sk_preimage"));
     assert_eq!(Point::generator_times(&v.sk).encode().to_string(), v.text("dkg_vk"));
     assert_eq!(Point::generator_times(&v.dk).encode().to_string(), v.text("dkg_ek"));
@@ -208,9 +209,11 @@ fn reproduces_belenios_keys_and_certificate() {
     let w = nonce(&v.sk, &cert.signature);
     let commitment = Point::generator_times(&w).encode();
     assert_eq!(format!("sigmsg|{}|{commitment}", cert.message), v.text("cert_sig_preimage"));
+
     // Our ceremony also supports 2 of 3.
     let shape = Shape::new(3, 2).unwrap();
     assert_eq!(v.member.certify(shape, 1, &mut Source::script([*w])).unwrap(), v.text("dkg_cert"));
+
     let certificates: Vec<Vec<u8>> =
         v.joint.certs.iter().map(|cert| to_canonical(cert).unwrap()).collect();
     assert_eq!(certificates[0], v.text("dkg_cert").as_bytes());
@@ -220,7 +223,7 @@ fn reproduces_belenios_keys_and_certificate() {
 
 #[test]
 fn reproduces_belenios_signatures() {
-    let v = Stock::read();
+    let v = BeleniosVectors::read();
     let certs = String::from_utf8(to_canonical(&v.joint.certs).unwrap()).unwrap();
     let coefficients = &v.joint.coefexps[0];
     assert_eq!(coefficients.message, v.text("coefexps_message"));
@@ -228,6 +231,7 @@ fn reproduces_belenios_signatures() {
     assert!(over_certificates.starts_with(v.text("certs_sig_message_start")));
     let key = v.joint.verification_keys[0].clone();
     assert_eq!(to_canonical(&key).unwrap(), v.text("voutput_public_key").as_bytes());
+
     for (message, proof) in [
         (coefficients.message.clone(), coefficients.signature),
         (over_certificates, v.joint.signatures[0]),
@@ -239,12 +243,14 @@ fn reproduces_belenios_signatures() {
             "{message}"
         );
     }
+
     let secret = v.secret();
     let again = TrusteeKey {
         signature: key.signature,
         ..TrusteeKey::single(&secret, &nonce(&secret, &key.pok))
     };
     assert_eq!(again, key);
+
     // S_1·G follows from the three polynomials.
     let at_1 = |sent: &SignedMessage| {
         let value: Value = serde_json::from_str(&sent.message).unwrap();
@@ -261,10 +267,11 @@ fn reproduces_belenios_signatures() {
 
 #[test]
 fn decrypts_the_belenios_share() {
-    let v = Stock::read();
+    let v = BeleniosVectors::read();
     let sealed = v.text("dkey");
     let encrypted: Encrypted = from_canonical(sealed.as_bytes()).unwrap();
     assert_eq!(encrypted.open(&v.dk).unwrap().as_slice(), v.text("dkey_plaintext").as_bytes());
+
     let parts: Value = serde_json::from_str(sealed).unwrap();
     let alpha = point(parts["alpha"].as_str().unwrap());
     let beta = point(parts["beta"].as_str().unwrap());
@@ -282,7 +289,7 @@ fn decrypts_the_belenios_share() {
         v.text("dkey_inner_message")
     );
 
-    // The signed text again, layer by layer.
+    // Rebuild the signed text from the inside out.
     let inner = serde_json::to_string(v.text("dkey_inner_message")).unwrap();
     let message = format!(r#"{{"recipient":"{}","message":{inner}}}"#, v.text("dkg_ek"));
     let signed: SignedMessage = from_canonical(v.text("dkey_plaintext").as_bytes()).unwrap();
@@ -296,7 +303,7 @@ fn decrypts_the_belenios_share() {
 
 #[test]
 fn our_messages_have_the_same_fields_as_belenios() {
-    let v = Stock::read();
+    let v = BeleniosVectors::read();
     let ours = ceremony(None);
     let member = &ours["members"][0];
     for (key, field) in
@@ -304,14 +311,17 @@ fn our_messages_have_the_same_fields_as_belenios() {
     {
         assert_eq!(keys(member[field].as_str().unwrap()), v.texts(key));
     }
+
     let encrypted = keys(ours["channel"]["encrypted"].as_str().unwrap());
     assert_eq!(encrypted, keys(v.text("dkey")));
+
     let trustees: Vec<Box<serde_json::value::RawValue>> =
         serde_json::from_str(ours["trustees"].as_str().unwrap()).unwrap();
     let item: (String, Box<serde_json::value::RawValue>) =
         serde_json::from_str(trustees[0].get()).unwrap();
     assert_eq!(item.0, v.texts("trustees_kinds")[1]);
     assert_eq!(keys(item.1.get()), v.texts("threshold_keys"));
+
     let mut source = Source::record("single");
     let single = SingleKey::random(&mut source).public(&mut source);
     assert_eq!(
@@ -332,7 +342,7 @@ fn check_or_write(name: &str, made: &Value) {
     }
 }
 
-/// A whole ceremony; with the file given, its randomness is used instead of being drawn.
+/// Runs a complete ceremony, replaying the randomness in `file` if one is given.
 fn ceremony(file: Option<&Value>) -> Value {
     let shape = Shape::new(3, 2).unwrap();
     let source = |member: usize, step: &str| match file {
@@ -344,6 +354,7 @@ fn ceremony(file: Option<&Value>) -> Value {
             .map(|seed| MemberSeed::parse(seed).unwrap())
             .into();
     let members: Vec<Member> = seeds.iter().map(Member::new).collect();
+
     let mut randomness: Vec<serde_json::Map<String, Value>> = vec![serde_json::Map::new(); 3];
     let mut step =
         |name: &str, make: &mut dyn FnMut(usize, &mut Source) -> String| -> Vec<String> {
@@ -355,6 +366,7 @@ fn ceremony(file: Option<&Value>) -> Value {
             };
             (0..3).map(one).collect()
         };
+
     let certificates = step("1", &mut |i, rng| members[i].certify(shape, i + 1, rng).unwrap());
     let checked = Certificates::read(shape, &certificates).unwrap();
     let polynomials =
@@ -365,6 +377,7 @@ fn ceremony(file: Option<&Value>) -> Value {
         checked.participant(&members[i]).unwrap().receive(received[i].as_bytes(), rng).unwrap()
     };
     let finished = step("5", receive);
+
     let assembled = sorted.assemble(&finished).unwrap();
     let trustees = to_canonical(&[Item::Pedersen(assembled.joint.clone())]).unwrap();
     let (list, faults) = Trustees::parse(&trustees);
@@ -385,6 +398,7 @@ fn ceremony(file: Option<&Value>) -> Value {
             "dkey": assembled.shares[i], "share": *share.secret,
         })
     };
+
     let r = Zeroizing::new(hash_to_scalar("r"));
     let k = Zeroizing::new(hash_to_scalar("k"));
     let dk = hash_to_scalar("dk");
@@ -393,6 +407,7 @@ fn ceremony(file: Option<&Value>) -> Value {
     let encrypted =
         Encrypted::new(&Point::generator_times(&dk), plaintext.as_bytes(), &r, &k).unwrap();
     assert_eq!(encrypted.open(&dk).unwrap().as_slice(), plaintext.as_bytes());
+
     json!({
         "members_count": 3, "threshold": 2,
         "members": (0..3).map(member).collect::<Vec<_>>(),
@@ -418,6 +433,7 @@ fn message_of(signed: &str) -> String {
 fn ceremony_matches_the_vectors() {
     let made = ceremony(None);
     check_or_write("ceremony-v1.json", &made);
+
     // Replaying the listed randomness produces the same messages.
     let mut again = ceremony(Some(&made));
     for (again, made) in
@@ -428,7 +444,7 @@ fn ceremony_matches_the_vectors() {
     assert_eq!(again, made);
 }
 
-/// Written from protocol.md Part I section 8 without the crate's own code for it.
+/// Recomputes the proof from protocol.md Part I section 8, independently of the library.
 #[test]
 fn strong_proof_matches_the_vectors() {
     let x = hash_to_scalar("x");
@@ -438,6 +454,7 @@ fn strong_proof_matches_the_vectors() {
     let area_event = Digest::of(b"area");
     let owner = 2;
     let w = hash_to_scalar("w");
+
     let tally = |name: &str| -> Vec<Vec<Ciphertext>> {
         let ciphertext = |text: String| {
             let [alpha, beta] = ["alpha", "beta"]
@@ -450,8 +467,9 @@ fn strong_proof_matches_the_vectors() {
     };
     let mut people = tally("people");
     let area = tally("area");
-    // Nobody voted: alpha and factor are the identity.
+    // If nobody voted, both alpha and the factor are the identity.
     people[1][1].alpha = Point::identity();
+
     let share = |tally: &[Vec<Ciphertext>]| PartialDecryption {
         decryption_factors: tally
             .iter()
@@ -459,15 +477,16 @@ fn strong_proof_matches_the_vectors() {
             .collect(),
         decryption_proofs: Vec::new(),
     };
-    let of_people = share(&people);
-    let of_area = share(&area);
+    let people_share = share(&people);
+    let area_share = share(&area);
     let decryption = Decryption {
         phi,
         owner,
         key,
-        people: Side { event: people_event, tally: &people, share: &of_people },
-        area: Side { event: area_event, tally: &area, share: &of_area },
+        people: Side { event: people_event, tally: &people, share: &people_share },
+        area: Side { event: area_event, tally: &area, share: &area_share },
     };
+
     let proof = decryption.prove(&x, &mut Source::script([w])).unwrap();
     let text = String::from_utf8(to_canonical(&proof).unwrap()).unwrap();
     assert_eq!(decryption.verify(text.as_bytes()), Ok(()));
@@ -485,6 +504,7 @@ fn strong_proof_matches_the_vectors() {
         key.encode(),
         pairs.join(",")
     );
+
     let e = Digest::of(t.as_bytes()).to_string();
     let weights: Vec<Scalar> =
         (1..=n).map(|i| hash_to_scalar(&format!("yepiao/decrypt-weight/v1|{e}|{i}"))).collect();
@@ -492,6 +512,7 @@ fn strong_proof_matches_the_vectors() {
         |points: &[Point]| weights.iter().zip(points).map(|(rho, p)| p.times(rho)).sum::<Point>();
     let alpha = sum(&alphas);
     let factor = sum(&factors);
+
     let a = Point::generator_times(&w).encode();
     let b = alpha.times(&w).encode();
     let c = hash_to_scalar(&format!("yepiao/decrypt-proof/v1|{e}|{a},{b}"));
@@ -515,6 +536,7 @@ fn strong_proof_matches_the_vectors() {
             "factors": share.decryption_factors
         })
     };
+
     let refused = [
         ("other owner", text.replacen(":2,", ":3,", 1)),
         ("challenge and response exchanged", {
@@ -532,14 +554,15 @@ fn strong_proof_matches_the_vectors() {
     for (why, wrong) in &refused {
         assert!(decryption.verify(wrong.as_bytes()).is_err(), "{why}");
     }
+
     let refused: Vec<Value> =
         refused.iter().map(|(why, proof)| json!({ "why": why, "proof": proof })).collect();
     check_or_write(
         "strong-v1.json",
         &json!({
             "phi": phi, "owner": owner, "x": x, "X": key.encode(), "w": w,
-            "people": side(people_event, &people, &of_people),
-            "area": side(area_event, &area, &of_area),
+            "people": side(people_event, &people, &people_share),
+            "area": side(area_event, &area, &area_share),
             "T": t,
             "e": e,
             "weights": weights,

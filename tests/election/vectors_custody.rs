@@ -1,6 +1,6 @@
-//! `tests/vectors/custody-v1.json`, ours: what a trustee sends at the closing (protocol.md Part I,
-//! 7 and 8), made with known nonces, and what an authority gets and returns (11). `nonces`: scalars
-//! in the order in which they are drawn.
+//! Generates `tests/vectors/custody-v1.json`, which contains a trustee's closing messages
+//! (protocol.md Part I sections 7 and 8) and a credential authority's input and output (section
+//! 11). `nonces` lists the scalars in the order they are drawn.
 //!
 //! `YEPIAO_VECTORS=write cargo test --test election vectors_custody::` regenerates it. Any change
 //! is a protocol change.
@@ -42,13 +42,14 @@ fn file(name: &str) -> Value {
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
 
-/// A poll of one matter with one trustee, and two sums to decrypt.
+/// Builds a poll with one proposal, one trustee and two tallies to decrypt.
 fn poll(custody: &Custody) -> ToDecrypt {
     let item = custody.single_item(&mut rng("proof of knowledge")).unwrap();
     let trustees_json = json::to_canonical(&[item]).unwrap();
     let (trustees, faults) = Trustees::parse(&trustees_json);
     assert_eq!(faults, []);
     let y = trustees.joint_key().unwrap();
+
     let question = Question {
         answers: ["同意", "反对", "弃权"].map(str::to_owned).to_vec(),
         blank: None,
@@ -69,6 +70,7 @@ fn poll(custody: &Custody) -> ToDecrypt {
         language: None,
     };
     let election = Election::parse(&json::to_canonical(&parameters).unwrap()).unwrap();
+
     let base = SecretBase::new(&y);
     let sum = |numbers: [u64; 3]| {
         let encrypt = |m: u64| Ciphertext::encrypt(&base, &Scalar::from(m + 815), &Scalar::from(m));
@@ -87,22 +89,24 @@ fn poll(custody: &Custody) -> ToDecrypt {
 #[test]
 fn trustee_and_registrar_messages_match_the_vectors() {
     let mut custody = Custody::single("网格员", &mut rng("x"));
-    let what = poll(&custody);
-    assert_eq!(custody.sign(&what, &mut rng("sign")), Err(DecryptFault::NotLocked));
-    assert_eq!(custody.lock(&what.statement), Ok(true));
-    let signed = custody.sign(&what, &mut rng("sign")).unwrap();
-    let none = Closing::new(&what.statement, Vec::new());
+    let to_decrypt = poll(&custody);
+    assert_eq!(custody.sign(&to_decrypt, &mut rng("sign")), Err(DecryptFault::NotLocked));
+    assert_eq!(custody.lock(&to_decrypt.statement), Ok(true));
+    let signed = custody.sign(&to_decrypt, &mut rng("sign")).unwrap();
+
+    let none = Closing::new(&to_decrypt.statement, Vec::new());
     assert!(matches!(
-        custody.decrypt(&what, &none, &mut rng("decrypt")),
+        custody.decrypt(&to_decrypt, &none, &mut rng("decrypt")),
         Err(DecryptFault::Closing(_))
     ));
-    let closing = Closing::new(&what.statement, vec![signed.signature.clone()]);
-    let part = custody.decrypt(&what, &closing, &mut rng("decrypt")).unwrap();
+
+    let closing = Closing::new(&to_decrypt.statement, vec![signed.signature.clone()]);
+    let part = custody.decrypt(&to_decrypt, &closing, &mut rng("decrypt")).unwrap();
     // Decrypting again returns the same bytes, even with different randomness.
-    assert_eq!(custody.decrypt(&what, &closing, &mut rng("again")).unwrap(), part);
+    assert_eq!(custody.decrypt(&to_decrypt, &closing, &mut rng("again")).unwrap(), part);
 
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-    let tallies = what.tallies.each_ref().map(|tally| {
+    let tallies = to_decrypt.tallies.each_ref().map(|tally| {
         tally
             .iter()
             .map(|row| row.iter().map(Ciphertext::encode).collect::<Vec<_>>())
@@ -110,36 +114,41 @@ fn trustee_and_registrar_messages_match_the_vectors() {
     });
     let mut made = json!({
         "private_key": nonces("x", 1)[0],
-        "trustees": text(what.trustees_json.clone()),
-        "phi": what.election.phi(),
+        "trustees": text(to_decrypt.trustees_json.clone()),
+        "phi": to_decrypt.election.phi(),
         "tallies": { "people": tallies[0], "area": tallies[1] },
-        "statement": what.statement.to_string(),
-        "statement_digest": what.statement.digest(),
-        "statement_spoken": what.statement.digest().spoken(),
+        "statement": to_decrypt.statement.to_string(),
+        "statement_digest": to_decrypt.statement.digest(),
+        "statement_spoken": to_decrypt.statement.digest().spoken(),
         "signature": {
             "nonces": nonces("sign", 1),
             "file": text(json::to_canonical(&signed).unwrap())
         },
         "part": { "nonces": nonces("decrypt", 7), "file": text(part.clone()) },
     });
+
     // The partial decryption verifies, and modified ones do not.
     let parsed = Contribution::parse(&part).unwrap();
-    assert_eq!(parsed.check(&what), Ok(()));
+    assert_eq!(parsed.check(&to_decrypt), Ok(()));
+
     let mut other = poll(&custody);
     other.statement.size += 1;
     assert_eq!(parsed.check(&other), Err(DecryptFault::OtherStatement));
+
     let mut exchanged = parsed.clone();
     std::mem::swap(&mut exchanged.people, &mut exchanged.area);
     assert!(matches!(
-        exchanged.check(&what),
+        exchanged.check(&to_decrypt),
         Err(DecryptFault::Share(_) | DecryptFault::Strong(_))
     ));
+
     let mut weak = parsed.clone();
     weak.strong.proof.response = Scalar::ONE;
-    assert!(matches!(weak.check(&what), Err(DecryptFault::Strong(_))));
+    assert!(matches!(weak.check(&to_decrypt), Err(DecryptFault::Strong(_))));
+
     let mut stranger = parsed;
     stranger.owner = 2;
-    assert_eq!(stranger.check(&what), Err(DecryptFault::NotATrustee));
+    assert_eq!(stranger.check(&to_decrypt), Err(DecryptFault::NotATrustee));
 
     let voters = json!({
         "format": "yepiao/voters/v1",

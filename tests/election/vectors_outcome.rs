@@ -46,8 +46,9 @@ impl Dice {
         let valid = self.weight(total);
         let rest = Weight { people: total.people - valid.people, area: total.area - valid.area };
         let blank = if self.up_to(1) == 0 { Weight::ZERO } else { self.weight(rest) };
-        // Now and then more than there are voters.
+        // Occasionally generate more ballots than there are voters.
         let invalid = if self.up_to(19) == 0 { total } else { Weight::ZERO };
+
         let (rule, name) = match self.up_to(1) {
             0 => (BlankBallots::Participates, "participates"),
             _ => (BlankBallots::DoesNotParticipate, "does_not_participate"),
@@ -63,16 +64,18 @@ fn matter(dice: &mut Dice) -> Value {
     } else {
         (Majority::Special, "special")
     };
+
     let favour = dice.weight(turnout.valid);
     let rest = Weight {
         people: turnout.valid.people - favour.people,
         area: turnout.valid.area - favour.area,
     };
     let against = dice.weight(rest);
-    // Now and then one vote too many.
+    // Occasionally add one vote too many.
     let more = u64::from(dice.up_to(19) == 0);
     let abstain =
         Weight { people: rest.people - against.people + more, area: rest.area - against.area };
+
     let decided = Matter::decide(majority, MatterVotes { turnout, favour, against, abstain }, rule);
     let expected = match decided {
         Err(fault) => json!({ "fault": fault.to_string() }),
@@ -98,6 +101,7 @@ fn matter(dice: &mut Dice) -> Value {
             ],
         }),
     };
+
     json!({
         "turnout": turnout, "blank": rule_name, "majority": majority_name,
         "favour": favour, "against": against, "abstain": abstain, "expected": expected,
@@ -111,6 +115,7 @@ fn committee(dice: &mut Dice) -> Value {
         1 => (Ranking::AreaThenPeople, "area_then_people"),
         _ => (Ranking::SumOfRatios, "sum_of_ratios"),
     };
+
     let number = |number: u64| usize::try_from(number).unwrap();
     let seats = number(dice.up_to(3));
     let committee = Committee {
@@ -120,6 +125,7 @@ fn committee(dice: &mut Dice) -> Value {
         ranking,
         blank,
     };
+
     // Give most candidates nearly all votes, or nobody would be elected.
     let high = |dice: &mut Dice| {
         let missing = dice.up_to(2).min(turnout.valid.people);
@@ -131,6 +137,7 @@ fn committee(dice: &mut Dice) -> Value {
         .collect();
     let votes = CommitteeVotes { turnout, favour: favour.clone() };
     let names = ["甲", "乙", "丙", "丁"];
+
     let expected = match committee.decide(&votes) {
         Err(fault) => json!({ "fault": fault.to_string() }),
         Ok(readings) => {
@@ -144,6 +151,7 @@ fn committee(dice: &mut Dice) -> Value {
             json!({ "readings": readings, "sentences": sentences })
         }
     };
+
     json!({
         "turnout": turnout, "blank": blank_name, "committee": committee, "ranking": ranking_name,
         "names": names, "favour": favour, "expected": expected,
@@ -180,6 +188,7 @@ fn outcomes_match_the_vectors() {
         "matters": some_of_each(&mut dice, matter),
         "committees": some_of_each(&mut dice, committee)
     });
+
     let verdicts = |cases: &Value| {
         let cases = cases.as_array().unwrap().iter();
         cases
@@ -193,10 +202,11 @@ fn outcomes_match_the_vectors() {
         (4, 5),
         "not every verdict occurs"
     );
+
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/outcome-v1.json");
     if std::env::var("YEPIAO_VECTORS").as_deref() == Ok("write") {
         std::fs::write(path, format!("{made}\n")).unwrap();
     }
-    let kept: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
-    assert!(kept == made, "outcome-v1.json is not what is made here");
+    let stored: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
+    assert!(stored == made, "outcome-v1.json is not what is made here");
 }

@@ -1,7 +1,6 @@
-//! `tests/vectors/record-v1.json`: the signed parts of a small record, for programs in other
-//! languages: the sheet of the paper ballots, `ballots.jsonl`, `turnout.json` and the certificate,
-//! all of the log in `log-v1.json`, and signed documents that have to be refused.
-//! `tests/vectors/README.md` describes the fields.
+//! Generates `tests/vectors/record-v1.json` for other implementations. It contains the paper tally
+//! sheet, `ballots.jsonl`, `turnout.json` and the certificate for the log in `log-v1.json`, plus
+//! documents that must be rejected. `tests/vectors/README.md` describes the fields.
 //!
 //! `YEPIAO_VECTORS=write cargo test --test election vectors_record::` regenerates it. Any change
 //! other than error wording is a protocol change and needs a new version in `typ`.
@@ -43,7 +42,7 @@ fn key(seed: u8) -> SigningKey {
     SigningKey::from_seed(&[seed; 32]).unwrap()
 }
 
-/// The poll of `log-v1.json`, as far as it goes.
+/// The poll described by `log-v1.json`.
 struct Poll {
     opening: Opening,
     election: Election,
@@ -77,6 +76,7 @@ impl Poll {
         };
         let mut replay = Replay::new(rules);
         self.leaves.iter().for_each(|leaf| replay.read(leaf));
+
         let mut leaves = self.leaves.clone();
         if let Some(sha256) = sheet {
             let index = u64::try_from(leaves.len()).unwrap();
@@ -92,19 +92,21 @@ impl Poll {
                     .unwrap(),
             );
         }
+
         let history = replay.finish();
         assert_eq!(history.faults, []);
         (leaves, history)
     }
 }
 
-/// Voter 3 voted on paper: the first candidate, and in favour.
+/// Builds the tally sheet. Voter 3 voted on paper, for the first candidate and the proposal.
 fn sheet(poll: &Poll) -> Sheet {
     let (_, history) = poll.history(None);
     let closed = history.closed.unwrap();
     let [(_, weight)] = paper_voters(&history, &poll.area).unwrap()[..] else {
         panic!("another log")
     };
+
     let teller = |name: &str, later: u64| Teller { name: name.into(), entered: closed + later };
     let one = Counted {
         options: vec![weight, Weight::ZERO, Weight::ZERO],
@@ -132,7 +134,7 @@ fn sheet(poll: &Poll) -> Sheet {
     }
 }
 
-/// A serial for each credential; the second voter was helped.
+/// Builds the annex lines with one serial number per credential. The second voter had assistance.
 fn lines(poll: &Poll, history: &History) -> Vec<Line> {
     let ballots =
         history.ballots.iter().map(|ballot| (ballot.index, ballot.time, ballot.credential, false));
@@ -140,6 +142,7 @@ fn lines(poll: &Poll, history: &History) -> Vec<Line> {
         history.papers.iter().map(|paper| (paper.index, paper.time, paper.credential, true));
     let mut entries: Vec<_> = ballots.chain(papers).collect();
     entries.sort_by_key(|(index, ..)| *index);
+
     let line = |(index, time, credential, paper)| {
         let voter = poll.area.find(&credential).unwrap().0;
         let (channel, level) = match (paper, voter) {
@@ -192,44 +195,47 @@ fn refused(document: &str) -> Vec<Value> {
         let signed = format!("{header}.{payload}");
         format!("{signed}.{}", URL_SAFE_NO_PAD.encode(key(4).sign(signed.as_bytes())))
     };
+
     let head = String::from_utf8(URL_SAFE_NO_PAD.decode(header).unwrap()).unwrap();
-    let with = |from: &str, to: &str| {
+    let with_header = |from: &str, to: &str| {
         assert!(head.contains(from), "{from} in {head}");
         sign(&URL_SAFE_NO_PAD.encode(head.replacen(from, to, 1)), payload)
     };
+
     let body = String::from_utf8(URL_SAFE_NO_PAD.decode(payload).unwrap()).unwrap();
-    let paid = |from: &str, to: &str| {
+    let with_payload = |from: &str, to: &str| {
         assert!(body.contains(from), "{from} in {body}");
         sign(header, &URL_SAFE_NO_PAD.encode(body.replacen(from, to, 1)))
     };
+
     let cases = [
         (
             "no algorithm",
             format!("{}.{payload}.", URL_SAFE_NO_PAD.encode(head.replace("EdDSA", "none"))),
         ),
-        ("another name of the algorithm", with("EdDSA", "Ed25519")),
-        ("of another purpose", with("paper", "certificate")),
-        ("another kid", with("\"kid\":\"", "\"kid\":\"x")),
-        ("an extension", with("{", "{\"b64\":true,\"crit\":[\"b64\"],")),
-        ("a key of its own", with("\"typ\"", "\"jwk\":{},\"typ\"")),
-        ("a member twice", with("{", "{\"alg\":\"none\",")),
+        ("another name of the algorithm", with_header("EdDSA", "Ed25519")),
+        ("of another purpose", with_header("paper", "certificate")),
+        ("another kid", with_header("\"kid\":\"", "\"kid\":\"x")),
+        ("an extension", with_header("{", "{\"b64\":true,\"crit\":[\"b64\"],")),
+        ("a key of its own", with_header("\"typ\"", "\"jwk\":{},\"typ\"")),
+        ("a member twice", with_header("{", "{\"alg\":\"none\",")),
         ("members in another order", {
             let typ = format!(r#""typ":"{}""#, Purpose::Paper.typ());
             let other =
                 head.replacen(&format!(",{typ}"), "", 1).replacen('{', &format!("{{{typ},"), 1);
             sign(&URL_SAFE_NO_PAD.encode(other), payload)
         }),
-        ("a member missing", with("\"alg\":\"EdDSA\",", "")),
-        ("a space in the header", with(",", ", ")),
-        ("a space in the payload", paid(",", ", ")),
-        ("a field too many", paid("{", "{\"note\":0,")),
-        ("a field twice", paid("{\"counting\"", "{\"counting\":null,\"counting\"")),
-        ("a float", paid("\"printed\":5", "\"printed\":5.0")),
+        ("a member missing", with_header("\"alg\":\"EdDSA\",", "")),
+        ("a space in the header", with_header(",", ", ")),
+        ("a space in the payload", with_payload(",", ", ")),
+        ("a field too many", with_payload("{", "{\"note\":0,")),
+        ("a field twice", with_payload("{\"counting\"", "{\"counting\":null,\"counting\"")),
+        ("a float", with_payload("\"printed\":5", "\"printed\":5.0")),
         ("padding", format!("{header}.{payload}.{signature}==")),
-        ("spare bits", format!("{header}.{payload}.{}", spare(signature))),
+        ("spare bits", format!("{header}.{payload}.{}", set_spare_bit(signature))),
         (
             "a signature of another key",
-            format!("{header}.{payload}.{}", by_another(header, payload)),
+            format!("{header}.{payload}.{}", sign_with_other_key(header, payload)),
         ),
         ("no signature", format!("{header}.{payload}.")),
         ("two parts", format!("{header}.{payload}")),
@@ -240,6 +246,7 @@ fn refused(document: &str) -> Vec<Value> {
             json!({"payload": payload, "protected": header, "signature": signature}).to_string(),
         ),
     ];
+
     let case = |(name, document): (&str, String)| {
         let fault = Sheet::open(document.as_bytes(), &key(4).verifying_key()).unwrap_err();
         json!({"name": name, "document": document, "fault": fault.to_string()})
@@ -247,15 +254,15 @@ fn refused(document: &str) -> Vec<Value> {
     cases.into_iter().map(case).collect()
 }
 
-/// The last character carries four spare bits, which are zero.
-fn spare(signature: &str) -> String {
+/// Sets one of the four unused bits in the last base64 character, which must be zero.
+fn set_spare_bit(signature: &str) -> String {
     const ALPHABET: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let (rest, last) = signature.split_at(signature.len() - 1);
     let next = ALPHABET.find(last).unwrap() + 1;
     format!("{rest}{}", &ALPHABET[next..=next])
 }
 
-fn by_another(header: &str, payload: &str) -> String {
+fn sign_with_other_key(header: &str, payload: &str) -> String {
     URL_SAFE_NO_PAD.encode(key(5).sign(format!("{header}.{payload}").as_bytes()))
 }
 
@@ -281,7 +288,7 @@ fn vectors() -> Value {
     let participation = Participation::of(&history, &lines, &poll.area).unwrap();
     let turnout = participation.to_bytes().unwrap();
 
-    // What the ballots of log-v1.json have: voters 0, 1 and 4 count.
+    // These totals come from the counted ballots in `log-v1.json`, cast by voters 0, 1 and 4.
     let results =
         [r#"{"result":[[0,3,2,0],[2,1,0]]}"#, r#"{"result":[[0,51000,42050,0],[21000,30000,0]]}"#];
     let [people, area] =
@@ -354,6 +361,7 @@ fn signed_parts_match_the_vectors() {
     if std::env::var_os("YEPIAO_VECTORS").is_some_and(|value| value == "write") {
         std::fs::write(&path, &made).unwrap();
     }
+
     let file = std::fs::read_to_string(&path).unwrap();
     // Report only the line number, because the values are too long to print.
     let differs = file.lines().zip(made.lines()).zip(1..).find(|((file, made), _)| file != made);
@@ -368,6 +376,7 @@ fn record_vectors_are_internally_consistent() {
     let get = |path: &str| {
         file.pointer(path).and_then(Value::as_str).unwrap_or_else(|| panic!("{path}")).to_owned()
     };
+
     for (purpose, name, seed) in
         [(Purpose::Paper, "paper", 4), (Purpose::Certificate, "certificate", 3)]
     {
@@ -379,12 +388,14 @@ fn record_vectors_are_internally_consistent() {
             document,
             format!("{signed}.{}", URL_SAFE_NO_PAD.encode(key(seed).sign(signed.as_bytes())))
         );
+
         let kid = get(&format!("/keys/{name}/kid"));
         assert_eq!(header, format!(r#"{{"alg":"EdDSA","kid":"{kid}","typ":"{}"}}"#, purpose.typ()));
         let value: Value =
             jws::open(purpose, &key(seed).verifying_key(), document.as_bytes()).unwrap();
         assert_eq!(text(&to_jcs(&value).unwrap()), payload);
     }
+
     let certificate: Value = serde_json::from_str(&get("/certificate/payload")).unwrap();
     for (name, path) in [
         ("paper.json", "/paper/document"),
@@ -397,7 +408,8 @@ fn record_vectors_are_internally_consistent() {
             "{name}"
         );
     }
-    // Four of five took part, 599.50 of 644.50 m²; everybody chose the first candidate.
+
+    // Four of five voters took part, with 599.50 of 644.50 m². All chose the first candidate.
     assert_eq!(certificate["participation"]["took_part"], json!({"people": 4, "area": 59_950}));
     assert_eq!(certificate["items"][0]["options"][0]["both"], json!({"people": 4, "area": 59_950}));
     assert_eq!(certificate["items"][0]["elected"][0], json!({"name": "甲", "position": 0}));
@@ -407,6 +419,7 @@ fn record_vectors_are_internally_consistent() {
             .contains("聘用：同意 3 人、面积 299.50 ㎡，人数过半数，面积未过半数，未形成有效决定"),
         "{sentences}"
     );
+
     let last = file["log"]["leaves"].as_array().unwrap().last().unwrap().as_str().unwrap();
     assert!(last.contains(&get("/paper/sha256")), "{last}");
     for case in file["refused"].as_array().unwrap() {

@@ -1,18 +1,18 @@
-//! The attack on version 1's decryption proof: what the trustee and the last voter do.
+//! Implements an attack on version 1's decryption proof by a trustee and the last voter.
 //!
-//! A version-1 challenge hashes neither alpha nor the factor: `c = Hq("decrypt|φ|X|A,B")`. So a
-//! trustee can fix A, B and with them c *before* the last ballot, in a form that leaves room: with
-//! `alpha_o`, `beta_o` the sums of all earlier ballots, `A = a·G` and `B = a·alpha_o + b·G`. The
-//! response is `t = a − x·c`. The factor that the verifier's equation `B = t·alpha + c·f` then
-//! demands is `f = c⁻¹·(B − t·alpha)`, and with `alpha = alpha_o + W·r·G` (r of the last voter, who
-//! weighs W) it is off by
+//! The challenge `c = Hq("decrypt|φ|X|A,B")` covers neither alpha nor the factor, so a trustee can
+//! fix A, B and c *before* the last ballot. Let `alpha_o` be the sum of the earlier ballots'
+//! alphas. The trustee picks `A = a·G` and `B = a·alpha_o + b·G`, and responds with `t = a − x·c`.
+//!
+//! The verifier's equation `B = t·alpha + c·f` then requires the factor `f = c⁻¹·(B − t·alpha)`. If
+//! the last voter has randomness r and weight W, then `alpha = alpha_o + W·r·G` and the error is
 //!
 //! ```text
 //! f − x·alpha = c⁻¹·(B − a·alpha) = c⁻¹·(b − a·W·r)·G
 //! ```
 //!
-//! The last voter chooses `r = (b − c·d)/(a·W)`: the factor is off by exactly `d·G`, and the opened
-//! total by −d. Anything else in that ballot is honest. Bernhard, Pereira, Warinschi, "How not to
+//! The last voter chooses `r = (b − c·d)/(a·W)`, which shifts the factor by `d·G` and the decrypted
+//! total by −d. The ballot is otherwise honest. See Bernhard, Pereira and Warinschi, "How not to
 //! prove yourself", ASIACRYPT 2012.
 
 use chacha20::ChaCha20Rng;
@@ -31,7 +31,7 @@ pub(crate) fn fresh(rng: &mut Rng) -> Zeroizing<Scalar> {
     Zeroizing::new(Scalar::random(rng))
 }
 
-/// A ballot with chosen randomness: every proof in it is honest.
+/// Builds a valid ballot with the given encryption randomness.
 pub(crate) fn ballot_with(
     election: &Election,
     secret: &Zeroizing<Scalar>,
@@ -44,6 +44,7 @@ pub(crate) fn ballot_with(
     let marks = [0, 1, 2].map(|i| u64::from(i == choice));
     let ciphertexts: Vec<Ciphertext> =
         r.iter().zip(marks).map(|(r, m)| Ciphertext::encrypt(&y, r, &Scalar::from(m))).collect();
+
     let scope = format!("{}|{credential}|", election.phi());
     let secret_of = |r: Scalar, excess: Scalar| Secret {
         randomness: Zeroizing::new(r),
@@ -58,14 +59,17 @@ pub(crate) fn ballot_with(
             prefix.as_bytes(),
             &branches,
             usize::from(i == choice),
-            &mut Drawn(&mut rng),
+            &mut RandomNonces(&mut rng),
         )
     };
     let individual_proofs = (0..3).map(&mut individual).collect();
+
     let sum: Ciphertext = ciphertexts.iter().copied().sum();
     let prefix = format!("prove|{scope}{}|{}|", texts(&ciphertexts), texts(&[sum]));
     let branch = secret_of(r.iter().copied().sum(), Scalar::ZERO);
-    let overall_proof = proof::prove(&y, prefix.as_bytes(), &[branch], 0, &mut Drawn(&mut rng));
+    let overall_proof =
+        proof::prove(&y, prefix.as_bytes(), &[branch], 0, &mut RandomNonces(&mut rng));
+
     let choices = ciphertexts.iter().map(Ciphertext::encode).collect();
     let mut ballot = Ballot {
         election_uuid: election.parameters().uuid.clone(),
@@ -77,6 +81,7 @@ pub(crate) fn ballot_with(
             proof: Proof { challenge: Scalar::ZERO, response: Scalar::ZERO },
         },
     };
+
     let hash = ballot.unsigned().hash().unwrap();
     let proof = yepiao::crypto::signature::sign(secret, &format!("sig|{hash}|"), &fresh(&mut rng));
     ballot.signature = Signature { hash, proof };
@@ -90,9 +95,9 @@ fn texts(ciphertexts: &[Ciphertext]) -> String {
 }
 
 /// Draws nonces from a random generator.
-struct Drawn<'a>(&'a mut Rng);
+struct RandomNonces<'a>(&'a mut Rng);
 
-impl Nonces for Drawn<'_> {
+impl Nonces for RandomNonces<'_> {
     fn challenge(&mut self, _: usize) -> Zeroizing<Scalar> {
         fresh(self.0)
     }

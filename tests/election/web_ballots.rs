@@ -33,7 +33,7 @@ struct File {
 struct Sealed {
     name: String,
     election: String,
-    /// For each question null (blank) or 0 and 1 for its answers.
+    /// One entry per question, which is null for a blank vote or has a 0 or 1 for each answer.
     selections: Vec<Option<Vec<u8>>>,
     seed: String,
     hash: String,
@@ -95,6 +95,7 @@ fn web_ballots_and_their_hints_are_valid() {
         let election = election(&sealed.election);
         let checked = check(&election, sealed.ballot.as_bytes()).unwrap();
         assert_eq!(tracker(sealed.ballot.as_bytes()), sealed.tracker, "{}", sealed.name);
+
         let hinted = Hinted { ballot: sealed.ballot.as_bytes(), hints: &sealed.hints };
         let verdicts = check_batch(
             &election,
@@ -121,6 +122,7 @@ fn web_ballots_decrypt_to_the_chosen_answers() {
         let election = election(&sealed.election);
         assert_eq!(election.public_key().point(), Point::generator_times(&x));
         let checked = check(&election, sealed.ballot.as_bytes()).unwrap();
+
         let questions = &election.parameters().questions;
         for ((choices, asked), chosen) in
             checked.choices.iter().zip(questions).zip(&sealed.selections)
@@ -150,6 +152,7 @@ fn seed_and_choices_reproduce_the_web_ballots() {
             &selections(&sealed.selections),
             seed,
         );
+
         assert_eq!(rebuilt.unwrap().unsigned().hash().unwrap(), sealed.hash, "{}", sealed.name);
         assert_eq!(
             Ballot::parse(sealed.ballot.as_bytes()).unwrap().signature.hash,
@@ -170,6 +173,7 @@ fn rejects_the_same_input_as_the_web_app_with_the_same_error() {
     let (listed, faults) = CredentialList::parse(&CredentialList::to_json(&[(own, 1)]).unwrap());
     assert_eq!(faults, []);
     assert!(refused.len() > 70, "{}", refused.len());
+
     for Refused { name, keep: [head, tail], middle, fault } in refused {
         let ballot = format!("{}{middle}{}", &good[..head], &good[good.len() - tail..]);
         for credentials in [&CredentialList::default(), &listed] {
@@ -202,6 +206,7 @@ fn ballot_check_accepts_web_ballots() {
         {
             std::fs::write(folder.path().join(file), text).unwrap();
         }
+
         let check = Command::new(env!("CARGO_BIN_EXE_yepiao"))
             .current_dir(folder.path())
             .args([
@@ -217,9 +222,10 @@ fn ballot_check_accepts_web_ballots() {
             ])
             .output()
             .unwrap();
-        let said = [check.stdout, check.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+
+        let output = [check.stdout, check.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
         assert_eq!(
-            said,
+            output,
             [format!("the ballot is valid, tracker: {tracker}\n"), String::new()],
             "{name}"
         );

@@ -1,5 +1,5 @@
-//! Records with a package of version 2: one building decides on its roof, among offers and with the
-//! fund.
+//! Records with a version 2 package, in which part of a community chooses between bids for a roof
+//! repair paid from the maintenance fund.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -8,12 +8,13 @@ use yepiao::election::jcs::to_jcs;
 use yepiao::election::package::Agenda;
 use yepiao::election::record::files;
 
-use crate::bundles::cli::{Desk, one_line};
-use crate::bundles::story::{Bundle, Story, Until, refused};
+use crate::bundles::cli::{Workspace, strip_whitespace};
+use crate::bundles::scenario::{Bundle, Scenario, Until, failed_checks};
 use crate::bundles::struck::compare_with_vector;
 use crate::bundles::world::{Setup, World};
 
-/// The first answer of every question gets 5 of 7 votes: more than half, less than three quarters.
+/// Builds the agenda. Each question's first answer gets 5 of 7 votes, which is more than half but
+/// less than three quarters.
 fn roof(agenda: &mut Agenda) {
     let annex = |title: &str| {
         json!([{
@@ -31,6 +32,7 @@ fn roof(agenda: &mut Agenda) {
         })
     };
     let plan = |name: &str| json!({"name": name, "cells": []});
+
     let items = json!([
         {
             "type": "choice",
@@ -60,6 +62,7 @@ fn roof(agenda: &mut Agenda) {
             "amount": 80_000
         },
     ]);
+
     agenda.items = serde_json::from_value(items).unwrap();
     agenda.extent =
         serde_json::from_value(json!([{"building": "1", "stair": "1"}, {"building": "2号楼"}]))
@@ -75,8 +78,8 @@ fn setup() -> Setup {
     }
 }
 
-fn tell(setup: Setup) -> Bundle {
-    Story::honest(&World::with(setup)).tell()
+fn build(setup: Setup) -> Bundle {
+    Scenario::honest(&World::with(setup)).build()
 }
 
 fn names(offers: &[Candidate]) -> Vec<&str> {
@@ -86,19 +89,19 @@ fn names(offers: &[Candidate]) -> Vec<&str> {
 /// Checks the exit code of `yepiao verify`, and that its report has these words in Chinese and in
 /// English.
 fn check_report(bundle: &Bundle, code: i32, words: [&[&str]; 2]) {
-    let desk = Desk::with(&[("record.zip", &bundle.zip())]);
+    let workspace = Workspace::with(&[("record.zip", &bundle.zip())]);
     for (lang, words) in ["zh", "en"].into_iter().zip(words) {
-        let (exit, said, _) = desk.verify(&["record.zip", "--lang", lang]);
-        assert_eq!(exit, Some(code), "{said}");
-        words
-            .iter()
-            .for_each(|word| assert!(one_line(&said).contains(&one_line(word)), "{word}\n{said}"));
+        let (exit, stdout, _) = workspace.verify(&["record.zip", "--lang", lang]);
+        assert_eq!(exit, Some(code), "{stdout}");
+        words.iter().for_each(|word| {
+            assert!(strip_whitespace(&stdout).contains(&strip_whitespace(word)), "{word}\n{stdout}")
+        });
     }
 }
 
-/// The honest record with another `package.json`, and a certificate signed over it.
+/// Modifies a valid record's `package.json` and re-signs the certificate.
 fn change_package(change: impl FnOnce(&mut Value)) -> Bundle {
-    tell(setup()).with(files::PACKAGE, |bytes| {
+    build(setup()).with(files::PACKAGE, |bytes| {
         let mut package: Value = serde_json::from_slice(bytes).unwrap();
         change(&mut package);
         *bytes = to_jcs(&package).unwrap();
@@ -106,11 +109,12 @@ fn change_package(change: impl FnOnce(&mut Value)) -> Bundle {
 }
 
 #[test]
-fn an_offer_wins_with_its_majority_or_there_is_a_run_off() {
-    let bundle = tell(setup());
+fn option_wins_with_the_required_majority_or_goes_to_a_run_off() {
+    let bundle = build(setup());
     let audited = bundle.audit();
-    assert_eq!(refused(&audited), Vec::<String>::new());
+    assert_eq!(failed_checks(&audited), Vec::<String>::new());
     assert_eq!(audited.report.outcome, None);
+
     let [DecisionItem::Choice(repair), DecisionItem::Choice(rebuilding), _] =
         &audited.decision.as_ref().unwrap().items[..]
     else {
@@ -122,6 +126,7 @@ fn an_offer_wins_with_its_majority_or_there_is_a_run_off() {
         (names(rebuilding.winner.as_slice()), names(&rebuilding.run_off)),
         (vec![], vec!["平改坡", "光伏屋面"])
     );
+
     let chinese = [
         "表决范围：1栋1单元、2号楼。",
         "选定屋面维修单位：选定“甲公司”",
@@ -151,8 +156,8 @@ fn undecided_run_off_does_not_trigger_another() {
         agenda.items = vec![agenda.items.remove(1)];
         agenda.follows = Some("2u7ms3ENMoqM4QLuhWD1Ac".into());
     };
-    let audited = tell(Setup { agenda, ..Setup::default() }).audit();
-    assert_eq!(refused(&audited), Vec::<String>::new());
+    let audited = build(Setup { agenda, ..Setup::default() }).audit();
+    assert_eq!(failed_checks(&audited), Vec::<String>::new());
     let [DecisionItem::Choice(result)] = &audited.decision.as_ref().unwrap().items[..] else {
         panic!()
     };
@@ -162,17 +167,19 @@ fn undecided_run_off_does_not_trigger_another() {
 #[test]
 fn a_trustee_checks_the_record_before_the_count() {
     let world = World::with(setup());
-    let desk =
-        Desk::with(&[("record.zip", &Story::honest(&world).until(Until::Closed).tell().zip())]);
-    let (code, said, complaints) = desk.run(&["trustee", "check", "record.zip", "--lang", "en"]);
-    assert_eq!(code, Some(0), "{said}{complaints}");
+    let workspace = Workspace::with(&[(
+        "record.zip",
+        &Scenario::honest(&world).until(Until::Closed).build().zip(),
+    )]);
+    let (code, stdout, stderr) = workspace.run(&["trustee", "check", "record.zip", "--lang", "en"]);
+    assert_eq!(code, Some(0), "{stdout}{stderr}");
 }
 
 #[test]
 fn rejects_unit_outside_the_announced_scope() {
     let bundle =
-        tell(Setup { roll: |roll| roll.voters[3].units[0].address.stair = "2".into(), ..setup() });
-    assert_eq!(bundle.refused(), ["roll"]);
+        build(Setup { roll: |roll| roll.voters[3].units[0].address.stair = "2".into(), ..setup() });
+    assert_eq!(bundle.failed_checks(), ["roll"]);
     let words = [
         "voters[3].units[0]：这套房屋不在公告的表决范围内",
         "voters[3].units[0]: a unit outside the announced extent",
@@ -185,7 +192,7 @@ fn rejects_changed_attachment_digest() {
     let bundle = change_package(|package| {
         package["items"][0]["offers"][1]["annexes"][0]["sha256"] = json!(Digest::of(b"other"));
     });
-    assert_eq!(bundle.refused(), ["package"]);
+    assert_eq!(bundle.failed_checks(), ["package"]);
     check_report(
         &bundle,
         1,
@@ -197,7 +204,7 @@ fn rejects_changed_attachment_digest() {
 fn rejects_reordered_offers() {
     let bundle =
         change_package(|package| package["items"][0]["offers"].as_array_mut().unwrap().swap(0, 1));
-    assert_eq!(bundle.refused(), ["package", "outcome", "certificate"]);
+    assert_eq!(bundle.failed_checks(), ["package", "outcome", "certificate"]);
     check_report(
         &bundle,
         1,
@@ -206,14 +213,16 @@ fn rejects_reordered_offers() {
 }
 
 #[test]
-fn a_wrong_winner() {
-    let mut bundle = tell(setup());
+fn rejects_certificate_with_the_wrong_winner() {
+    crate::keep::pin_record_name("choice-a_wrong_winner");
+
+    let mut bundle = build(setup());
     let DecisionItem::Choice(result) = &mut bundle.certificate.as_mut().unwrap().items[0] else {
         panic!()
     };
     result.winner = Some(Candidate { position: 1, name: "乙公司".into() });
     bundle.certify();
-    assert_eq!(bundle.refused(), ["outcome"]);
+    assert_eq!(bundle.failed_checks(), ["outcome"]);
     check_report(
         &bundle,
         1,
@@ -223,16 +232,18 @@ fn a_wrong_winner() {
 
 #[test]
 fn rejects_certificate_that_omits_the_scope() {
-    let mut bundle = tell(setup());
+    let mut bundle = build(setup());
     bundle.certificate.as_mut().unwrap().extent.clear();
     bundle.certify();
-    assert_eq!(bundle.refused(), ["outcome"]);
+    assert_eq!(bundle.failed_checks(), ["outcome"]);
 }
 
 #[test]
-fn a_new_field_under_version_1() {
+fn rejects_version_2_field_in_a_version_1_package() {
+    crate::keep::pin_record_name("choice-a_new_field_under_version_1");
+
     let bundle = change_package(|package| package["version"] = json!(1));
-    assert_eq!(bundle.refused(), ["package", "outcome", "certificate"]);
+    assert_eq!(bundle.failed_checks(), ["package", "outcome", "certificate"]);
     check_report(
         &bundle,
         1,

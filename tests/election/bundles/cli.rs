@@ -9,17 +9,19 @@ use yepiao::election::log::leaf::Leaf;
 use yepiao::election::log::receipt::Receipt;
 use yepiao::election::record::files;
 
-use crate::bundles::story::{Story, Until, checkpoint};
+use crate::bundles::scenario::{Scenario, Until, checkpoint};
 use crate::bundles::world::World;
 
-/// A folder with a record.
-pub(crate) struct Desk(TempDir);
+/// A temporary folder in which to run the CLI.
+pub(crate) struct Workspace(TempDir);
 
-impl Desk {
+impl Workspace {
     pub(crate) fn with(files: &[(&str, &[u8])]) -> Self {
-        let desk = Self(TempDir::new().unwrap());
-        files.iter().for_each(|(name, bytes)| fs::write(desk.0.path().join(name), bytes).unwrap());
-        desk
+        let workspace = Self(TempDir::new().unwrap());
+        files
+            .iter()
+            .for_each(|(name, bytes)| fs::write(workspace.0.path().join(name), bytes).unwrap());
+        workspace
     }
 
     pub(crate) fn verify(&self, arguments: &[&str]) -> (Option<i32>, String, String) {
@@ -35,14 +37,14 @@ impl Desk {
 }
 
 /// Removes whitespace, so that assertions do not depend on line wrapping.
-pub(crate) fn one_line(text: &str) -> String {
+pub(crate) fn strip_whitespace(text: &str) -> String {
     text.split_whitespace().collect()
 }
 
 #[test]
 fn prints_the_record_report_in_both_languages() {
     let world = World::new();
-    let desk = Desk::with(&[("record.zip", &Story::honest(&world).tell().zip())]);
+    let workspace = Workspace::with(&[("record.zip", &Scenario::honest(&world).build().zip())]);
     for (lang, words) in [
         (
             "zh",
@@ -63,14 +65,15 @@ fn prints_the_record_report_in_both_languages() {
             ],
         ),
     ] {
-        let (code, said, complaints) = desk.verify(&["record.zip", "--lang", lang]);
-        assert_eq!((code, complaints.as_str()), (Some(0), ""));
-        words
-            .iter()
-            .for_each(|word| assert!(one_line(&said).contains(&one_line(word)), "{word}\n{said}"));
+        let (code, stdout, stderr) = workspace.verify(&["record.zip", "--lang", lang]);
+        assert_eq!((code, stderr.as_str()), (Some(0), ""));
+        words.iter().for_each(|word| {
+            assert!(strip_whitespace(&stdout).contains(&strip_whitespace(word)), "{word}\n{stdout}")
+        });
     }
-    let (_, said, _) = desk.verify(&["record.zip", "--json"]);
-    let object: Value = serde_json::from_str(&said).unwrap();
+
+    let (_, stdout, _) = workspace.verify(&["record.zip", "--json"]);
+    let object: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!(object["format"], "yepiao/verify-record/v1");
     assert_eq!((&object["verdict"], &object["stage"]), (&"valid".into(), &"counted".into()));
     assert_eq!(object["checks"].as_array().unwrap().len(), 20);
@@ -80,30 +83,36 @@ fn prints_the_record_report_in_both_languages() {
 }
 
 #[test]
-fn a_forged_record_names_the_culprit() {
+fn report_on_a_forged_record_names_the_failed_check_and_files() {
     let world = World::new();
-    let story = Story { counted: [0, 1].map(|_| vec![0, 1, 2, 3, 4]), ..Story::honest(&world) };
-    let bundle = story.until(Until::Closed).tell();
-    let desk = Desk::with(&[("record.zip", &bundle.zip())]);
-    let (code, said, _) = desk.verify(&["record.zip", "--lang", "en"]);
+    let scenario =
+        Scenario { counted: [0, 1].map(|_| vec![0, 1, 2, 3, 4]), ..Scenario::honest(&world) };
+    let bundle = scenario.until(Until::Closed).build();
+    let workspace = Workspace::with(&[("record.zip", &bundle.zip())]);
+
+    let (code, stdout, _) = workspace.verify(&["record.zip", "--lang", "en"]);
     assert_eq!(code, Some(1));
     assert!(
-        said.contains("people.bel: from byte") && said.contains("area.bel: from byte"),
-        "{said}"
+        stdout.contains("people.bel: from byte") && stdout.contains("area.bel: from byte"),
+        "{stdout}"
     );
     assert!(
-        one_line(&said).contains(&one_line("Conclusion: This record is not valid: 1 check failed")),
-        "{said}"
+        strip_whitespace(&stdout)
+            .contains(&strip_whitespace("Conclusion: This record is not valid: 1 check failed")),
+        "{stdout}"
     );
-    assert!(!one_line(&said).contains(&one_line("too old")), "{said}");
-    let (code, said, _) = desk.verify(&["record.zip", "--lang", "zh"]);
+    assert!(!strip_whitespace(&stdout).contains(&strip_whitespace("too old")), "{stdout}");
+
+    let (code, stdout, _) = workspace.verify(&["record.zip", "--lang", "zh"]);
     assert_eq!(code, Some(1));
     assert!(
-        said.contains("✗ 不通过    重新生成") && one_line(&said).contains("里面的数字不能采信"),
-        "{said}"
+        stdout.contains("✗ 不通过    重新生成")
+            && strip_whitespace(&stdout).contains("里面的数字不能采信"),
+        "{stdout}"
     );
-    let (_, said, _) = desk.verify(&["record.zip", "--json"]);
-    let object: Value = serde_json::from_str(&said).unwrap();
+
+    let (_, stdout, _) = workspace.verify(&["record.zip", "--json"]);
+    let object: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!(object["verdict"], "invalid");
     let failed: Vec<&Value> = object["checks"]
         .as_array()
@@ -121,27 +130,27 @@ fn a_forged_record_names_the_culprit() {
 #[test]
 fn damaged_download_is_not_reported_as_tampering() {
     let world = World::new();
-    let mut zip = Story::honest(&world).tell().zip();
+    let mut zip = Scenario::honest(&world).build().zip();
     let middle = zip.len() / 2;
     zip[middle] ^= 4;
-    let desk = Desk::with(&[("record.zip", &zip)]);
+    let workspace = Workspace::with(&[("record.zip", &zip)]);
     for (lang, first, then, blamed) in [
         ("zh", "重新下载", "有人改过", "位保管人"),
         ("en", "Download it again", "altered", "trustee"),
     ] {
-        let (code, said, _) = desk.verify(&["record.zip", "--lang", lang]);
+        let (code, stdout, _) = workspace.verify(&["record.zip", "--lang", lang]);
         assert_eq!(code, Some(1));
-        let (_, conclusion) = said.rsplit_once("\n\n").unwrap();
-        let conclusion = one_line(conclusion);
+        let (_, conclusion) = stdout.rsplit_once("\n\n").unwrap();
+        let conclusion = strip_whitespace(conclusion);
         let at = |words: &str| {
-            conclusion.find(&one_line(words)).unwrap_or_else(|| panic!("{words}: {said}"))
+            conclusion.find(&strip_whitespace(words)).unwrap_or_else(|| panic!("{words}: {stdout}"))
         };
-        assert!(at(first) < at(then) && !said.contains(blamed), "{said}");
+        assert!(at(first) < at(then) && !stdout.contains(blamed), "{stdout}");
     }
 
     // The JSON report still has every check.
-    let (_, said, _) = desk.verify(&["record.zip", "--json"]);
-    let object: Value = serde_json::from_str(&said).unwrap();
+    let (_, stdout, _) = workspace.verify(&["record.zip", "--json"]);
+    let object: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!(
         (&object["verdict"], object["checks"].as_array().unwrap().len()),
         (&"invalid".into(), 20)
@@ -151,7 +160,7 @@ fn damaged_download_is_not_reported_as_tampering() {
 #[test]
 fn saved_files_are_checked_against_the_record() {
     let world = World::new();
-    let honest = Story::honest(&world);
+    let honest = Scenario::honest(&world);
     let hashes = honest.history().leaf_hashes;
     let receipt = |index: usize| {
         let leaf = Leaf::parse(&honest.leaves()[index]).unwrap();
@@ -162,14 +171,16 @@ fn saved_files_are_checked_against_the_record() {
         };
         receipt.sign(&world.receipt_signer()).unwrap().to_string()
     };
-    // The same poll told without voter 4.
+
+    // The same poll without voter 4's ballot.
     let forked = crate::bundles::log::forked(&world).zip();
-    let whole = honest.tell().zip();
-    let early = Story { until: Until::Closed, ..Story::honest(&world) }.tell().zip();
+    let whole = honest.build().zip();
+    let early = Scenario { until: Until::Closed, ..Scenario::honest(&world) }.build().zip();
     let note = yepiao::election::log::note::Note::parse(receipt(5).as_bytes()).unwrap();
     let parameter = yepiao::election::evidence::to_link_parameter(&note);
     let link = format!("https://vote.example.cn/p/poll#/check/?{parameter}");
-    let desk = Desk::with(&[
+
+    let workspace = Workspace::with(&[
         ("record.zip", &whole),
         ("early.zip", &early),
         ("chat", format!("我的回执：{link}。请核对").as_bytes()),
@@ -177,9 +188,9 @@ fn saved_files_are_checked_against_the_record() {
         ("head", &checkpoint(&world, &hashes[..8])),
         ("receipt", receipt(5).as_bytes()),
         ("damaged", &receipt(5).as_bytes()[1..]),
-        // As it comes out of a mail program.
+        // Email clients add a byte order mark and CRLF line endings.
         ("mailed", format!("\u{feff}{}\r\n", receipt(5).replace('\n', "\r\n")).as_bytes()),
-        // As an editor saves it: still a note, but of another text.
+        // Editors may add a byte order mark and blank lines.
         ("edited", format!("\u{feff}\n{}\n", receipt(5)).as_bytes()),
         ("padded", receipt(5).replace("\n\n", "\n").replace('\n', " \r\n").as_bytes()),
         (
@@ -194,6 +205,7 @@ fn saved_files_are_checked_against_the_record() {
         ("empty", b""),
         ("text", b"hello"),
     ]);
+
     for (file, given, code) in [
         ("record.zip", ["--receipt", "padded"], 0),
         ("record.zip", ["--receipt", link.as_str()], 0),
@@ -224,18 +236,19 @@ fn saved_files_are_checked_against_the_record() {
         ("mini.bel", ["--receipt", "receipt"], 2),
         ("mini.bel", ["--against", "record.zip"], 2),
     ] {
-        let (found, said, complaints) =
-            desk.verify(&[&[file], given.as_slice(), &["--lang", "zh"]].concat());
-        assert_eq!(found, Some(code), "{file} {given:?}\n{said}{complaints}");
+        let (found, stdout, stderr) =
+            workspace.verify(&[&[file], given.as_slice(), &["--lang", "zh"]].concat());
+        assert_eq!(found, Some(code), "{file} {given:?}\n{stdout}{stderr}");
         // An unusable input gives one error line and no report.
         assert_eq!(
-            (said.is_empty(), complaints.lines().count()),
+            (stdout.is_empty(), stderr.lines().count()),
             if code == 2 { (true, 1) } else { (false, 0) }
         );
     }
-    let (code, _, complaints) =
-        desk.verify(&["record.zip", "--receipt", "https://vote.example.cn/v/poll#credential"]);
-    assert!(code == Some(2) && !complaints.contains("credential"), "{complaints}");
+
+    let (code, _, stderr) =
+        workspace.verify(&["record.zip", "--receipt", "https://vote.example.cn/v/poll#credential"]);
+    assert!(code == Some(2) && !stderr.contains("credential"), "{stderr}");
 
     // `yepiao receipt` gives the same results.
     for (file, given, code, words) in [
@@ -246,19 +259,21 @@ fn saved_files_are_checked_against_the_record() {
         ("record.zip", &["missing"], 2, "没有这个文件"),
         ("text", &["receipt"], 2, "不是选举文件"),
     ] {
-        let (found, said, complaints) =
-            desk.run(&[&["--lang", "zh", "receipt"], given, &["--poll", file]].concat());
-        assert_eq!(found, Some(code), "{file} {given:?}\n{said}{complaints}");
-        assert!(one_line(&(said + &complaints)).contains(words), "{file} {given:?}");
+        let (found, stdout, stderr) =
+            workspace.run(&[&["--lang", "zh", "receipt"], given, &["--poll", file]].concat());
+        assert_eq!(found, Some(code), "{file} {given:?}\n{stdout}{stderr}");
+        assert!(strip_whitespace(&(stdout + &stderr)).contains(words), "{file} {given:?}");
     }
-    let (_, said, _) = desk.verify(&["forked.zip", "--receipt", "receipt", "--lang", "zh"]);
-    let said = one_line(&said);
+
+    let (_, stdout, _) = workspace.verify(&["forked.zip", "--receipt", "receipt", "--lang", "zh"]);
+    let stdout = strip_whitespace(&stdout);
     assert!(
-        said.contains("回执上的承诺没有兑现") && said.contains("两者至少有一份是假的"),
-        "{said}"
+        stdout.contains("回执上的承诺没有兑现") && stdout.contains("两者至少有一份是假的"),
+        "{stdout}"
     );
-    let (_, said, _) = desk.verify(&["forked.zip", "--receipt", "receipt", "--json"]);
-    let object: Value = serde_json::from_str(&said).unwrap();
+
+    let (_, stdout, _) = workspace.verify(&["forked.zip", "--receipt", "receipt", "--json"]);
+    let object: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!(
         (&object["verdict"], &object["receipt"]["holds"]),
         (&"invalid".into(), &false.into())
@@ -268,7 +283,7 @@ fn saved_files_are_checked_against_the_record() {
 #[test]
 fn checks_every_receipt_and_does_not_report_another_polls_as_forged() {
     let world = World::new();
-    let honest = Story::honest(&world);
+    let honest = Scenario::honest(&world);
     let receipt = |index: usize| {
         let leaf = Leaf::parse(&honest.leaves()[index]).unwrap();
         let origin = world.opening.origin.clone();
@@ -276,15 +291,15 @@ fn checks_every_receipt_and_does_not_report_another_polls_as_forged() {
         receipt.sign(&world.receipt_signer()).unwrap().to_string()
     };
     let release = crate::pack::files(include_bytes!("../../released/77508635/poll.tar.zst"));
-    let desk = Desk::with(&[
-        ("record.zip", &honest.tell().zip()),
+    let workspace = Workspace::with(&[
+        ("record.zip", &honest.build().zip()),
         ("counts", receipt(8).as_bytes()),
         ("void", receipt(6).as_bytes()),
         ("other", &release["receipt"]),
         ("forged", receipt(8).replace("\n8\n", "\n9\n").as_bytes()),
     ]);
     let verify = |first: &str, second: &str, option: &str| {
-        desk.verify(&["record.zip", "--receipt", first, "--receipt", second, option])
+        workspace.verify(&["record.zip", "--receipt", first, "--receipt", second, option])
     };
 
     let (code, json, _) = verify("counts", "void", "--json");
@@ -292,21 +307,21 @@ fn checks_every_receipt_and_does_not_report_another_polls_as_forged() {
     assert_eq!(code, Some(0));
     assert_eq!([&report["receipt"]["fate"], &report["receipts"][1]["fate"]], ["counts", "void"]);
 
-    let alone = desk.run(&["receipt", "other", "--poll", "record.zip", "--lang=zh"]);
+    let alone = workspace.run(&["receipt", "other", "--poll", "record.zip", "--lang=zh"]);
     for (code, text, _) in [verify("counts", "other", "--lang=zh"), alone] {
-        let text = one_line(&text);
+        let text = strip_whitespace(&text);
         assert_eq!(code, Some(1));
         assert!(text.contains("写的是另一次表决，没有比对") && !text.contains("是假的"), "{text}");
     }
 
     let (_, text, _) = verify("other", "forged", "--lang=zh");
-    assert!(one_line(&text).contains("两者至少有一份是假的"), "{text}");
+    assert!(strip_whitespace(&text).contains("两者至少有一份是假的"), "{text}");
 }
 
 #[test]
 fn report_explains_whether_ballots_were_counted() {
     let world = World::new();
-    let honest = Story::honest(&world);
+    let honest = Scenario::honest(&world);
     let receipt = |index: usize| {
         let leaf = Leaf::parse(&honest.leaves()[index]).unwrap();
         let receipt = Receipt {
@@ -316,29 +331,39 @@ fn report_explains_whether_ballots_were_counted() {
         };
         receipt.sign(&world.receipt_signer()).unwrap().to_string()
     };
-    let desk = Desk::with(&[
-        ("record.zip", &honest.tell().zip()),
+
+    let workspace = Workspace::with(&[
+        ("record.zip", &honest.build().zip()),
         ("counts", receipt(8).as_bytes()),
         ("void", receipt(6).as_bytes()),
     ]);
-    let said = |receipt: &str, lang: &str| {
-        let (code, said, _) = desk.verify(&["record.zip", "--receipt", receipt, "--lang", lang]);
+
+    let stdout = |receipt: &str, lang: &str| {
+        let (code, stdout, _) =
+            workspace.verify(&["record.zip", "--receipt", receipt, "--lang", lang]);
         // An uncounted ballot does not make the record invalid.
-        assert_eq!(code, Some(0), "{said}");
-        one_line(&said)
+        assert_eq!(code, Some(0), "{stdout}");
+        strip_whitespace(&stdout)
     };
-    let has = |text: &str, words: &str| assert!(text.contains(&one_line(words)), "{words}\n{text}");
-    has(&said("counts", "zh"), "这张选票在公开记录第 8 条，计入结果");
-    has(&said("counts", "en"), "the ballot is entry 8 of the log, and counts");
-    let taken_out = said("void", "zh");
-    has(
-        &taken_out,
+    let assert_contains = |text: &str, words: &str| {
+        assert!(text.contains(&strip_whitespace(words)), "{words}\n{text}")
+    };
+
+    assert_contains(&stdout("counts", "zh"), "这张选票在公开记录第 8 条，计入结果");
+    assert_contains(&stdout("counts", "en"), "the ballot is entry 8 of the log, and counts");
+    let voided = stdout("void", "zh");
+    assert_contains(
+        &voided,
         "这张选票在公开记录第 6 条，没有计入：第 7 条把它作废了。理由：冒用。决定人：组长",
     );
-    has(&taken_out, "· 第 6 条的选票由第 7 条作废。理由：冒用。决定人：组长");
-    has(&said("void", "en"), "· Ballot 6 was voided by entry 7. Reason: 冒用. Decided by: 组长");
-    let (_, said, _) = desk.verify(&["record.zip", "--receipt", "void", "--json"]);
-    let object: Value = serde_json::from_str(&said).unwrap();
+    assert_contains(&voided, "· 第 6 条的选票由第 7 条作废。理由：冒用。决定人：组长");
+    assert_contains(
+        &stdout("void", "en"),
+        "· Ballot 6 was voided by entry 7. Reason: 冒用. Decided by: 组长",
+    );
+
+    let (_, stdout, _) = workspace.verify(&["record.zip", "--receipt", "void", "--json"]);
+    let object: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!((&object["receipt"]["fate"], &object["receipt"]["by"]), (&"void".into(), &7.into()));
     let void = &object["log"]["voids"][0];
     assert_eq!(
@@ -351,14 +376,17 @@ fn report_explains_whether_ballots_were_counted() {
 #[test]
 fn damaged_files_produce_the_documented_exit_codes() {
     let world = World::new();
-    let whole = Story::honest(&world).tell().zip();
-    let told = Story::honest(&world).tell().files;
-    let changed = Story::honest(&world).tell().with(files::CAST, |bytes| bytes.truncate(10)).zip();
-    let no_manifest: Vec<crate::bundles::zip::Entry> =
-        told.iter().map(|(name, bytes)| crate::bundles::zip::Entry::stored(name, bytes)).collect();
-    // The manifest is there and says otherwise, or cannot be read; the same name twice; a path; a
-    // bomb; a wrong checksum.
-    let mut all = told;
+    let whole = Scenario::honest(&world).build().zip();
+    let contents = Scenario::honest(&world).build().files;
+    let changed =
+        Scenario::honest(&world).build().with(files::CAST, |bytes| bytes.truncate(10)).zip();
+    let no_manifest: Vec<crate::bundles::zip::Entry> = contents
+        .iter()
+        .map(|(name, bytes)| crate::bundles::zip::Entry::stored(name, bytes))
+        .collect();
+
+    // Add a valid manifest, so that each case below has only its own fault.
+    let mut all = contents;
     let digests = all
         .iter()
         .map(|(name, bytes)| (name.clone(), yepiao::crypto::hash::Digest::of(bytes)))
@@ -367,6 +395,7 @@ fn damaged_files_produce_the_documented_exit_codes() {
         files::MANIFEST.into(),
         yepiao::election::record::Manifest::new(digests).to_bytes().unwrap(),
     );
+
     let packed = |change: &dyn Fn(&mut Vec<crate::bundles::zip::Entry>)| {
         let mut entries: Vec<crate::bundles::zip::Entry> = all
             .iter()
@@ -382,7 +411,8 @@ fn damaged_files_produce_the_documented_exit_codes() {
         })
     };
     let stored = crate::bundles::zip::Entry::stored;
-    let desk = Desk::with(&[
+
+    let workspace = Workspace::with(&[
         ("again", &packed(&|_| {})),
         ("digest", &replaced(files::README_EN, stored(files::README_EN, b"hello"))),
         ("manifest", &replaced(files::MANIFEST, stored(files::MANIFEST, b"{}"))),
@@ -404,6 +434,7 @@ fn damaged_files_produce_the_documented_exit_codes() {
         ("no-manifest", &crate::bundles::zip::zip(&no_manifest)),
         ("pk", b"PK\x03\x04"),
     ]);
+
     for (file, code) in [
         ("again", 0),
         ("digest", 1),
@@ -420,13 +451,14 @@ fn damaged_files_produce_the_documented_exit_codes() {
         ("no-manifest", 2),
         ("pk", 2),
     ] {
-        let (found, said, complaints) = desk.verify(&[file, "--lang", "en"]);
-        assert_eq!(found, Some(code), "{file}\n{said}{complaints}");
-        assert_eq!(said.is_empty(), code == 2);
+        let (found, stdout, stderr) = workspace.verify(&[file, "--lang", "en"]);
+        assert_eq!(found, Some(code), "{file}\n{stdout}{stderr}");
+        assert_eq!(stdout.is_empty(), code == 2);
     }
-    let (_, _, complaint) = desk.verify(&["no-manifest", "--lang", "zh"]);
+
+    let (_, _, stderr) = workspace.verify(&["no-manifest", "--lang", "zh"]);
     assert_eq!(
-        complaint,
+        stderr,
         "no-manifest：是 zip，但不是选举档案（没有 manifest.json）；请指定 record.zip。备案材料 filing.zip 请先解压，record.zip 在里面\n"
     );
 }

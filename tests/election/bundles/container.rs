@@ -1,4 +1,4 @@
-//! Faults of the zip and of its list of files.
+//! Tests malformed zips and manifests.
 
 use std::collections::BTreeMap;
 use std::io::Cursor;
@@ -9,13 +9,13 @@ use yepiao::election::record::container::{
 };
 use yepiao::election::record::{Manifest, NotARecord, Record, files};
 
-use crate::bundles::story::{Bundle, Story, audit_zip, refused};
+use crate::bundles::scenario::{Bundle, Scenario, audit_zip, failed_checks};
 use crate::bundles::world::World;
 use crate::bundles::zip::{Entry, crc, deflate, zip};
 
 /// The files of a valid record, including its manifest.
 fn honest() -> BTreeMap<String, Vec<u8>> {
-    let mut files = Story::honest(&World::new()).tell().files;
+    let mut files = Scenario::honest(&World::new()).build().files;
     let digests = files.iter().map(|(name, bytes)| (name.clone(), Digest::of(bytes))).collect();
     files.insert(files::MANIFEST.into(), Manifest::new(digests).to_bytes().unwrap());
     files
@@ -25,7 +25,7 @@ fn entries(files: &BTreeMap<String, Vec<u8>>) -> Vec<Entry> {
     files.iter().map(|(name, bytes)| Entry::deflated(name, bytes)).collect()
 }
 
-fn at<'e>(entries: &'e mut [Entry], name: &str) -> &'e mut Entry {
+fn find_entry<'e>(entries: &'e mut [Entry], name: &str) -> &'e mut Entry {
     entries.iter_mut().find(|entry| entry.name == name.as_bytes()).unwrap()
 }
 
@@ -37,12 +37,17 @@ fn faults(
     let mut entries = entries(files);
     change(&mut entries);
     let zip = zip(&entries);
+
     let audited = audit_zip(&zip);
-    assert!(refused(&audited).contains(&"container".to_owned()), "{:?}", refused(&audited));
+    assert!(
+        failed_checks(&audited).contains(&"container".to_owned()),
+        "{:?}",
+        failed_checks(&audited)
+    );
     Container::open(Cursor::new(zip), files::limit).unwrap().faults().to_vec()
 }
 
-/// What a forger does to an entry.
+/// A modification of a zip entry.
 type Change = fn(&mut Entry);
 
 fn entry(name: &str, fault: EntryFault) -> ContainerFault {
@@ -52,7 +57,8 @@ fn entry(name: &str, fault: EntryFault) -> ContainerFault {
 #[test]
 fn accepts_record_repacked_by_another_zip_tool() {
     let files = honest();
-    assert_eq!(refused(&audit_zip(&zip(&entries(&files)))), Vec::<String>::new());
+    assert_eq!(failed_checks(&audit_zip(&zip(&entries(&files)))), Vec::<String>::new());
+
     // Use no compression, a different order and time, Unix modes and the UTF-8 flag.
     let mut stored: Vec<Entry> =
         files.iter().map(|(name, bytes)| Entry::stored(name, bytes)).collect();
@@ -63,7 +69,7 @@ fn accepts_record_repacked_by_another_zip_tool() {
         entry.attributes = 0o100_600 << 16;
         entry.needed = 10;
     }
-    assert_eq!(refused(&audit_zip(&zip(&stored))), Vec::<String>::new());
+    assert_eq!(failed_checks(&audit_zip(&zip(&stored))), Vec::<String>::new());
 }
 
 #[test]
@@ -74,6 +80,7 @@ fn file_that_is_not_a_record_fails_to_open() {
         let open = Record::open(Cursor::new(&whole[..cut]));
         assert!(matches!(open.err(), Some(NotARecord::Container(_))), "{cut}");
     }
+
     let mut without = files.clone();
     without.remove(files::MANIFEST);
     assert!(matches!(
@@ -88,6 +95,7 @@ fn rejects_duplicate_entry_names() {
     let files = honest();
     let twice = faults(&files, |entries| entries.push(Entry::stored(files::RULES, b"other rules")));
     assert_eq!(twice, [entry(files::RULES, EntryFault::Twice)]);
+
     let by_case =
         faults(&files, |entries| entries.push(Entry::stored("Rules.toml", b"other rules")));
     assert_eq!(
@@ -104,7 +112,9 @@ fn rejects_duplicate_entry_names() {
 }
 
 #[test]
-fn a_path_trick() {
+fn rejects_unsafe_and_unknown_paths() {
+    crate::keep::pin_record_name("container-a_path_trick");
+
     let files = honest();
     for name in [
         "../rules.toml",
@@ -148,7 +158,7 @@ fn rejects_zip_bomb() {
     let files = honest();
     let zeros = vec![0; 200 << 10];
     let bomb = faults(&files, |entries| {
-        *at(entries, files::README_EN) = Entry::deflated(files::README_EN, &zeros);
+        *find_entry(entries, files::README_EN) = Entry::deflated(files::README_EN, &zeros);
     });
     assert!(
         matches!(bomb[..], [ContainerFault::Entry { fault: EntryFault::Bomb { .. }, .. }]),
@@ -157,7 +167,8 @@ fn rejects_zip_bomb() {
 
     // A file that exceeds its own size limit.
     let long = faults(&files, |entries| {
-        *at(entries, files::CHECKPOINT) = Entry::stored(files::CHECKPOINT, &vec![b'x'; 300 << 10]);
+        *find_entry(entries, files::CHECKPOINT) =
+            Entry::stored(files::CHECKPOINT, &vec![b'x'; 300 << 10]);
     });
     assert!(
         matches!(long[..], [ContainerFault::Entry { fault: EntryFault::TooLong { .. }, .. }]),
@@ -167,20 +178,20 @@ fn rejects_zip_bomb() {
     // Files that exceed the total size limit.
     let all = faults(&files, |entries| {
         for name in [files::CAST, files::PEOPLE, files::AREA, files::LOG] {
-            at(entries, name).size = u32::MAX;
-            at(entries, name).packed = Vec::new();
+            find_entry(entries, name).size = u32::MAX;
+            find_entry(entries, name).packed = Vec::new();
         }
     });
     assert!(all.iter().any(|fault| matches!(fault, ContainerFault::Total { .. })), "{all:?}");
 
     // If a header understates the size, unpacking stops at the stated size.
     let mut lying = entries(&files);
-    let readme = at(&mut lying, files::README_EN);
+    let readme = find_entry(&mut lying, files::README_EN);
     readme.packed = deflate(&vec![b'x'; 1 << 20]);
     readme.size = 1000;
     readme.crc = crc(&[b'x'; 1000]);
     let lying = zip(&lying);
-    assert_eq!(refused(&audit_zip(&lying)), ["container", "manifest"]);
+    assert_eq!(failed_checks(&audit_zip(&lying)), ["container", "manifest"]);
     let read = Record::open(Cursor::new(lying)).unwrap().file(files::README_EN).unwrap().unwrap();
     assert_eq!((read.bytes.len(), read.fault), (1000, Some(EntryFault::Length)));
 }
@@ -208,13 +219,14 @@ fn rejects_hidden_bytes_outside_entries() {
         faults(&files, |entries| entries[0].gap = hidden.clone())[..],
         [ContainerFault::Gap { offset: 0, bytes: 6 }]
     ));
+
     let whole = zip(&entries(&files));
     let container = |zip: &[u8]| {
         Container::open(Cursor::new(zip.to_vec()), files::limit).unwrap().faults().to_vec()
     };
     let behind = [whole.as_slice(), b"trailing"].concat();
     assert_eq!(container(&behind), [ContainerFault::Trailing(8)]);
-    assert_eq!(refused(&audit_zip(&behind)), ["container"]);
+    assert_eq!(failed_checks(&audit_zip(&behind)), ["container"]);
 
     // Prepended bytes shift every offset.
     let before = [b"MZ".as_slice(), &whole].concat();
@@ -229,19 +241,22 @@ fn rejects_hidden_bytes_outside_entries() {
 
     // Extra bytes after a file's compressed data.
     let mut padded = entries(&files);
-    at(&mut padded, files::OPENING).packed.extend_from_slice(b"hidden");
-    assert_eq!(refused(&audit_zip(&zip(&padded))), ["container"]);
+    find_entry(&mut padded, files::OPENING).packed.extend_from_slice(b"hidden");
+    assert_eq!(failed_checks(&audit_zip(&zip(&padded))), ["container"]);
 }
 
 #[test]
 fn rejects_local_header_that_contradicts_the_directory() {
     let files = honest();
-    let local =
-        |change: fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
+    let local = |change: fn(&mut Entry)| {
+        faults(&files, |entries| change(find_entry(entries, files::OPENING)))
+    };
     let fault = [entry(files::OPENING, EntryFault::Local)];
     assert_eq!(local(|entry| entry.local_name = Some(b"OPENING.json".to_vec())), fault);
     assert_eq!(local(|entry| entry.local_size = Some(1)), fault);
-    // A local extra field moves the data: a program that believes the directory reads other bytes.
+
+    // A local extra field shifts the data, so a reader that trusts the central directory would get
+    // different bytes.
     let extra = local(|entry| entry.local_extra = vec![0; 8]);
     assert!(extra.contains(&fault[0]), "{extra:?}");
 }
@@ -249,8 +264,9 @@ fn rejects_local_header_that_contradicts_the_directory() {
 #[test]
 fn rejects_unsupported_zip_header_values() {
     let files = honest();
-    let header =
-        |change: &dyn Fn(&mut Entry)| faults(&files, |entries| change(at(entries, files::OPENING)));
+    let header = |change: &dyn Fn(&mut Entry)| {
+        faults(&files, |entries| change(find_entry(entries, files::OPENING)))
+    };
     let changes: [(HeaderField, Change); 8] = [
         (HeaderField::Flags, |entry| entry.flags = 1),
         (HeaderField::Flags, |entry| entry.flags = 0x20),
@@ -269,6 +285,7 @@ fn rejects_unsupported_zip_header_values() {
             "{field:?}"
         );
     }
+
     let extra = header(&|entry| {
         entry.central_extra = vec![1, 0, 0, 0];
         entry.local_extra = vec![1, 0, 0, 0];
@@ -277,7 +294,8 @@ fn rejects_unsupported_zip_header_values() {
         extra.contains(&entry(files::OPENING, EntryFault::Header(HeaderField::Extra))),
         "{extra:?}"
     );
-    // zip64 hides its numbers in an extra field.
+
+    // Zip64 stores the real sizes in an extra field.
     let zip64 = header(&|entry| entry.size = u32::MAX);
     assert!(!zip64.is_empty());
 }
@@ -293,12 +311,19 @@ fn rejects_content_that_does_not_match_its_header() {
     ];
     for (name, change) in changes {
         let mut changed = entries(&files);
-        change(at(&mut changed, files::OPENING));
-        assert!(refused(&audit_zip(&zip(&changed))).contains(&"container".to_owned()), "{name}");
+        change(find_entry(&mut changed, files::OPENING));
+        assert!(
+            failed_checks(&audit_zip(&zip(&changed))).contains(&"container".to_owned()),
+            "{name}"
+        );
+
         // Large files are streamed, which is a separate code path.
         let mut changed = entries(&files);
-        change(at(&mut changed, files::PEOPLE));
-        assert!(refused(&audit_zip(&zip(&changed))).contains(&"container".to_owned()), "{name}");
+        change(find_entry(&mut changed, files::PEOPLE));
+        assert!(
+            failed_checks(&audit_zip(&zip(&changed))).contains(&"container".to_owned()),
+            "{name}"
+        );
     }
 }
 
@@ -306,12 +331,12 @@ fn rejects_content_that_does_not_match_its_header() {
 fn rejects_record_without_a_required_file() {
     let files = honest();
     for name in files::ALWAYS {
-        // The manifest does not name it either.
+        // Remove the manifest too, so that it is regenerated without the file.
         let mut bundle = Bundle { files: files.clone(), certificate: None };
         bundle.files.remove(files::MANIFEST);
         bundle.files.remove(name);
-        let refused = bundle.refused();
-        assert!(refused.contains(&"files".to_owned()), "{name}: {refused:?}");
+        let failed_checks = bundle.failed_checks();
+        assert!(failed_checks.contains(&"files".to_owned()), "{name}: {failed_checks:?}");
     }
 }
 
@@ -323,8 +348,9 @@ fn rejects_manifest_that_does_not_match_the_files() {
         let mut manifest = Manifest::parse(&files[files::MANIFEST]).unwrap();
         change(&mut manifest);
         files.insert(files::MANIFEST.into(), manifest.to_bytes().unwrap());
-        refused(&audit_zip(&zip(&entries(&files))))
+        failed_checks(&audit_zip(&zip(&entries(&files))))
     };
+
     assert_eq!(
         manifest(&|manifest| {
             manifest.files.insert(files::RULES.into(), Digest::of(b""));
@@ -350,9 +376,10 @@ fn rejects_manifest_that_does_not_match_the_files() {
         ["manifest"]
     );
     assert_eq!(manifest(&|manifest| manifest.format = "yepiao/record/v2".into()), ["manifest"]);
+
     let mut spaced = files.clone();
     spaced.get_mut(files::MANIFEST).unwrap().push(b'\n');
-    assert_eq!(refused(&audit_zip(&zip(&entries(&spaced)))), ["manifest"]);
+    assert_eq!(failed_checks(&audit_zip(&zip(&entries(&spaced)))), ["manifest"]);
 }
 
 #[test]
@@ -367,7 +394,7 @@ fn corrupted_zip_never_panics_or_verifies_with_different_content() {
         if let Ok(record) = Record::open(Cursor::new(changed)) {
             let audited = yepiao::election::record::audit(&record, &mut |_| {});
             // Timestamps do not affect the content.
-            let same = refused(&audited).is_empty();
+            let same = failed_checks(&audited).is_empty();
             assert!(
                 !same || audited.report.digests == audit_zip(&whole).report.digests,
                 "byte {position}"

@@ -1,4 +1,4 @@
-//! Notes on envelopes, honest and forged: the cases of `tests/vectors/envelopes-v1.json`.
+//! Checks the valid and forged envelope notes in `tests/vectors/envelopes-v1.json`.
 
 use serde_json::Value;
 use yepiao::crypto::hash::Digest;
@@ -6,7 +6,7 @@ use yepiao::election::jcs::to_jcs;
 use yepiao::election::log::leaf::Entry;
 use yepiao::election::record::files;
 
-use crate::bundles::story::{Story, Until, lined};
+use crate::bundles::scenario::{Scenario, Until, join_lines};
 use crate::bundles::world::{END, Setup, World};
 
 #[test]
@@ -18,20 +18,24 @@ fn envelope_notes_must_follow_the_rules_and_be_logged() {
         rules: vec![("[proxy_cap]\nvalue = 3", "[proxy_cap]\nvalue = 1")],
         ..Setup::default()
     });
+
     for case in vectors["cases"].as_array().unwrap() {
         let notes: Vec<Vec<u8>> =
             case["notes"].as_array().unwrap().iter().map(|note| to_jcs(note).unwrap()).collect();
-        // The story's paper is leaf 9; a second note gets a paper as leaf 11.
+        // The scenario's paper ballot is leaf 9. A second note needs its own, which becomes leaf
+        // 11.
         let mut entries: Vec<Entry> =
             notes.iter().map(|note| Entry::Notice { sha256: Digest::of(note) }).collect();
         if notes.len() == 2 {
             entries.insert(1, Entry::Paper { credential: world.credential(7) });
         }
-        let mut story = Story::honest(&world).until(Until::Closed);
-        story.entries.splice(10..10, entries.into_iter().map(|entry| (END - 100_000, entry)));
-        story.lines = story.annex();
-        let mut bundle = story.tell();
-        bundle.files.insert(files::ENVELOPES.into(), lined(&notes));
+
+        let mut scenario = Scenario::honest(&world).until(Until::Closed);
+        scenario.entries.splice(10..10, entries.into_iter().map(|entry| (END - 100_000, entry)));
+        scenario.lines = scenario.annex();
+        let mut bundle = scenario.build();
+        bundle.files.insert(files::ENVELOPES.into(), join_lines(&notes));
+
         let report = bundle.audit().report;
         let findings = report
             .checks

@@ -8,8 +8,8 @@ use yepiao::election::log::replay::{LogFault, Problem};
 use yepiao::election::log::tree::leaf_hash;
 use yepiao::election::record::LaterFault;
 
-use crate::bundles::cli::{Desk, one_line};
-use crate::bundles::story::{Story, Until, checkpoint};
+use crate::bundles::cli::{Workspace, strip_whitespace};
+use crate::bundles::scenario::{Scenario, Until, checkpoint};
 use crate::bundles::world::{END, World};
 
 /// Builds a log entry dated after the record.
@@ -42,37 +42,41 @@ fn page(entries: &[Vec<u8>]) -> Vec<u8> {
 #[test]
 fn newer_checkpoint_is_checked_against_later_entries() {
     let world = World::new();
-    let honest = Story::honest(&world);
+    let honest = Scenario::honest(&world);
     let whole = honest.leaves();
     let hashes =
         |leaves: &[Vec<u8>]| leaves.iter().map(|leaf| leaf_hash(leaf)).collect::<Vec<Digest>>();
     let size = u64::try_from(whole.len()).unwrap();
+
     // The publication and an objection are logged after the certificate was signed.
-    let since = [state(size, State::Published, None), notice(size + 1, "反对")];
-    let after: Vec<Vec<u8>> = whole.iter().chain(&since).cloned().collect();
-    let otherwise = [state(size, State::Published, None), notice(size + 1, "无事")];
-    let early = Story::honest(&world).until(Until::Closed).tell().zip();
-    let closed = Story::honest(&world).until(Until::Closed).leaves();
+    let later_entries = [state(size, State::Published, None), notice(size + 1, "反对")];
+    let after: Vec<Vec<u8>> = whole.iter().chain(&later_entries).cloned().collect();
+    let conflicting = [state(size, State::Published, None), notice(size + 1, "无事")];
+
+    let early = Scenario::honest(&world).until(Until::Closed).build().zip();
+    let closed = Scenario::honest(&world).until(Until::Closed).leaves();
     let at = u64::try_from(closed.len()).unwrap();
     let called_off = [state(at, State::Cancelled, Some("街道要求重来"))];
     let cancelled: Vec<Vec<u8>> = closed.iter().chain(&called_off).cloned().collect();
     let hash_only = json!({ "items": [{ "index": size, "hash": "00" }] }).to_string();
-    let desk = Desk::with(&[
-        ("record.zip", &honest.tell().zip()),
+
+    let workspace = Workspace::with(&[
+        ("record.zip", &honest.build().zip()),
         ("early.zip", &early),
         ("forked.zip", &crate::bundles::log::forked(&world).zip()),
         ("head", &checkpoint(&world, &hashes(&after))),
-        ("since", &page(&since)),
+        ("since", &page(&later_entries)),
         ("all", &page(&after)),
-        ("part", &page(&since[..1])),
-        ("rest", &page(&since[1..])),
-        ("otherwise", &page(&otherwise)),
+        ("part", &page(&later_entries[..1])),
+        ("rest", &page(&later_entries[1..])),
+        ("otherwise", &page(&conflicting)),
         ("counted", &page(&whole[closed.len()..])),
         ("cancelled", &page(&called_off)),
         ("cancelled-head", &checkpoint(&world, &hashes(&cancelled))),
         ("hashes", hash_only.as_bytes()),
         ("text", b"hello"),
     ]);
+
     for (file, head, later, code) in [
         ("record.zip", "head", [].as_slice(), 1),
         ("record.zip", "head", &["since"], 0),
@@ -94,30 +98,44 @@ fn newer_checkpoint_is_checked_against_later_entries() {
         ("record.zip", "head", &["missing"], 2),
     ] {
         let later: Vec<&str> = later.iter().flat_map(|&page| ["--later", page]).collect();
-        let (found, said, complaints) = desk
+        let (found, stdout, stderr) = workspace
             .verify(&[&[file, "--checkpoint", head, "--lang", "zh"], later.as_slice()].concat());
-        assert_eq!(found, Some(code), "{file} {head} {later:?}\n{said}{complaints}");
+        assert_eq!(found, Some(code), "{file} {head} {later:?}\n{stdout}{stderr}");
     }
 
     // Until the comparison is possible, the report gives instructions and accuses nobody.
-    let (_, said, _) = desk.verify(&["record.zip", "--checkpoint", "head", "--lang", "zh"]);
+    let (_, stdout, _) = workspace.verify(&["record.zip", "--checkpoint", "head", "--lang", "zh"]);
     let address =
         format!("https://{}/api/v1/public/polls/", world.opening.origin.split('/').next().unwrap());
     assert!(
-        said.lines()
+        stdout
+            .lines()
             .any(|line| line.starts_with(&address)
                 && line.contains("/log/entries?limit=200&cursor=")),
-        "{said}"
+        "{stdout}"
     );
-    let said = one_line(&said);
+
+    let stdout = strip_whitespace(&stdout);
     assert!(
-        said.contains("还没有比对") && !said.contains("是假的") && !said.contains("删掉"),
-        "{said}"
+        stdout.contains("还没有比对") && !stdout.contains("是假的") && !stdout.contains("删掉"),
+        "{stdout}"
     );
-    let (_, said, _) =
-        desk.verify(&["record.zip", "--checkpoint", "head", "--later", "since", "--lang", "zh"]);
-    assert!(one_line(&said).contains("接在档案后面，多2条；表决后来到了“结果公示”"), "{said}");
-    let (_, said, _) = desk.verify(&[
+
+    let (_, stdout, _) = workspace.verify(&[
+        "record.zip",
+        "--checkpoint",
+        "head",
+        "--later",
+        "since",
+        "--lang",
+        "zh",
+    ]);
+    assert!(
+        strip_whitespace(&stdout).contains("接在档案后面，多2条；表决后来到了“结果公示”"),
+        "{stdout}"
+    );
+
+    let (_, stdout, _) = workspace.verify(&[
         "record.zip",
         "--checkpoint",
         "head",
@@ -126,46 +144,53 @@ fn newer_checkpoint_is_checked_against_later_entries() {
         "--lang",
         "en",
     ]);
-    assert!(one_line(&said).contains(&one_line("it contradicts what you saved")), "{said}");
-    let (_, said, _) =
-        desk.verify(&["record.zip", "--checkpoint", "head", "--later", "since", "--json"]);
-    let object: Value = serde_json::from_str(&said).unwrap();
+    assert!(
+        strip_whitespace(&stdout).contains(&strip_whitespace("it contradicts what you saved")),
+        "{stdout}"
+    );
+
+    let (_, stdout, _) =
+        workspace.verify(&["record.zip", "--checkpoint", "head", "--later", "since", "--json"]);
+    let object: Value = serde_json::from_str(&stdout).unwrap();
     assert_eq!(
         (&object["later"]["entries"], &object["later"]["state"]),
         (&json!(2), &json!("published"))
     );
 
     // Entries are unsigned, so they require a checkpoint.
-    assert_eq!(desk.verify(&["record.zip", "--later", "since"]).0, Some(2));
+    assert_eq!(workspace.verify(&["record.zip", "--later", "since"]).0, Some(2));
 
     // A trustee must not sign before the checkpoint is compared, or if the poll was later
     // cancelled.
     let check = |given: &[&str]| {
-        desk.run(&[&["trustee", "check", "early.zip", "--lang", "zh"], given].concat())
+        workspace.run(&[&["trustee", "check", "early.zip", "--lang", "zh"], given].concat())
     };
-    let (code, _, complaints) = check(&["--checkpoint", "cancelled-head"]);
+    let (code, _, stderr) = check(&["--checkpoint", "cancelled-head"]);
     assert!(
-        code == Some(1) && complaints.contains("加 --later 再来") && complaints.contains(&address),
-        "{complaints}"
+        code == Some(1) && stderr.contains("加 --later 再来") && stderr.contains(&address),
+        "{stderr}"
     );
-    let (code, _, complaints) = check(&["--checkpoint", "cancelled-head", "--later", "cancelled"]);
-    assert!(code == Some(1) && complaints.contains("后来已取消"), "{complaints}");
+
+    let (code, _, stderr) = check(&["--checkpoint", "cancelled-head", "--later", "cancelled"]);
+    assert!(code == Some(1) && stderr.contains("后来已取消"), "{stderr}");
     assert_eq!(
         check(&["--checkpoint", "head", "--later", "counted", "--later", "since"]).0,
         Some(0)
     );
-    let (code, _, complaints) =
+
+    let (code, _, stderr) =
         check(&["--checkpoint", "head", "--later", "counted", "--later", "otherwise"]);
-    assert!(code == Some(1) && complaints.contains("与您保存的防改码不符"), "{complaints}");
+    assert!(code == Some(1) && stderr.contains("与您保存的防改码不符"), "{stderr}");
 }
 
 #[test]
 fn rejects_later_entries_that_cannot_follow_the_record() {
     let world = World::new();
-    let honest = Story::honest(&world);
-    let audited = honest.tell().audit();
+    let honest = Scenario::honest(&world);
+    let audited = honest.build().audit();
     let size = u64::try_from(audited.leaf_hashes.len()).unwrap();
     let ballot = Entry::Ballot { credential: world.credential(7), sha256: Digest::of(b"late") };
+
     for (entries, problem) in [
         (vec![entry(size, ballot.clone())], Problem::AfterClose),
         (vec![entry(size, Entry::Close)], Problem::AfterClose),
@@ -179,6 +204,7 @@ fn rejects_later_entries_that_cannot_follow_the_record() {
         let index = size + u64::try_from(entries.len()).unwrap() - 1;
         assert_eq!(audited.grown(&entries), Err(LaterFault::Log(LogFault { index, problem })));
     }
+
     let mut earlier = Leaf::parse(&notice(size, "一")).unwrap();
     earlier.time = END;
     let fault = LogFault { index: size, problem: Problem::Earlier };
@@ -188,6 +214,7 @@ fn rejects_later_entries_that_cannot_follow_the_record() {
         Err(LaterFault::Differs { index: size - 1 })
     );
     assert!(matches!(audited.grown(&[b"{}"]), Err(LaterFault::Json(_))));
+
     let grown = audited.grown::<Vec<u8>>(&[]).unwrap();
     assert_eq!((grown.later, grown.state), (0, Some(State::Counted)));
 }

@@ -9,7 +9,7 @@ use yepiao::election::log::receipt::Receipt;
 use yepiao::election::record::files;
 use yepiao::election::weight::Weight;
 
-use crate::bundles::story::{Bundle, Story};
+use crate::bundles::scenario::{Bundle, Scenario};
 use crate::bundles::struck::compare_with_vector;
 use crate::bundles::world::{AREAS, END, World};
 
@@ -25,14 +25,16 @@ fn make_lost_leaf(world: &World, voter: usize, index: u64) -> Leaf {
     Leaf { index, nonce: Nonce([7; 16]), time: END - 90_000, entry }
 }
 
-/// A record whose log names a loss and the receipts `logged`, and whose file has `listed`.
+/// Builds a record with a declared loss. The log refers to the `logged` receipts, and
+/// `lost-receipts.json` contains the `listed` ones.
 fn make_record(world: &World, logged: &[String], listed: &[String]) -> Bundle {
-    let mut story = Story::honest(world);
-    let loss = Loss { index: 10, kept: 10, root: Digest::of(b"root"), size: 12 };
+    let mut scenario = Scenario::honest(world);
+    let loss = Loss { index: 10, not_lost: 10, root: Digest::of(b"root"), size: 12 };
     let digests =
         [loss.digest()].into_iter().chain(logged.iter().map(|text| Digest::of(text.as_bytes())));
-    story.entries.splice(10..10, digests.map(|sha256| (END - 50_000, Entry::Notice { sha256 })));
-    let mut bundle = story.tell();
+    scenario.entries.splice(10..10, digests.map(|sha256| (END - 50_000, Entry::Notice { sha256 })));
+
+    let mut bundle = scenario.build();
     bundle.files.insert(files::LOSSES.into(), Loss::to_bytes(&[loss]).unwrap());
     bundle.files.insert(files::LOST_RECEIPTS.into(), to_jcs(&listed).unwrap());
     bundle.certify();
@@ -42,7 +44,7 @@ fn make_record(world: &World, logged: &[String], listed: &[String]) -> Bundle {
 #[test]
 fn lost_votes_count_each_voter_once_unless_they_voted_again() {
     let world = World::new();
-    // Voter 0 has a ballot and 6 a paper; 7 has neither, and two receipts.
+    // Voters 0 and 6 have other votes that count. Voter 7 has two lost ballots and no other vote.
     let receipts = [(0, 10), (6, 11), (7, 12), (7, 99)].map(|(voter, index)| {
         sign(&world, make_lost_leaf(&world, voter, index), &world.receipt_signer())
     });
@@ -68,27 +70,31 @@ fn lost_votes_count_each_voter_once_unless_they_voted_again() {
 fn lost_ballot_receipts_must_be_genuine_logged_and_unique() {
     let world = World::new();
     let lost = [sign(&world, make_lost_leaf(&world, 7, 10), &world.receipt_signer())];
-    let of_another_key = [sign(&world, make_lost_leaf(&world, 7, 10), &world.log_signer())];
-    let kept = [sign(
+    let wrongly_signed = [sign(&world, make_lost_leaf(&world, 7, 10), &world.log_signer())];
+    let not_lost = [sign(
         &world,
-        Leaf::parse(&Story::honest(&world).leaves()[1]).unwrap(),
+        Leaf::parse(&Scenario::honest(&world).leaves()[1]).unwrap(),
         &world.receipt_signer(),
     )];
     let twice = [lost[0].clone(), lost[0].clone()];
-    for (logged, listed) in
-        [(&[][..], &lost[..]), (&of_another_key, &of_another_key), (&kept, &kept), (&twice, &twice)]
-    {
-        assert_eq!(make_record(&world, logged, listed).refused(), ["log"]);
+
+    for (logged, listed) in [
+        (&[][..], &lost[..]),
+        (&wrongly_signed, &wrongly_signed),
+        (&not_lost, &not_lost),
+        (&twice, &twice),
+    ] {
+        assert_eq!(make_record(&world, logged, listed).failed_checks(), ["log"]);
     }
 }
 
 #[test]
 fn loss_does_not_explain_a_receipt_issued_after_voting_resumed() {
     let world = World::new();
-    let mut record = Story::honest(&world).tell().audit();
+    let mut record = Scenario::honest(&world).build().audit();
     let index = record.ballots[0].index;
     let logged_at = record.ballots[0].time;
-    record.losses = vec![Loss { index, kept: index, root: Digest::of(b"root"), size: 12 }];
+    record.losses = vec![Loss { index, not_lost: index, root: Digest::of(b"root"), size: 12 }];
 
     let is_explained = |time: u64| {
         let leaf = Leaf { time, ..make_lost_leaf(&world, 7, index) };

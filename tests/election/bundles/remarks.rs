@@ -5,21 +5,25 @@ use yepiao::election::record::{Apart, ChosenBy, Exposed};
 use yepiao::election::rules::Identification;
 use yepiao::election::weight::Weight;
 
-use crate::bundles::cli::{Desk, one_line};
-use crate::bundles::story::{Story, Until};
+use crate::bundles::cli::{Workspace, strip_whitespace};
+use crate::bundles::scenario::{Scenario, Until};
 use crate::bundles::world::{AREAS, Setup, World};
 
 #[test]
-fn choices_that_the_totals_show_are_told() {
+fn warns_when_totals_reveal_individual_choices() {
+    crate::keep::pin_record_name("remarks-choices_that_the_totals_show_are_told");
+
     let world = World::new();
-    let story = Story::honest(&world);
-    let remarks = story.tell().audit().report.remarks;
+    let scenario = Scenario::honest(&world);
+    let remarks = scenario.build().audit().report.remarks;
+
     // Voters 0 and 3 have the same area.
     assert_eq!(remarks.unique_areas, 6);
     assert!(remarks.few_papers);
     let levels: Vec<(Identification, u64)> =
         remarks.levels.iter().map(|(level, weight)| (*level, weight.people)).collect();
     assert_eq!(levels, [(Identification::Sms, 6), (Identification::Witness, 1)]);
+
     let one = |answer, apart| Exposed {
         item: 0,
         answer: Some(answer),
@@ -31,6 +35,7 @@ fn choices_that_the_totals_show_are_told() {
         remarks.exposed,
         [one(1, Apart::Electronic), one(2, Apart::Electronic), one(0, Apart::Paper)]
     );
+
     assert_eq!(remarks.second, None, "these rules have none");
     assert_eq!(remarks.uncosigned, ["jiedao.example.cn/w1"]);
     let window = remarks.window.unwrap();
@@ -41,10 +46,11 @@ fn choices_that_the_totals_show_are_told() {
         ("national", true, false)
     );
 
-    let desk = Desk::with(&[("record.zip", &story.tell().zip())]);
-    let said = |lang: &str| one_line(&desk.verify(&["record.zip", "--lang", lang]).1);
-    let zh = said("zh");
-    let en = said("en");
+    let workspace = Workspace::with(&[("record.zip", &scenario.build().zip())]);
+    let report_in =
+        |lang: &str| strip_whitespace(&workspace.verify(&["record.zip", "--lang", lang]).1);
+    let zh = report_in("zh");
+    let en = report_in("en");
     for words in [
         "投票资格码由投票系统以外的人制作",
         "8 位业主中有 6 位（75%）的面积与别人都不同",
@@ -57,8 +63,9 @@ fn choices_that_the_totals_show_are_told() {
         "怎样核验是不是本人：短信验证码 6 人，纸质选票在信封上签名 1 人",
         "第 1 项“反对”，网上只有 1 人选：由面积看得出是哪一户",
     ] {
-        assert!(zh.contains(&one_line(words)), "{words}\n{zh}");
+        assert!(zh.contains(&strip_whitespace(words)), "{words}\n{zh}");
     }
+
     for words in [
         "The credentials were generated outside the service",
         "6 of 8 owners (75%) have a unique floor area",
@@ -67,94 +74,109 @@ fn choices_that_the_totals_show_are_told() {
         "not cosigned by jiedao.example.cn/w1",
         "Item 1, against: chosen by 1 (electronic); the area identifies the home",
     ] {
-        assert!(en.contains(&one_line(words)), "{words}\n{en}");
+        assert!(en.contains(&strip_whitespace(words)), "{words}\n{en}");
     }
     assert!(["另计", "其中纸质", "看不出选了什么"].iter().all(|words| !zh.contains(words)), "{zh}");
+
     let exposed = |zip: &[u8]| {
-        let (_, json, _) = Desk::with(&[("record.zip", zip)]).verify(&["record.zip", "--json"]);
+        let (_, json, _) =
+            Workspace::with(&[("record.zip", zip)]).verify(&["record.zip", "--json"]);
         serde_json::from_str::<serde_json::Value>(&json).unwrap()["remarks"]["exposed_voters"]
             .to_string()
     };
-    assert_eq!(exposed(&story.tell().zip()), r#"{"electronic":6,"paper":1}"#);
+    assert_eq!(exposed(&scenario.build().zip()), r#"{"electronic":6,"paper":1}"#);
     assert_eq!(
-        exposed(&Story::honest(&world).until(Until::Closed).tell().zip()),
+        exposed(&Scenario::honest(&world).until(Until::Closed).build().zip()),
         r#"{"electronic":null,"paper":1}"#
     );
+
     // Before the count there are no totals, but the notes on participation are complete.
-    let closed = Story::honest(&world).until(Until::Closed).tell().audit().report.remarks;
+    let closed = Scenario::honest(&world).until(Until::Closed).build().audit().report.remarks;
     assert_eq!((closed.unique_areas, closed.exposed.len(), closed.levels.len()), (6, 0, 2));
 }
 
-/// 指导规则 25: both totals are shown, and which of them counts.
+/// Article 25 of the national guidelines (指导规则): report both totals and state which one applies.
 #[test]
 fn reports_totals_with_and_without_parking() {
     let roll: fn(&mut yepiao::election::roll::MaskedRoll) =
         |roll| roll.totals.with_parking.area += 12_345;
     let world = World::with(Setup { roll, ..Setup::default() });
-    let desk = Desk::with(&[("record.zip", &Story::honest(&world).tell().zip())]);
-    let (code, said, _) = desk.verify(&["record.zip", "--lang", "zh"]);
-    assert_eq!(code, Some(0), "{said}");
+    let workspace = Workspace::with(&[("record.zip", &Scenario::honest(&world).build().zip())]);
+    let (code, stdout, _) = workspace.verify(&["record.zip", "--lang", "zh"]);
+    assert_eq!(code, Some(0), "{stdout}");
     let words =
         "车位不计入面积，全体是 8 人、872.50 ㎡；计入则是 8 人、995.95 ㎡。本次按规则不计入。";
-    assert!(one_line(&said).contains(&one_line(words)), "{said}");
+    assert!(strip_whitespace(&stdout).contains(&strip_whitespace(words)), "{stdout}");
 }
 
 #[test]
-fn the_weak_way_to_recognise_voters_is_called_so() {
+fn warns_when_voters_were_identified_by_id_digits_alone() {
+    crate::keep::pin_record_name("remarks-the_weak_way_to_recognise_voters_is_called_so");
+
     let rules = vec![("[\"sms\", \"witness\", \"official\"]", "[\"sms\", \"digits\"]")];
     let world = World::with(Setup { rules, ..Setup::default() });
-    let mut story = Story::honest(&world);
-    story
+    let mut scenario = Scenario::honest(&world);
+    scenario
         .lines
         .iter_mut()
         .filter(|line| line.channel == Channel::Electronic)
         .take(2)
         .for_each(|line| line.level = Identification::Digits);
-    let bundle = story.tell();
+
+    let bundle = scenario.build();
     let levels = bundle.audit().report.remarks.levels;
     assert_eq!(levels[&Identification::Digits], Weight { people: 2, area: AREAS[0] + AREAS[1] });
-    let desk = Desk::with(&[("record.zip", &bundle.zip())]);
-    let (code, said, _) = desk.verify(&["record.zip", "--lang", "zh"]);
-    assert_eq!(code, Some(0), "{said}");
+
+    let workspace = Workspace::with(&[("record.zip", &bundle.zip())]);
+    let (code, stdout, _) = workspace.verify(&["record.zip", "--lang", "zh"]);
+    assert_eq!(code, Some(0), "{stdout}");
     assert!(
-        one_line(&said)
+        strip_whitespace(&stdout)
             .contains("身份证号后四位2人，纸质选票在信封上签名1人。只核对身份证号后四位很弱"),
-        "{said}"
+        "{stdout}"
     );
 }
 
 #[test]
-fn where_the_silent_follow_the_majority_that_is_counted_apart() {
+fn reports_a_separate_tally_when_non_voters_count_towards_the_majority() {
+    crate::keep::pin_record_name(
+        "remarks-where_the_silent_follow_the_majority_that_is_counted_apart",
+    );
+
     let rules = vec![("value = \"not_participating\"", "value = \"follows_majority\"")];
     let world = World::with(Setup { rules, ..Setup::default() });
-    let bundle = Story::honest(&world).tell();
+    let bundle = Scenario::honest(&world).build();
     let report = bundle.audit().report;
     assert!(report.is_valid());
+
     let second = report.remarks.second.unwrap();
-    // Voter 7 stayed at home.
+    // Voter 7 did not vote.
     assert_eq!(second.silent, Weight { people: 1, area: AREAS[7] });
     let sentences: Vec<&str> =
         second.items[0].sentences.iter().map(|sentence| sentence.zh.as_str()).collect();
     assert!(
         sentences
             .iter()
-            .all(|said| said.starts_with("另计（按议事规则，已送达而未表决的计入多数）：")),
+            .all(|sentence| sentence.starts_with("另计（按议事规则，已送达而未表决的计入多数）：")),
         "{sentences:?}"
     );
     assert!(sentences[1].contains("同意 6 人"), "{sentences:?}");
+
     // The second tally does not affect the result or the certificate.
     let certificate = report.outcome.unwrap();
     assert!(!format!("{:?}", certificate.items).contains("另计"));
-    let desk = Desk::with(&[("record.zip", &bundle.zip())]);
-    let (code, said, _) = desk.verify(&["record.zip", "--lang", "en"]);
-    assert_eq!(code, Some(0), "{said}");
-    let said = one_line(&said);
+
+    let workspace = Workspace::with(&[("record.zip", &bundle.zip())]);
+    let (code, stdout, _) = workspace.verify(&["record.zip", "--lang", "en"]);
+    assert_eq!(code, Some(0), "{stdout}");
+    let stdout = strip_whitespace(&stdout);
     assert!(
-        said.contains(&one_line("Second tally, not the result"))
-            && said.contains(&one_line("which the record does not show")),
-        "{said}"
+        stdout.contains(&strip_whitespace("Second tally, not the result"))
+            && stdout.contains(&strip_whitespace("which the record does not show")),
+        "{stdout}"
     );
-    let (_, json, _) = desk.verify(&["record.zip", "--json"]);
+
+    let (_, json, _) = workspace.verify(&["record.zip", "--json"]);
     let object: serde_json::Value = serde_json::from_str(&json).unwrap();
     let remarks = &object["remarks"];
     assert_eq!(

@@ -11,17 +11,17 @@ use yepiao::election::poll::package::{
 use yepiao::election::record::files;
 use yepiao::election::strike::{Strike, StrikeCause};
 
-use crate::bundles::cli::Desk;
-use crate::bundles::story::{Bundle, Story};
+use crate::bundles::cli::Workspace;
+use crate::bundles::scenario::{Bundle, Scenario};
 use crate::bundles::world::{END, Setup, World};
 
 const NAMES: [&str; 3] = ["赵一", "钱二", "孙三"];
-/// Whom each ballot of the story chooses. With the paper 赵一 has 5 votes, 钱二 and 孙三 have 4,
-/// the first of them with more area.
+/// Each ballot's voter and chosen candidates. Including the paper ballot, the first candidate has 5
+/// votes and the others 4 each. The second candidate has more area than the third.
 const CHOICES: [(usize, &[usize]); 7] =
     [(0, &[0, 1]), (1, &[0, 2]), (2, &[0, 2]), (3, &[0, 1]), (4, &[1, 2]), (5, &[0]), (5, &[1, 2])];
 
-/// Two seats, one alternate.
+/// Sets up an election for two seats and one alternate.
 fn election(package: &mut Package) {
     let candidate = |name: &str| Candidate {
         name: name.into(),
@@ -58,37 +58,40 @@ fn strike(world: &World, candidate: usize, cause: StrikeCause, reason: Option<&s
     )
 }
 
-/// The story with these strikes, logged right after the opening, or at another time.
-fn story<'w>(world: &'w World, strikes: &[Strike], time: Option<u64>) -> Story<'w> {
-    let mut story = Story::honest(world);
-    story.cast = (1..)
+/// Builds a scenario in which the strikes are logged at `time`, or by default shortly before voting
+/// closes.
+fn scenario<'w>(world: &'w World, strikes: &[Strike], time: Option<u64>) -> Scenario<'w> {
+    let mut scenario = Scenario::honest(world);
+    scenario.cast = (1..)
         .zip(CHOICES)
         .map(|(seed, (voter, choices))| world.ballot_for(voter, choices, seed))
         .collect();
-    let mut ballots = story.cast.iter();
-    for (_, entry) in &mut story.entries {
+    let mut ballots = scenario.cast.iter();
+    for (_, entry) in &mut scenario.entries {
         if let Entry::Ballot { sha256, .. } = entry {
             *sha256 = Digest::of(ballots.next().unwrap());
         }
     }
+
     for strike in strikes {
         let time = time.unwrap_or(END - 50_000);
         // Insert in time order, so that entries referenced by others keep their indices.
-        let at = story
+        let at = scenario
             .entries
             .iter()
             .position(|(later, _)| *later > time)
-            .unwrap_or(story.entries.len());
-        story.entries.insert(at, (time, Entry::Notice { sha256: strike.digest().unwrap() }));
+            .unwrap_or(scenario.entries.len());
+        scenario.entries.insert(at, (time, Entry::Notice { sha256: strike.digest().unwrap() }));
     }
-    story.lines = story.annex();
-    story.strikes = strikes.to_vec();
-    story
+
+    scenario.lines = scenario.annex();
+    scenario.strikes = strikes.to_vec();
+    scenario
 }
 
 fn result(bundle: &Bundle) -> CommitteeResult {
     let audited = bundle.audit();
-    assert_eq!(crate::bundles::story::refused(&audited), Vec::<String>::new());
+    assert_eq!(crate::bundles::scenario::failed_checks(&audited), Vec::<String>::new());
     let [ItemResult::Committee(result)] = &audited.report.outcome.as_ref().unwrap().items[..]
     else {
         panic!()
@@ -103,11 +106,11 @@ fn names(candidates: &[yepiao::election::certificate::Candidate]) -> Vec<&str> {
 #[test]
 fn next_ranked_candidate_replaces_one_who_withdrew() {
     let world = world();
-    let all = result(&story(&world, &[], None).tell());
+    let all = result(&scenario(&world, &[], None).build());
     assert_eq!((names(&all.elected), names(&all.alternates)), (vec!["赵一", "钱二"], vec!["孙三"]));
 
     let withdrew = strike(&world, 0, StrikeCause::Withdrew, None);
-    let left = result(&story(&world, std::slice::from_ref(&withdrew), None).tell());
+    let left = result(&scenario(&world, std::slice::from_ref(&withdrew), None).build());
     assert_eq!((names(&left.elected), names(&left.alternates)), (vec!["钱二", "孙三"], vec![]));
     assert_eq!(left.readings.by_rule.verdict, CommitteeVerdict::Complete);
     // The vote counts are unchanged.
@@ -115,18 +118,19 @@ fn next_ranked_candidate_replaces_one_who_withdrew() {
         (&left.options, &left.readings.by_rule.approvals),
         (&all.options, &all.readings.by_rule.approvals)
     );
-    let said = &left.sentences[2];
+
+    let sentence = &left.sentences[2];
     assert!(
-        said.zh.starts_with("赵一得到 5 人")
-            && said.zh.ends_with("都过半数；本人已退出，不能当选。"),
+        sentence.zh.starts_with("赵一得到 5 人")
+            && sentence.zh.ends_with("都过半数；本人已退出，不能当选。"),
         "{}",
-        said.zh
+        sentence.zh
     );
-    assert!(said.en.ends_with("withdrew and gets no seat."), "{}", said.en);
+    assert!(sentence.en.ends_with("withdrew and gets no seat."), "{}", sentence.en);
 
     // Nobody is left to replace the last alternate.
     let last = strike(&world, 2, StrikeCause::Ineligible, Some("房屋已经出售"));
-    let two = result(&story(&world, &[withdrew, last], None).tell());
+    let two = result(&scenario(&world, &[withdrew, last], None).build());
     assert_eq!((names(&two.elected), names(&two.alternates)), (vec!["钱二"], vec![]));
     assert_eq!(two.readings.by_rule.verdict, CommitteeVerdict::SeatsEmpty);
     assert!(
@@ -137,37 +141,46 @@ fn next_ranked_candidate_replaces_one_who_withdrew() {
 }
 
 #[test]
-fn a_strike_must_be_logged_before_the_sheet_and_name_a_candidate_of_the_poll() {
+fn candidate_removal_must_be_logged_before_the_tally_sheet_and_match_the_poll() {
     let world = world();
     let withdrew = strike(&world, 0, StrikeCause::Withdrew, None);
-    let refused = |story: Story<'_>| story.tell().refused();
-    // After the sheet somebody may know the totals.
+    let failed_checks = |scenario: Scenario<'_>| scenario.build().failed_checks();
+
+    // Once the tally sheet is logged, somebody may already know the totals.
     assert_eq!(
-        refused(story(&world, std::slice::from_ref(&withdrew), Some(END + 2_500_000))),
+        failed_checks(scenario(&world, std::slice::from_ref(&withdrew), Some(END + 2_500_000))),
         ["log"]
     );
-    let unlogged = Story { strikes: vec![withdrew.clone()], ..story(&world, &[], None) };
-    assert_eq!(refused(unlogged), ["log"]);
-    assert_eq!(refused(story(&world, &[withdrew.clone(), withdrew.clone()], None)), ["log"]);
+
+    let unlogged = Scenario { strikes: vec![withdrew.clone()], ..scenario(&world, &[], None) };
+    assert_eq!(failed_checks(unlogged), ["log"]);
+    assert_eq!(
+        failed_checks(scenario(&world, &[withdrew.clone(), withdrew.clone()], None)),
+        ["log"]
+    );
+
     let mut other = withdrew.clone();
     other.name = NAMES[1].into();
-    assert_eq!(refused(story(&world, &[other], None)), ["log"]);
+    assert_eq!(failed_checks(scenario(&world, &[other], None)), ["log"]);
+
     let mut elsewhere = withdrew.clone();
     elsewhere.uuid = "2u7ms3ENMoqM4QLuhWD1Ac".into();
-    assert_eq!(refused(story(&world, &[elsewhere], None)), ["log"]);
-    // A certificate that seats whoever withdrew, and a strike that was taken out of the record.
-    let mut bundle = story(&world, &[withdrew], None).tell();
-    bundle.certificate = story(&world, &[], None).tell().certificate;
+    assert_eq!(failed_checks(scenario(&world, &[elsewhere], None)), ["log"]);
+
+    // Forge a certificate that elects the withdrawn candidate, then a record that omits the strike.
+    let mut bundle = scenario(&world, &[withdrew], None).build();
+    bundle.certificate = scenario(&world, &[], None).build().certificate;
     bundle.certify();
-    assert!(bundle.refused().contains(&"outcome".to_owned()));
+    assert!(bundle.failed_checks().contains(&"outcome".to_owned()));
+
     let mut taken_out =
-        story(&world, &[strike(&world, 0, StrikeCause::Withdrew, None)], None).tell();
+        scenario(&world, &[strike(&world, 0, StrikeCause::Withdrew, None)], None).build();
     taken_out.files.remove(files::STRIKES);
-    assert!(taken_out.refused().contains(&"outcome".to_owned()));
+    assert!(taken_out.failed_checks().contains(&"outcome".to_owned()));
 }
 
-/// For the audit in TypeScript. `YEPIAO_VECTORS=write cargo test --test election bundles::` writes
-/// both files anew.
+/// The TypeScript verifier's tests use this record. `YEPIAO_VECTORS=write cargo test --test
+/// election bundles::` regenerates it and its report.
 #[test]
 fn stored_record_with_a_struck_candidate_matches_the_generated_one() {
     let world = world();
@@ -175,29 +188,30 @@ fn stored_record_with_a_struck_candidate_matches_the_generated_one() {
         strike(&world, 0, StrikeCause::Withdrew, None),
         strike(&world, 2, StrikeCause::Ineligible, Some("房屋已经出售")),
     ];
-    compare_with_vector("record-struck", &story(&world, &strikes, None).tell().zip());
+    compare_with_vector("record-struck", &scenario(&world, &strikes, None).build().zip());
 }
 
 /// Compares the verifier's report on a record with the named vector.
-pub(crate) fn compare_with_vector(name: &str, told: &[u8]) {
+pub(crate) fn compare_with_vector(name: &str, zip: &[u8]) {
     let file = format!("{name}.zip");
-    let desk = Desk::with(&[(&file, told)]);
-    let (code, said, _) = desk.verify(&["--json", "--lang", "en", &file]);
-    assert_eq!(code, Some(0), "{said}");
+    let workspace = Workspace::with(&[(&file, zip)]);
+    let (code, stdout, _) = workspace.verify(&["--json", "--lang", "en", &file]);
+    assert_eq!(code, Some(0), "{stdout}");
+
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/");
     let record = format!("{folder}{name}.zip");
     let report = format!("{folder}{name}.json");
     if std::env::var("YEPIAO_VECTORS").as_deref() == Ok("write") {
-        std::fs::write(&record, told).unwrap();
-        std::fs::write(&report, &said).unwrap();
+        std::fs::write(&record, zip).unwrap();
+        std::fs::write(&report, &stdout).unwrap();
     }
-    let (said, kept): (Value, Value) = (
-        serde_json::from_str(&said).unwrap(),
-        serde_json::from_slice(&std::fs::read(report).unwrap()).unwrap(),
-    );
-    assert_eq!(said, kept);
+
+    let actual: Value = serde_json::from_str(&stdout).unwrap();
+    let expected: Value = serde_json::from_slice(&std::fs::read(report).unwrap()).unwrap();
+
+    assert_eq!(actual, expected);
     assert_eq!(
-        crate::bundles::story::audit_zip(&std::fs::read(record).unwrap()).report.digests.len(),
-        said["files"].as_object().unwrap().len()
+        crate::bundles::scenario::audit_zip(&std::fs::read(record).unwrap()).report.digests.len(),
+        actual["files"].as_object().unwrap().len()
     );
 }

@@ -28,7 +28,7 @@ use zeroize::Zeroizing;
 
 const UUID: &str = "oX3JHbEwRLoXJh1oX3JHbE";
 const ORIGIN: &str = "vote.example.cn/oX3JHbEwRLoXJh1oX3JHbE";
-/// When the voting ends.
+/// The time at which voting closes.
 pub(crate) const END: u64 = 1_795_375_800_000;
 /// The voters' areas in 0.01 m², in list order. Voter 6 votes on paper and voter 7 does not vote.
 pub(crate) const AREAS: [u64; 8] = [8_950, 12_050, 4_500, 8_950, 30_000, 7_700, 9_100, 6_000];
@@ -37,16 +37,16 @@ pub(crate) fn rng(text: &str) -> ChaCha20Rng {
     ChaCha20Rng::from_seed(Digest::of(text.as_bytes()).0)
 }
 
-/// Who decrypts.
+/// The poll's trustee configuration.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Decryptors {
     /// A single trustee, who can cheat without accomplices.
     One,
     /// Two trustees, one of whom submitted the other's key.
     Copied,
-    /// A single key, and two out of three.
+    /// One individual trustee and a 2-of-3 group.
     SingleAndTwoOfThree,
-    /// One out of three: more than one group can decrypt.
+    /// A 1-of-3 group, in which any member can decrypt alone.
     OneOfThree,
 }
 
@@ -59,9 +59,9 @@ pub(crate) struct World {
     pub(crate) election: Election,
     pub(crate) election_json: Vec<u8>,
     pub(crate) trustees_json: Vec<u8>,
-    /// The keys that decrypt, with their owners' numbers.
-    pub(crate) deciders: Vec<(usize, Zeroizing<Scalar>)>,
-    /// In the order of the lists.
+    /// The numbers and secret keys of the trustees who decrypt.
+    pub(crate) trustee_keys: Vec<(usize, Zeroizing<Scalar>)>,
+    /// The voters' secret keys and credentials, in credential list order.
     pub(crate) voters: Vec<(Zeroizing<Scalar>, Encoding)>,
     pub(crate) people_list: Vec<u8>,
     pub(crate) area_list: Vec<u8>,
@@ -72,13 +72,13 @@ pub(crate) struct Setup {
     /// Text replacements in the national rule set, as (old, new) pairs.
     pub(crate) rules: Vec<(&'static str, &'static str)>,
     pub(crate) decryptors: Decryptors,
-    /// Changes the package before it is opened.
+    /// Changes the package before its digest is added to the opening.
     pub(crate) package: fn(&mut Package),
-    /// Then changes what only version 2 has.
+    /// Changes the version 2 fields, after `package` has run.
     pub(crate) agenda: fn(&mut Agenda),
-    /// Changes the masked roll before it is opened.
+    /// Changes the masked roll before its digest is added to the opening.
     pub(crate) roll: fn(&mut MaskedRoll),
-    /// Changes the opening before the election names it.
+    /// Changes the opening before the election commits to it.
     pub(crate) opening: fn(&mut Opening),
     /// Changes the election.
     pub(crate) election: fn(&mut Parameters),
@@ -112,10 +112,12 @@ impl World {
             },
         );
         let rules = RuleSet::parse(rules_text.as_bytes()).unwrap();
+
         let full = roll();
         let mut roll = full.masked();
         (setup.roll)(&mut roll);
         let salted = full.digest(&[7; 32]).unwrap();
+
         let matter = Item::Matter(MatterItem {
             title: "是否同意选聘物业服务企业".into(),
             subject: Subject::PropertyCompany,
@@ -145,7 +147,8 @@ impl World {
         let list = |weight: fn(usize) -> u64| list(&voters, weight);
         let people_list = list(|_| 1);
         let area_list = list(|i| AREAS[i]);
-        let (items, deciders) = trustees(setup.decryptors);
+
+        let (items, trustee_keys) = trustees(setup.decryptors);
         let trustees_json = to_canonical(&items).unwrap();
         let mut opening = Opening {
             uuid: UUID.into(),
@@ -173,6 +176,7 @@ impl World {
             closing: Schedule { at: END, extend_until: None },
         };
         (setup.opening)(&mut opening);
+
         let (parsed, faults) = trustees::Trustees::parse(&trustees_json);
         assert_eq!(faults, []);
         let mut parameters = Parameters {
@@ -189,6 +193,7 @@ impl World {
         };
         (setup.election)(&mut parameters);
         let election_json = to_canonical(&parameters).unwrap();
+
         Self {
             rules,
             rules_text,
@@ -198,7 +203,7 @@ impl World {
             election: Election::parse(&election_json).unwrap(),
             election_json,
             trustees_json,
-            deciders,
+            trustee_keys,
             voters,
             people_list,
             area_list,
@@ -231,6 +236,7 @@ impl World {
             .iter()
             .map(|question| select(question.answers.len()))
             .collect();
+
         let sealed = Sealer::new(&self.election)
             .seal(&point.decode().unwrap(), &selections, Seed::new([seed; 32]))
             .unwrap();
@@ -246,7 +252,8 @@ impl World {
     }
 }
 
-/// The service's keys: 1 log, 2 receipts, 3 certificate, 4 paper; 5 is the witness's.
+/// Returns a signing key: 1 for the log, 2 for receipts, 3 for the certificate, 4 for the tally
+/// sheet and 5 for the witness.
 pub(crate) fn key(number: u8) -> SigningKey {
     SigningKey::from_seed(&[number; 32]).unwrap()
 }
@@ -313,14 +320,17 @@ fn joint() -> (trustees::Item, Vec<Zeroizing<Scalar>>) {
         .map(|i| Member::new(&MemberSeed::random(&mut rng(&format!("member {i}")))))
         .collect();
     let rng = &mut rng("ceremony");
+
     let certs: Vec<_> =
         (1..).zip(&members).map(|(i, member)| member.certify(shape, i, rng).unwrap()).collect();
     let certs = Certificates::read(shape, &certs).unwrap();
+
     let dealt: Vec<_> = members
         .iter()
         .map(|member| certs.participant(member).unwrap().deal(rng).unwrap())
         .collect();
     let dealt = Polynomials::read(&certs, &dealt).unwrap();
+
     let finished: Vec<_> = (1..)
         .zip(&members)
         .map(|(i, member)| {
@@ -331,6 +341,7 @@ fn joint() -> (trustees::Item, Vec<Zeroizing<Scalar>>) {
                 .unwrap()
         })
         .collect();
+
     let made = dealt.assemble(&finished).unwrap();
     let shares = members.iter().zip(&made.shares);
     let shares = shares
@@ -339,7 +350,7 @@ fn joint() -> (trustees::Item, Vec<Zeroizing<Scalar>>) {
     (trustees::Item::Pedersen(made.joint), shares)
 }
 
-/// One of three: our own ceremony refuses that, so its messages are put together by hand.
+/// Builds a 1-of-3 key manually, because our ceremony rejects that threshold.
 fn one_of_three() -> (trustees::Item, Zeroizing<Scalar>) {
     use yepiao::crypto::signature;
     use yepiao::election::trustees::{Pedersen, SignedMessage, TrusteeKey};
@@ -351,6 +362,7 @@ fn one_of_three() -> (trustees::Item, Zeroizing<Scalar>) {
         let signature = signature::sign(key, &format!("sigmsg|{message}|"), &fresh("w"));
         SignedMessage { message, signature }
     };
+
     let cert = |i: usize| {
         let verification = public(&keys[i - 1]);
         let encryption = public(&fresh(&format!("encryption {i}")));
@@ -362,12 +374,14 @@ fn one_of_three() -> (trustees::Item, Zeroizing<Scalar>) {
         )
     };
     let certs: Vec<SignedMessage> = (1..=3).map(cert).collect();
+
     let list = |a: &Scalar| format!(r#"["{}"]"#, public(a));
     let coefexps = coefficients
         .iter()
         .zip(&keys)
         .map(|(a, key)| signed(key, format!(r#"{{"coefexps":{}}}"#, list(a))))
         .collect();
+
     let all = String::from_utf8(to_canonical(&certs).unwrap()).unwrap();
     let signatures = coefficients
         .iter()
@@ -376,6 +390,7 @@ fn one_of_three() -> (trustees::Item, Zeroizing<Scalar>) {
             signed(key, format!(r#"certs_sig|{{"certs":{all},"coefexps":{}}}"#, list(a))).signature
         })
         .collect();
+
     // A polynomial of degree 0 has the same value for everybody.
     let share = Zeroizing::new(coefficients.iter().map(|a| **a).sum::<Scalar>());
     let verification_keys = keys

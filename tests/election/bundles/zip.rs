@@ -87,11 +87,12 @@ fn length(bytes: &[u8]) -> u16 {
 pub(crate) fn zip(entries: &[Entry]) -> Vec<u8> {
     let mut out = Vec::new();
     let mut directory = Vec::new();
-    let mut places = Vec::new();
+    let mut offsets = Vec::new();
     for entry in entries {
         out.extend_from_slice(&entry.gap);
-        let place = entry.same_place_as.map_or(out.len(), |before| places[before]);
-        places.push(place);
+        let offset = entry.same_place_as.map_or(out.len(), |before| offsets[before]);
+        offsets.push(offset);
+
         if entry.same_place_as.is_none() {
             let name = entry.local_name.as_ref().unwrap_or(&entry.name);
             out.extend_from_slice(b"PK\x03\x04");
@@ -106,6 +107,7 @@ pub(crate) fn zip(entries: &[Entry]) -> Vec<u8> {
             out.extend_from_slice(&entry.local_extra);
             out.extend_from_slice(&entry.packed);
         }
+
         directory.extend_from_slice(b"PK\x01\x02");
         u16s(&mut directory, &[20, entry.needed, entry.flags, entry.method]);
         u32s(
@@ -122,11 +124,12 @@ pub(crate) fn zip(entries: &[Entry]) -> Vec<u8> {
                 0,
             ],
         );
-        u32s(&mut directory, &[entry.attributes, place.try_into().unwrap()]);
+        u32s(&mut directory, &[entry.attributes, offset.try_into().unwrap()]);
         directory.extend_from_slice(&entry.name);
         directory.extend_from_slice(&entry.central_extra);
         directory.extend_from_slice(&entry.comment);
     }
+
     let count = entries.len().try_into().unwrap();
     let start = out.len().try_into().unwrap();
     let size = directory.len().try_into().unwrap();

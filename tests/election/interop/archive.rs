@@ -13,7 +13,7 @@ struct Member {
     end: usize,
 }
 
-/// One event with the payload objects written in front of it, as indices of members.
+/// An event and the member indices of the payload objects that precede it.
 struct Step {
     event: Value,
     objects: Range<usize>,
@@ -29,7 +29,8 @@ fn members(archive: &[u8]) -> Result<Vec<Member>, String> {
         let name = String::from_utf8(name).map_err(|e| e.to_string())?;
         let size = str::from_utf8(&header[124..135]).map_err(|e| e.to_string())?;
         let size = usize::from_str_radix(size, 8).map_err(|e| format!("size of {name}: {e}"))?;
-        // 11 octal digits are below 2^33: the sums do not overflow.
+
+        // The size has 11 octal digits and is below 2^33, so these sums cannot overflow.
         let body = at + 512..at + 512 + size;
         let end = body.start + size.next_multiple_of(512);
         if end > archive.len() {
@@ -43,7 +44,7 @@ fn members(archive: &[u8]) -> Result<Vec<Member>, String> {
 
 fn steps(archive: &[u8], members: &[Member]) -> Result<Vec<Step>, String> {
     let mut steps = Vec::new();
-    let mut first = 1; // behind the header BELENIOS
+    let mut first = 1; // Skip the BELENIOS header.
     for (i, member) in members.iter().enumerate() {
         if member.name.ends_with(".event.json") {
             let event = serde_json::from_slice(&archive[member.body.clone()])
@@ -68,13 +69,13 @@ fn up_to<'a>(archive: &'a [u8], kinds: &[&str]) -> Result<&'a [u8], String> {
         .ok_or_else(|| "no Setup event".to_owned())
 }
 
-/// Header and Setup, without a ballot.
+/// Truncates the archive after its Setup event.
 pub(crate) fn setup_only(archive: &[u8]) -> Result<&[u8], String> {
     up_to(archive, &["Setup"])
 }
 
-/// The ballot box as it stood before it was closed.
-pub(crate) fn open_box(archive: &[u8]) -> Result<&[u8], String> {
+/// Truncates the archive after its last ballot.
+pub(crate) fn up_to_last_ballot(archive: &[u8]) -> Result<&[u8], String> {
     up_to(archive, &["Setup", "Ballot"])
 }
 
@@ -93,7 +94,7 @@ pub(crate) fn ballots(archive: &[u8]) -> Result<Vec<&[u8]>, String> {
     Ok(payloads(archive, "Ballot")?.into_iter().flatten().collect())
 }
 
-/// The objects of the EncryptedTally event, if there is one: the encrypted tally and the sized one.
+/// Returns the encrypted tally and its size summary, if the archive has them.
 pub(crate) fn encrypted_tally(archive: &[u8]) -> Result<Option<Vec<&[u8]>>, String> {
     Ok(payloads(archive, "EncryptedTally")?.pop())
 }
@@ -133,11 +134,13 @@ pub(crate) fn rechain(
         out.extend(body);
         out.resize(out.len().next_multiple_of(512), 0);
     };
+
     let mut parent: Option<String> = None;
     for step in steps(archive, &members)? {
         let event = &members[step.objects.end];
         let mut text =
             str::from_utf8(&archive[event.body.clone()]).map_err(|e| e.to_string())?.to_owned();
+
         let single = step.objects.len() == 1;
         for member in &members[step.objects.clone()] {
             let body = &archive[member.body.clone()];
@@ -150,6 +153,7 @@ pub(crate) fn rechain(
                 text = text.replace(step.event["payload"].as_str().ok_or("no payload")?, &digest);
             }
         }
+
         if let (Some(old), Some(new)) = (step.event["parent"].as_str(), &parent) {
             text = text.replace(old, new);
         }

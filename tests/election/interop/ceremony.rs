@@ -26,7 +26,7 @@ use yepiao::election::parameters::{Election, Parameters, Question};
 use yepiao::election::tally::{PartialDecryption, make_share};
 use yepiao::election::trustees::{Item, Pedersen, SignedMessage, Trustees};
 
-use crate::interop::here;
+use crate::interop::test_path;
 use crate::interop::tool::{Release, Tool, independent_tool_agrees};
 
 fn rng(text: &str) -> ChaCha20Rng {
@@ -58,8 +58,8 @@ fn step(tool: &Tool, folder: &Path, arguments: &[&str], input: &str) -> Result<S
     stock(tool, folder, &[&command[..], arguments].concat(), input)
 }
 
-/// One line of a file or of the tool's output.
-fn line(text: &str) -> String {
+/// Strips the trailing newline.
+fn strip_newline(text: &str) -> String {
     text.strip_suffix('\n').unwrap_or(text).to_owned()
 }
 
@@ -70,7 +70,7 @@ pub(crate) enum Program {
 }
 use Program::{Ours, Stock};
 
-/// A finished ceremony: what is published, and each member's seed and `.dkey`.
+/// A finished ceremony's public joint key, and each member's seed and `.dkey`.
 pub(crate) struct Finished {
     pub(crate) joint: Pedersen,
     pub(crate) members: Vec<(MemberSeed, String)>,
@@ -88,13 +88,13 @@ pub(crate) fn ceremony(
     let n = programs.len();
     let shape = Shape::new(n, threshold).unwrap();
     let at = |name: String| folder.join(name);
-    let read = |name: String| line(&fs::read_to_string(at(name)).unwrap());
+    let read = |name: String| strip_newline(&fs::read_to_string(at(name)).unwrap());
 
     // Step 1. A certificate is named after the digest of its message.
     let mut ids = Vec::new();
     for (index, program) in (1..).zip(programs) {
         let id = match program {
-            Stock => line(
+            Stock => strip_newline(
                 &step(
                     tool,
                     folder,
@@ -115,19 +115,20 @@ pub(crate) fn ceremony(
         };
         ids.push(id);
     }
+
     let certificates: Vec<String> = ids.iter().map(|id| read(format!("{id}.cert"))).collect();
     let seeds: Vec<MemberSeed> =
         ids.iter().map(|id| MemberSeed::parse(&read(format!("{id}.key"))).unwrap()).collect();
     let members: Vec<Member> = seeds.iter().map(Member::new).collect();
     fs::write(at("certs".into()), certificates.join("\n") + "\n").unwrap();
 
-    // Step 2, by both.
+    // Both programs run step 2.
     step(tool, folder, &["2", "--certs", "certs"], "").unwrap();
     let checked = Certificates::read(shape, &certificates).unwrap();
 
     // Step 3.
     let deal = |i: usize| match programs[i] {
-        Stock => line(
+        Stock => strip_newline(
             &step(
                 tool,
                 folder,
@@ -145,7 +146,7 @@ pub(crate) fn ceremony(
     let polynomials: Vec<String> = (0..n).map(deal).collect();
     fs::write(at("polynomials".into()), polynomials.join("\n") + "\n").unwrap();
 
-    // Step 4, by both: the same bytes.
+    // Both programs run step 4 and must produce the same bytes.
     step(tool, folder, &["4", "--certs", "certs", "--polynomials", "polynomials"], "").unwrap();
     let sorted = Polynomials::read(&checked, &polynomials).unwrap();
     let received: Vec<String> = (1..=n).map(|index| sorted.for_member(index).unwrap()).collect();
@@ -155,7 +156,7 @@ pub(crate) fn ceremony(
 
     // Step 5.
     let finish = |i: usize| match programs[i] {
-        Stock => line(
+        Stock => strip_newline(
             &step(
                 tool,
                 folder,
@@ -171,16 +172,17 @@ pub(crate) fn ceremony(
     };
     let finished: Vec<String> = (0..n).map(finish).collect();
 
-    // Step 6, by both: the same bytes.
+    // Both programs run step 6 and must produce the same bytes.
     let input = finished.join("\n") + "\n";
     let theirs =
         step(tool, folder, &["6", "--certs", "certs", "--polynomials", "polynomials"], &input)
             .unwrap();
     let Assembled { joint, shares } = sorted.assemble(&finished).unwrap();
-    assert_eq!(line(&theirs).as_bytes(), to_canonical(&joint).unwrap());
+    assert_eq!(strip_newline(&theirs).as_bytes(), to_canonical(&joint).unwrap());
     for (id, share) in ids.iter().zip(&shares) {
         assert_eq!(read(format!("{id}.dkey")), *share);
     }
+
     let (_, faults) = Trustees::parse(&to_canonical(&[Item::Pedersen(joint.clone())]).unwrap());
     assert_eq!(faults, []);
     Finished { joint, members: seeds.into_iter().zip(shares).collect() }
@@ -189,13 +191,14 @@ pub(crate) fn ceremony(
 /// The numbers of the trustees who decrypt, and the program that each uses.
 type Decrypting<'a> = &'a [(usize, Program)];
 
-/// An election with a Single trustee (owner 1) and the joint key behind it, decrypted by some of
-/// them with either program.
-fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<'_>) {
+/// Runs an election with an individual trustee (number 1) and the joint key. The members in
+/// `decrypting` each use their assigned program.
+fn run_election(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<'_>) {
     let rng = &mut rng("election");
     let single = SingleKey::random(rng);
     let items = [Item::Single(single.public(rng)), Item::Pedersen(finished.joint.clone())];
     let trustees = to_canonical(&items).unwrap();
+
     let question = |text: &str, blank: bool| Question {
         answers: ["同意", "反对", "弃权"].map(str::to_owned).to_vec(),
         blank: blank.then_some(true),
@@ -217,6 +220,7 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
     };
     let json = to_canonical(&parameters).unwrap();
     let election = Election::parse(&json).unwrap();
+
     let mut voters: Vec<_> = [9_873_u64, 12_050, 8_801]
         .into_iter()
         .map(|area| {
@@ -225,6 +229,7 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
         })
         .collect();
     voters.sort_by_key(|(credential, ..)| credential.to_string());
+
     let list = |weight: fn(u64) -> u64| {
         CredentialList::to_json(
             &voters.iter().map(|(point, area, _)| (*point, weight(*area))).collect::<Vec<_>>(),
@@ -235,7 +240,7 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
     let area = list(|area| area);
     let files = PairFiles { election: &json, trustees: &trustees, people: &people, area: &area };
 
-    // The tool takes a folder with a single archive.
+    // Belenios requires each archive to be in its own folder.
     let folders = ["people", "area"].map(|name| folder.join(name));
     let paths = folders.each_ref().map(|folder| {
         fs::create_dir(folder).unwrap();
@@ -244,6 +249,7 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
     let [people, area] = paths.each_ref().map(|path| File::create(path).unwrap());
     let mut pair =
         Pair::create(people, area, Timestamp::new(1_795_375_819).unwrap(), &files).unwrap();
+
     let sealer = Sealer::new(&election);
     for (i, (credential, _, secret)) in voters.iter().enumerate() {
         let election_choice =
@@ -259,6 +265,7 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
     let share =
         tallies.each_ref().map(|tally| make_share(election.phi(), single.secret(), tally, rng));
     pair.share(1, &share[0], &share[1]).unwrap();
+
     for (owner, program) in decrypting {
         let (seed, sealed) = &finished.members[owner - 2];
         let share = match program {
@@ -290,8 +297,10 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
         };
         pair.share(*owner, &share[0], &share[1]).unwrap();
     }
+
     pair.result().unwrap();
     drop(pair);
+
     for path in &paths {
         independent_tool_agrees(path).unwrap();
         let report =
@@ -300,7 +309,7 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
     }
 }
 
-/// The releases whose ceremony is the one of protocol.md.
+/// Returns the installed releases that implement the ceremony in protocol.md.
 pub(crate) fn newer() -> impl Iterator<Item = &'static Tool> {
     let mut tools = Tool::all().iter().filter(|tool| tool.release() == Release::Newer).peekable();
     assert!(tools.peek().is_some(), "there is no belenios-tool 3.1 or later");
@@ -313,8 +322,8 @@ fn our_joint_key_works_in_a_belenios_election() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 2, &[Ours, Ours, Ours]);
-        // Owner 1 is the Single. The stock tool also opens what we sealed.
-        hold(tool, folder.path(), &finished, &[(4, Ours), (2, Stock)]);
+        // Trustee 1 has an individual key. Belenios must also be able to read our encrypted shares.
+        run_election(tool, folder.path(), &finished, &[(4, Ours), (2, Stock)]);
     }
 }
 
@@ -325,10 +334,16 @@ fn yepiao_and_belenios_trustees_complete_one_ceremony() {
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 3, &[Ours, Stock, Ours, Stock]);
         // Each member decrypts with the other program, and one more than the threshold takes part.
-        hold(tool, folder.path(), &finished, &[(2, Stock), (3, Ours), (4, Stock), (5, Ours)]);
+        run_election(
+            tool,
+            folder.path(),
+            &finished,
+            &[(2, Stock), (3, Ours), (4, Stock), (5, Ours)],
+        );
+
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 2, &[Stock, Ours, Stock]);
-        hold(tool, folder.path(), &finished, &[(3, Ours), (4, Ours)]);
+        run_election(tool, folder.path(), &finished, &[(3, Ours), (4, Ours)]);
     }
 }
 
@@ -338,7 +353,7 @@ fn accepts_joint_key_from_belenios() {
     for tool in newer() {
         let folder = tempfile::tempdir().unwrap();
         let finished = ceremony(tool, folder.path(), 2, &[Stock, Stock, Stock]);
-        hold(tool, folder.path(), &finished, &[(2, Ours), (3, Ours), (4, Ours)]);
+        run_election(tool, folder.path(), &finished, &[(2, Ours), (3, Ours), (4, Ours)]);
     }
 }
 
@@ -349,8 +364,9 @@ fn decrypts_shares_from_belenios() {
     for tool in Tool::all() {
         let folder = tempfile::tempdir().unwrap();
         let made = tool
-            .stock_election(&here("election/interop/stock/two-of-three.json"), folder.path())
+            .stock_election(&test_path("election/interop/stock/two-of-three.json"), folder.path())
             .unwrap();
+
         let archive = fs::read(&made.archive).unwrap();
         let trustees =
             Reader::new(archive.as_slice()).find_map(|entry| match entry.content?.payload {
@@ -359,10 +375,11 @@ fn decrypts_shares_from_belenios() {
             });
         let items: Vec<Item> = from_canonical(&trustees.unwrap()).unwrap();
         let [Item::Pedersen(joint)] = items.as_slice() else { panic!("one joint key") };
+
         for owner in 1..=3 {
             let file = |kind: &str| {
                 let path = folder.path().join(format!("two-of-three.keys/{owner}.{kind}"));
-                line(&fs::read_to_string(path).unwrap())
+                strip_newline(&fs::read_to_string(path).unwrap())
             };
             let member = Member::new(&MemberSeed::parse(&file("key")).unwrap());
             let opened = member.open(file("dkey").as_bytes(), joint);
@@ -394,12 +411,14 @@ fn belenios_rejects_swapped_messages() {
             fs::write(folder.path().join("certs"), certificates.join("\n") + "\n").unwrap();
             step(tool, folder.path(), &["2", "--certs", "certs"], "")
         };
+
         step_2(&certificates).unwrap();
         certificates.swap(0, 1);
         assert!(step_2(&certificates).is_err());
         assert!(Certificates::read(shape, &certificates).is_err());
         certificates.swap(0, 1);
-        // The identity and a point of low order as keys.
+
+        // Try the identity and a low-order point as keys.
         for bad in [Point::identity().encode(), Encoding::from_bytes([0; 32])] {
             let (head, tail) =
                 certificates[2].split_at(certificates[2].find("encryption").unwrap() + 15);

@@ -1,4 +1,4 @@
-//! Trustees who made their keys with the stock tool, and then sign and decrypt with ours.
+//! Tests trustees who generate their keys with belenios-tool, then sign and decrypt with Yepiao.
 
 use std::fs::{self, File};
 use std::io::Read as _;
@@ -13,7 +13,7 @@ use crate::interop::ceremony::{Finished, Program, ceremony, newer, stock};
 use crate::interop::tool::{Tool, independent_tool_agrees};
 
 /// Runs `yepiao` in a folder and returns its output.
-fn ours(folder: &Path, arguments: &[&str]) -> String {
+fn run_yepiao(folder: &Path, arguments: &[&str]) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     let output =
         command.current_dir(folder).args(arguments).args(["--lang", "en"]).output().unwrap();
@@ -46,6 +46,7 @@ fn belenios_trustees_sign_and_decrypt_with_yepiao() {
         let public = single(tool, at);
         let joint = String::from_utf8(to_canonical(&Item::Pedersen(joint)).unwrap()).unwrap();
         fs::write(at.join("trustees.json"), format!(r#"[["Single",{public}],{joint}]"#)).unwrap();
+
         fs::write(at.join("passphrase"), "四个互不相干的词\n").unwrap();
         #[cfg(unix)]
         fs::set_permissions(
@@ -54,7 +55,10 @@ fn belenios_trustees_sign_and_decrypt_with_yepiao() {
         )
         .unwrap();
         let trustee = |arguments: &[&str]| {
-            ours(at, &[&["trustee"], arguments, &["--passphrase-file", "passphrase"]].concat());
+            run_yepiao(
+                at,
+                &[&["trustee"], arguments, &["--passphrase-file", "passphrase"]].concat(),
+            );
         };
 
         let import = ["import", "--work-factor", "4", "--key"];
@@ -73,6 +77,7 @@ fn belenios_trustees_sign_and_decrypt_with_yepiao() {
             ];
             trustee(&[&import[..], &[&format!("{owner}.held")], &files].concat());
         }
+
         let poll = [
             "simulate",
             "--voters",
@@ -86,12 +91,17 @@ fn belenios_trustees_sign_and_decrypt_with_yepiao() {
             "--paper",
             "1",
         ];
-        ours(at, &[&poll[..], &["--trustee-list", "trustees.json", "--out", "poll"]].concat());
+        run_yepiao(
+            at,
+            &[&poll[..], &["--trustee-list", "trustees.json", "--out", "poll"]].concat(),
+        );
+
         for owner in 1..=3 {
             let key = format!("{owner}.held");
             let out = format!("{owner}.sig");
             trustee(&["sign", "poll/record.zip", "--not-compared", "--key", &key, "--out", &out]);
         }
+
         let signed = ["--signature", "1.sig", "--signature", "2.sig", "--signature", "3.sig"];
         for owner in 1..=3 {
             let key = format!("{owner}.held");
@@ -101,13 +111,14 @@ fn belenios_trustees_sign_and_decrypt_with_yepiao() {
                     .concat(),
             );
         }
+
         let parts = ["--part", "1.part", "--part", "2.part", "--part", "3.part"];
-        ours(
+        run_yepiao(
             at,
             &[&["record", "add", "poll/record.zip", "--out", "open.zip"][..], &signed, &parts]
                 .concat(),
         );
-        ours(at, &["verify", "open.zip"]);
+        run_yepiao(at, &["verify", "open.zip"]);
 
         let record = Record::open(File::open(at.join("open.zip")).unwrap()).unwrap();
         for name in [files::PEOPLE, files::AREA] {

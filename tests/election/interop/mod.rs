@@ -1,8 +1,8 @@
 //! Tests interoperability with the unmodified `belenios-tool` in both directions.
 //!
-//! `tool.rs` finds the tool and asks it, `archive.rs` cuts and re-chains archives without our own
-//! code, `stock-election` makes whole elections with the stock tool alone from the specifications
-//! in `stock/`. `tests/tools/get-belenios-tool` fetches the tool on an older Debian.
+//! `tool.rs` finds and runs the tool, and `archive.rs` edits archives independently of our library.
+//! The `stock-election` script uses the tool to run the elections specified in `stock/`.
+//! `tests/tools/get-belenios-tool` installs the tool on older Debian releases.
 
 mod archive;
 mod ceremony;
@@ -17,14 +17,13 @@ use tool::{
     Release, StockElection, Tool, independent_tool_accepts_ballot, independent_tool_agrees,
 };
 
-fn here(path: &str) -> PathBuf {
+fn test_path(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(path)
 }
 
-/// Two ballots, a Single trustee and a Pedersen group of 2 of 3, result published; made by the
-/// stock tool.
+/// A finished Belenios election with two ballots, an individual trustee and a 2-of-3 group.
 fn mini() -> PathBuf {
-    here("vectors/archives/mini.bel")
+    test_path("vectors/archives/mini.bel")
 }
 
 fn write(folder: &tempfile::TempDir, name: &str, bytes: &[u8]) -> PathBuf {
@@ -33,8 +32,8 @@ fn write(folder: &tempfile::TempDir, name: &str, bytes: &[u8]) -> PathBuf {
     path
 }
 
-/// The first digit of the first proof's first response, changed to another one. Responses have up
-/// to 76 digits and stay in range.
+/// Changes the first digit of the first proof response. The new digit is 1 or 2, so even a 76-digit
+/// response stays in range.
 fn flip_a_proof(ballot: &[u8]) -> Vec<u8> {
     let mut ballot = ballot.to_vec();
     let key = b"\"response\":\"";
@@ -64,9 +63,10 @@ fn rejects_corrupted_proof_despite_an_intact_chain() {
     })
     .unwrap();
     let path = write(&folder, "flipped.bel", &flipped);
+
     for tool in Tool::all() {
-        // `election verify` may well pass this archive: it drops the outcome of its ballot checks.
-        // This is why each ballot is shown to `verify-ballot`.
+        // `election verify` ignores the results of its ballot checks and may accept this archive,
+        // so run `verify-ballot` on each ballot.
         let refused = tool.verify_ballots_one_by_one(&path).unwrap_err();
         assert!(
             refused.contains("ballot 2 of 2") && refused.contains("InvalidBallot"),
@@ -87,13 +87,14 @@ fn rejects_duplicate_ballot_and_broken_chain() {
     })
     .unwrap();
     let twice = write(&folder, "twice.bel", &twice);
+
     let mut broken = original;
     let at = broken.len() / 2;
     broken[at] ^= 1;
     let broken = write(&folder, "broken.bel", &broken);
+
     for tool in Tool::all() {
-        // Each of the two is a valid ballot on its own: only the recomputed tally finds the
-        // repetition.
+        // Both ballots are valid individually, so only recomputing the tally detects the duplicate.
         tool.verify_ballots_one_by_one(&twice).unwrap();
         let refused = tool.recompute_tally(&twice).unwrap_err();
         assert!(refused.contains("DuplicateBallot"), "{refused}");
@@ -122,7 +123,8 @@ fn verifies_individual_ballots() {
             continue;
         }
         independent_tool_accepts_ballot(&setup, &flip_a_proof(ballot)).unwrap_err();
-        // The tool reads the first line only and would take this one.
+
+        // The tool only reads the first line and would accept this, so our wrapper must reject it.
         let mut line = ballot.to_vec();
         line.push(b'\n');
         independent_tool_accepts_ballot(&setup, &line).unwrap_err();
@@ -151,8 +153,11 @@ fn belenios_elections_pass_both_verifiers() {
     if tools.is_empty() {
         return;
     }
-    let mut specs: Vec<PathBuf> =
-        fs::read_dir(here("election/interop/stock")).unwrap().map(|e| e.unwrap().path()).collect();
+
+    let mut specs: Vec<PathBuf> = fs::read_dir(test_path("election/interop/stock"))
+        .unwrap()
+        .map(|e| e.unwrap().path())
+        .collect();
     specs.sort();
     let by_both = std::env::var("YEPIAO_INTEROP").is_ok_and(|v| v == "all");
     let jobs: Vec<(&Path, &Tool)> = specs
@@ -164,7 +169,8 @@ fn belenios_elections_pass_both_verifiers() {
             makers.into_iter().map(move |tool| (spec.as_path(), tool))
         })
         .collect();
-    let failures = tool::side_by_side(&jobs, |(spec, tool)| {
+
+    let failures = tool::run_in_parallel(&jobs, |(spec, tool)| {
         let folder = tempfile::tempdir().map_err(|e| e.to_string())?;
         tool.stock_election(spec, folder.path())
             .and_then(|made| check_stock_election(&made))
@@ -178,7 +184,7 @@ fn distinguishes_belenios_releases() {
     assert_eq!(Release::of("3.0 (3.0+20250220) [debug]"), Some(Release::Debian13));
     assert_eq!(Release::of("3.3.0 (3.3.0+20260702) [debug]"), Some(Release::Newer));
     assert_eq!(Release::of("3.1"), Some(Release::Newer));
-    // 2.x has no group Ed25519, 4.x another protocol.
+    // Version 2 does not support Ed25519, and version 4 uses a different protocol.
     for other in ["2.5.1", "4.0", "30.1", "3", "", "belenios"] {
         assert_eq!(Release::of(other), None, "{other}");
     }

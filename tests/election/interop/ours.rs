@@ -15,7 +15,7 @@ use zeroize::Zeroizing;
 use crate::interop::tool::{
     StockElection, Tool, independent_tool_accepts_ballot, independent_tool_agrees,
 };
-use crate::interop::{archive, here};
+use crate::interop::{archive, test_path};
 
 fn yepiao(arguments: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_yepiao"))
@@ -48,6 +48,7 @@ pub(crate) fn our_audit_agrees(made: &StockElection) -> Result<(), String> {
     if !report.is_valid() {
         return Err(format!("our audit: {:?}", report.checks));
     }
+
     let expected =
         rows(&serde_json::from_str::<serde_json::Value>(&made.result).unwrap()["result"]);
     let whole = matches!(report.stage, Stage::Result | Stage::Decrypting);
@@ -60,7 +61,7 @@ pub(crate) fn our_audit_agrees(made: &StockElection) -> Result<(), String> {
 
 #[test]
 #[ignore = "needs belenios-tool"]
-fn simulated_elections_pass_the_independent_tool() {
+fn belenios_accepts_simulated_elections() {
     for (voters, candidates, seats, matters, trustees) in [
         ("12", "9", "5", "3", "3-of-3"),
         ("3", "0", "0", "2", "1-of-1"),
@@ -82,6 +83,7 @@ fn simulated_elections_pass_the_independent_tool() {
             &[&["simulate", "--trustees", trustees, "--out", out], plan.as_slice()].concat(),
         );
         assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));
+
         let expected: serde_json::Value =
             serde_json::from_slice(&fs::read(folder.path().join("expected.json")).unwrap())
                 .unwrap();
@@ -91,6 +93,7 @@ fn simulated_elections_pass_the_independent_tool() {
             let report = report(&path);
             assert!(report.is_valid(), "{:?}", report.checks);
             assert_eq!(report.totals, Some(Totals::Published(rows(&expected[name]))));
+
             let bytes = fs::read(&path).unwrap();
             let published: serde_json::Value =
                 serde_json::from_slice(archive::result(&bytes).unwrap().unwrap()).unwrap();
@@ -101,8 +104,9 @@ fn simulated_elections_pass_the_independent_tool() {
 
 #[test]
 #[ignore = "needs belenios-tool"]
-fn the_archives_of_a_choice_pass_the_independent_tool() {
-    let record = Record::open(fs::File::open(here("vectors/record-choice.zip")).unwrap()).unwrap();
+fn belenios_accepts_archives_of_a_multiple_choice_poll() {
+    let record =
+        Record::open(fs::File::open(test_path("vectors/record-choice.zip")).unwrap()).unwrap();
     let folder = tempfile::tempdir().unwrap();
     for name in [files::PEOPLE, files::AREA] {
         let mut bytes = Vec::new();
@@ -129,8 +133,12 @@ fn belenios_accepts_ballots_from_yepiao() {
     for (name, tool) in names.iter().zip(Tool::all().iter().cycle()) {
         let folder = tempfile::tempdir().unwrap();
         let made = tool
-            .stock_election(&here(&format!("election/interop/stock/{name}.json")), folder.path())
+            .stock_election(
+                &test_path(&format!("election/interop/stock/{name}.json")),
+                folder.path(),
+            )
             .unwrap();
+
         let lines = |file: &str| -> Vec<serde_json::Value> {
             let text =
                 fs::read_to_string(folder.path().join(format!("{name}.{file}.jsonl"))).unwrap();
@@ -144,6 +152,7 @@ fn belenios_accepts_ballots_from_yepiao() {
             let voter = usize::try_from(vote["voter"].as_u64().unwrap()).unwrap();
             fs::write(file("credential"), voters[voter]["credential"].as_str().unwrap()).unwrap();
             fs::write(file("choices"), vote["choices"].to_string()).unwrap();
+
             let election = made.archive.to_str().unwrap();
             let credential = file("credential");
             let choices = file("choices");
@@ -157,6 +166,7 @@ fn belenios_accepts_ballots_from_yepiao() {
             );
             assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));
             independent_tool_accepts_ballot(&made.archive, &fs::read(&out).unwrap()).unwrap();
+
             let check =
                 yepiao(&["ballot", "check", "--election", election, "--hints", &hints, &out]);
             assert!(
@@ -174,7 +184,7 @@ fn belenios_accepts_ballots_from_yepiao() {
 #[ignore = "needs belenios-tool"]
 fn belenios_accepts_ballots_from_the_web_app() {
     let file: serde_json::Value = serde_json::from_str(
-        &fs::read_to_string(here("vectors/ballots-by-typescript.json")).unwrap(),
+        &fs::read_to_string(test_path("vectors/ballots-by-typescript.json")).unwrap(),
     )
     .unwrap();
     let key: Scalar = file["election_private_key"].as_str().unwrap().parse().unwrap();
@@ -182,6 +192,7 @@ fn belenios_accepts_ballots_from_the_web_app() {
     let trustees = to_canonical(&vec![trustee]).unwrap();
     let sealed = file["ballots"].as_array().unwrap();
     assert!(sealed.len() > 5);
+
     for sealed in sealed {
         let text = |name: &str| sealed[name].as_str().unwrap();
         let ballot: serde_json::Value = serde_json::from_str(text("ballot")).unwrap();
@@ -189,6 +200,7 @@ fn belenios_accepts_ballots_from_the_web_app() {
             to_canonical(&vec![ballot["credential"].as_str().unwrap().to_owned()]).unwrap();
         let election = text("election").as_bytes();
         let setup = SetupFiles { election, trustees: &trustees, credentials: &credentials };
+
         let folder = tempfile::tempdir().unwrap();
         let archive = folder.path().join("setup.bel");
         let made = Writer::create(Vec::new(), Timestamp::new(1_795_375_819).unwrap(), setup)

@@ -1,7 +1,7 @@
 //! Finds and runs the unmodified `belenios-tool`, and shortens its error output.
 //!
-//! Environment: `BELENIOS_TOOL_30` and `BELENIOS_TOOL_33` name the programs, else `belenios-tool`
-//! on the PATH is taken for the release it says it is.
+//! Set `BELENIOS_TOOL_30` and `BELENIOS_TOOL_33` to the executables. Otherwise, `belenios-tool` is
+//! looked up on the PATH and identified by its version.
 
 use std::ffi::OsStr;
 use std::fmt;
@@ -52,11 +52,11 @@ pub(crate) struct Tool {
     release: Release,
 }
 
-/// An election made by `stock-election`, in the files described at its head.
+/// An election created by the `stock-election` script, whose header describes the files.
 pub(crate) struct StockElection {
     pub(crate) archive: PathBuf,
-    /// The outcome worked out from choices and weights, in the tool's text form, also where the
-    /// election stopped earlier.
+    /// The expected result in Belenios format, computed from the choices and weights. It is set
+    /// even for an unfinished election.
     pub(crate) result: String,
 }
 
@@ -94,11 +94,12 @@ impl Tool {
                 program.display()
             );
         }
+
         let program = named.map(PathBuf::from).or_else(|| on_the_path(release));
         program.map(|program| Self { program, release })
     }
 
-    /// Every release that is installed, looked for once per process. There may be none.
+    /// Returns the installed releases, if any. The search runs once per process.
     pub(crate) fn installed() -> &'static [Self] {
         static TOOLS: OnceLock<Vec<Tool>> = OnceLock::new();
         TOOLS.get_or_init(|| {
@@ -123,15 +124,15 @@ impl Tool {
     }
 
     /// Runs the tool and returns its standard output or its error message.
-    fn ask<A: AsRef<OsStr>>(&self, arguments: &[A]) -> Result<Vec<u8>, String> {
+    fn invoke<A: AsRef<OsStr>>(&self, arguments: &[A]) -> Result<Vec<u8>, String> {
         run(self.command().args(arguments)).map_err(|e| format!("{}: {e}", self.release))
     }
 
-    /// `election verify`. It sees the chain, the setup, the decryptions and the result, but not
-    /// every bad ballot.
+    /// Runs `election verify`, which checks the chain, setup, decryptions and result, but misses
+    /// some invalid ballots.
     pub(crate) fn verify(&self, archive: &Path) -> Result<(), String> {
         let folder = folder_of(&read(archive)?)?;
-        self.ask(&[
+        self.invoke(&[
             OsStr::new("election"),
             OsStr::new("verify"),
             OsStr::new("--dir"),
@@ -140,10 +141,9 @@ impl Tool {
         .map(drop)
     }
 
-    /// `verify-ballot` of one ballot against the setup of this archive, which may go on to any
-    /// stage.
+    /// Runs `verify-ballot` against this archive's setup. The archive may be at any stage.
     pub(crate) fn verify_ballot(&self, archive: &Path, ballot: &[u8]) -> Result<(), String> {
-        // In an archive that has the ballot already it would be refused as a duplicate.
+        // Use only the setup, or a ballot already in the archive would be rejected as a duplicate.
         let folder = folder_of(archive::setup_only(&read(archive)?)?)?;
         self.verify_ballot_in(folder.path(), "ballot.json", ballot)
     }
@@ -153,11 +153,12 @@ impl Tool {
         if ballot.contains(&b'\n') {
             return Err("a line break in the ballot".to_owned());
         }
+
         let file = folder.join(name);
         fs::write(&file, ballot).map_err(|e| e.to_string())?;
         let dir = folder.as_os_str();
         let file = file.as_os_str();
-        self.ask(&[
+        self.invoke(&[
             OsStr::new("election"),
             OsStr::new("verify-ballot"),
             OsStr::new("--dir"),
@@ -168,32 +169,32 @@ impl Tool {
         .map(drop)
     }
 
-    /// `verify-ballot` of every ballot of the archive against its setup alone; tells how many there
-    /// are. One call takes 30 ms, with 2400 credentials 150 ms (it reads the whole setup each
-    /// time), and they run side by side.
+    /// Runs `verify-ballot` on every ballot and returns their number. The calls run in parallel
+    /// because each rereads the setup, taking 30 ms (150 ms with 2,400 credentials).
     pub(crate) fn verify_ballots_one_by_one(&self, archive: &Path) -> Result<usize, String> {
         let bytes = read(archive)?;
         let ballots: Vec<(usize, &[u8])> =
             archive::ballots(&bytes)?.into_iter().enumerate().collect();
         let folder = folder_of(archive::setup_only(&bytes)?)?;
-        let failures = side_by_side(&ballots, |(i, ballot)| {
+
+        let failures = run_in_parallel(&ballots, |(i, ballot)| {
             self.verify_ballot_in(folder.path(), &format!("ballot{i}.json"), ballot)
                 .map_err(|e| format!("ballot {} of {}: {e}", i + 1, ballots.len()))
         });
         if failures.is_empty() { Ok(ballots.len()) } else { Err(failures.join("\n")) }
     }
 
-    /// `compute-encrypted-tally` over the ballots alone, compared with the archive's own: finds
-    /// ballots cast twice at every stage, a forged tally also with 3.0, and wrong totals, which no
-    /// release compares by itself.
+    /// Runs `compute-encrypted-tally` and compares the output with the archive's tally. This
+    /// detects duplicate ballots at any stage, forged tallies even with 3.0, and wrong totals,
+    /// which no release checks itself.
     pub(crate) fn recompute_tally(&self, archive: &Path) -> Result<(), String> {
         let bytes = read(archive)?;
-        let folder = folder_of(archive::open_box(&bytes)?)?;
+        let folder = folder_of(archive::up_to_last_ballot(&bytes)?)?;
         let command = ["election", "compute-encrypted-tally", "--dir"].map(OsStr::new);
-        let told = self.ask(&[&command[..], &[folder.path().as_os_str()]].concat())?;
-        let told: Vec<&[u8]> = told.trim_ascii_end().split(|b| *b == b'\n').collect();
+        let recomputed = self.invoke(&[&command[..], &[folder.path().as_os_str()]].concat())?;
+        let recomputed: Vec<&[u8]> = recomputed.trim_ascii_end().split(|b| *b == b'\n').collect();
         match archive::encrypted_tally(&bytes)? {
-            Some(ours) if ours != told => {
+            Some(ours) if ours != recomputed => {
                 Err(format!("{}: another encrypted tally or other totals", self.release))
             }
             _ => Ok(()),
@@ -207,11 +208,12 @@ impl Tool {
         self.recompute_tally(archive)
     }
 
-    /// Makes an election by `stock-election` in this folder. Needs bash and jq.
+    /// Runs the `stock-election` script in the given folder. Requires bash and jq.
     pub(crate) fn stock_election(&self, spec: &Path, out: &Path) -> Result<StockElection, String> {
         let script =
             Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/election/interop/stock-election");
         run(make_command(&script).arg(&self.program).arg(out).arg(spec))?;
+
         let name =
             spec.file_stem().and_then(OsStr::to_str).ok_or("a specification without a name")?;
         let result = fs::read_to_string(out.join(format!("{name}.result.json")))
@@ -227,7 +229,7 @@ fn read(archive: &Path) -> Result<Vec<u8>, String> {
     fs::read(archive).map_err(|e| format!("{}: {e}", archive.display()))
 }
 
-/// The tool takes a folder with a single `.bel`, whatever its name.
+/// Copies an archive to its own folder, because the tool expects exactly one `.bel` file.
 fn folder_of(archive: &[u8]) -> Result<tempfile::TempDir, String> {
     let folder = tempfile::tempdir().map_err(|e| e.to_string())?;
     fs::write(folder.path().join("archive.bel"), archive).map_err(|e| e.to_string())?;
@@ -239,28 +241,29 @@ fn run(command: &mut Command) -> Result<Vec<u8>, String> {
     if out.status.success() {
         return Ok(out.stdout);
     }
-    // Its progress is on stderr too, and it wraps its messages and repeats the whole ballot in
-    // them.
-    let said = String::from_utf8_lossy(&out.stderr);
-    let said: Vec<&str> = said
+
+    // Remove the progress messages, line wrapping and ballot dump from the error output.
+    let stderr = String::from_utf8_lossy(&out.stderr);
+    let stderr: Vec<&str> = stderr
         .lines()
         .filter(|line| !line.starts_with("I: "))
         .flat_map(str::split_whitespace)
         .collect();
-    let said = said.join(" ");
+    let stderr = stderr.join(" ");
     let short: String =
-        said.split("{\"election_uuid\"").next().unwrap_or_default().chars().take(600).collect();
+        stderr.split("{\"election_uuid\"").next().unwrap_or_default().chars().take(600).collect();
     Err(format!("{}: {}", out.status, short.trim_end()))
 }
 
 /// Processes the items in parallel, and reports failures in their original order.
-pub(crate) fn side_by_side<T: Sync + Copy>(
+pub(crate) fn run_in_parallel<T: Sync + Copy>(
     items: &[T],
     work: impl Fn(T) -> Result<(), String> + Sync,
 ) -> Vec<String> {
     let next = AtomicUsize::new(0);
     let failures = Mutex::new(Vec::new());
     let threads = std::thread::available_parallelism().map_or(1, usize::from).min(items.len());
+
     std::thread::scope(|scope| {
         for _ in 0..threads {
             scope.spawn(|| {
@@ -274,6 +277,7 @@ pub(crate) fn side_by_side<T: Sync + Copy>(
             });
         }
     });
+
     let mut failures = failures.into_inner().unwrap();
     failures.sort();
     failures.into_iter().map(|(_, e)| e).collect()

@@ -2,7 +2,7 @@
 
 use crate::tampered::forge::{self, Plan, Voting};
 use crate::tampered::world::{Kind, World};
-use crate::tampered::{Case, Wrong, judge, refused};
+use crate::tampered::{Case, Tamper, refused, run_cases};
 use chacha20::ChaCha20Rng;
 use yepiao::crypto::elgamal::Ciphertext;
 use yepiao::crypto::group::{Point, Scalar};
@@ -11,7 +11,7 @@ use yepiao::election::ballot::Ballot;
 use yepiao::election::parameters::Parameters;
 
 /// Remakes the third ballot with a modified first answer and a valid signature.
-fn planned(w: &mut World, change: fn(&mut Plan)) {
+fn edit_plan(w: &mut World, change: fn(&mut Plan)) {
     let plain = w.votes[2].1.clone();
     let ballot = w.as_voter(2, |voting, params, rng| {
         let mut plans: Vec<Plan> =
@@ -23,8 +23,8 @@ fn planned(w: &mut World, change: fn(&mut Plan)) {
     w.ballots[2] = forge::bytes(&ballot);
 }
 
-/// The third ballot, changed and signed again by its voter.
-fn resigned(
+/// Modifies the third ballot and re-signs it with its voter's key.
+fn edit_and_sign(
     w: &mut World,
     change: impl FnOnce(&mut Ballot, &Voting<'_>, &Parameters, &mut ChaCha20Rng),
 ) {
@@ -37,26 +37,28 @@ fn resigned(
 }
 
 /// Changes the third ballot without signing it again.
-fn changed(w: &mut World, change: impl FnOnce(&mut Ballot)) {
+fn edit_unsigned(w: &mut World, change: impl FnOnce(&mut Ballot)) {
     let mut ballot: Ballot = serde_json::from_slice(&w.ballots[2]).unwrap();
     change(&mut ballot);
     w.ballots[2] = forge::bytes(&ballot);
 }
 
 /// Substitutes a ballot from another election with the same credentials.
-fn elsewhere(w: &mut World, change: fn(&mut World)) {
+fn use_other_election(w: &mut World, change: fn(&mut World)) {
     let own = w.election.clone();
     let uuid = w.params.uuid.clone();
+
     change(w);
     w.election = yepiao::election::json::to_canonical(&w.params).unwrap();
     let plain = w.votes[2].1.clone();
     w.ballots[2] = forge::bytes(&w.ballot(2, &plain));
+
     w.election = own;
     w.params.uuid = uuid;
     w.params.name = "湖光小区".into();
 }
 
-fn text(w: &mut World, from: &str, to: &str) {
+fn replace_text(w: &mut World, from: &str, to: &str) {
     let before = String::from_utf8(w.ballots[2].clone()).unwrap();
     assert!(before.contains(from));
     w.ballots[2] = before.replacen(from, to, 1).into_bytes();
@@ -66,9 +68,9 @@ fn voter_case(
     name: &'static str,
     kind: Kind,
     change: fn(&mut World),
-    culprit: &'static str,
+    expected_message: &'static str,
 ) -> Case {
-    refused(name, kind, Wrong::Ballots(change), Check::Ballots, culprit)
+    refused(name, kind, Tamper::Ballots(change), Check::Ballots, expected_message)
 }
 
 const INDIVIDUAL: &str = "event 3: ballot: answers[0].individual_proofs[1]: the proof is false";
@@ -79,161 +81,216 @@ const COUNT: &str = "event 3: ballot: answers[0]: a proof is missing";
 #[test]
 fn rejects_votes_outside_the_allowed_range() {
     use Kind::{Blank, Heavy, Plain};
-    judge(&[
-        voter_case("b_vote_10", Plain, |w| planned(w, |p| p.plain = vec![0, 10, 0]), INDIVIDUAL),
+    run_cases(&[
+        voter_case("b_vote_10", Plain, |w| edit_plan(w, |p| p.plain = vec![0, 10, 0]), INDIVIDUAL),
         voter_case(
             "b_vote_minus_1",
             Plain,
-            |w| planned(w, |p| p.plain = vec![1, -1, 1]),
+            |w| edit_plan(w, |p| p.plain = vec![1, -1, 1]),
             INDIVIDUAL,
         ),
         voter_case(
             "b_vote_2_and_minus_1_so_that_the_sum_fits",
             Plain,
-            |w| planned(w, |p| p.plain = vec![2, -1, 0]),
+            |w| edit_plan(w, |p| p.plain = vec![2, -1, 0]),
             "answers[0].individual_proofs[0]",
         ),
         voter_case(
             "b_vote_2_proved_for_0_and_2",
             Plain,
-            |w| planned(w, |p| (p.plain, p.individual) = (vec![0, 2, 0], vec![0, 2])),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![0, 2, 0];
+                    p.individual = vec![0, 2];
+                })
+            },
             "event 3: ballot: answers[0].individual_proofs[0]: the proof is false",
         ),
         voter_case(
             "b_vote_2_proved_for_1_and_2",
             Plain,
-            |w| planned(w, |p| (p.plain, p.individual) = (vec![1, 2, 1], vec![1, 2])),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![1, 2, 1];
+                    p.individual = vec![1, 2];
+                })
+            },
             "answers[0].individual_proofs[",
         ),
         voter_case(
             "b_individual_with_branches_0_1_2",
             Plain,
-            |w| planned(w, |p| (p.plain, p.individual) = (vec![0, 2, 0], vec![0, 1, 2])),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![0, 2, 0];
+                    p.individual = vec![0, 1, 2];
+                })
+            },
             COUNT,
         ),
         voter_case(
             "b_individual_with_one_branch",
             Plain,
-            |w| planned(w, |p| p.individual = vec![1]),
+            |w| edit_plan(w, |p| p.individual = vec![1]),
             COUNT,
         ),
-        voter_case("b_overvote", Plain, |w| planned(w, |p| p.plain = vec![1, 1, 1]), OVERALL),
+        voter_case("b_overvote", Plain, |w| edit_plan(w, |p| p.plain = vec![1, 1, 1]), OVERALL),
         voter_case(
             "b_overvote_proved_for_max_plus_1",
             Plain,
-            |w| planned(w, |p| (p.plain, p.overall) = (vec![1, 1, 1], vec![2, 3])),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![1, 1, 1];
+                    p.overall = vec![2, 3];
+                })
+            },
             OVERALL,
         ),
         voter_case(
             "b_overvote_with_one_branch_more",
             Plain,
-            |w| planned(w, |p| (p.plain, p.overall) = (vec![1, 1, 1], vec![1, 2, 3])),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![1, 1, 1];
+                    p.overall = vec![1, 2, 3];
+                })
+            },
             COUNT,
         ),
         voter_case(
             "b_overall_with_one_branch_less",
             Plain,
-            |w| planned(w, |p| p.overall = vec![1]),
+            |w| edit_plan(w, |p| p.overall = vec![1]),
             COUNT,
         ),
-        voter_case("b_undervote", Plain, |w| planned(w, |p| p.plain = vec![0, 0, 0]), OVERALL),
+        voter_case("b_undervote", Plain, |w| edit_plan(w, |p| p.plain = vec![0, 0, 0]), OVERALL),
         voter_case(
             "b_undervote_proved_for_0",
             Plain,
-            |w| planned(w, |p| (p.plain, p.overall) = (vec![0; 3], vec![0, 1])),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![0; 3];
+                    p.overall = vec![0, 1];
+                })
+            },
             OVERALL,
         ),
-        voter_case("b_min_0_overvote", Heavy, |w| planned(w, |p| p.plain = vec![1, 1, 1]), OVERALL),
+        voter_case(
+            "b_min_0_overvote",
+            Heavy,
+            |w| edit_plan(w, |p| p.plain = vec![1, 1, 1]),
+            OVERALL,
+        ),
         voter_case(
             "b_blank_and_chosen",
             Blank,
-            |w| planned(w, |p| p.plain = vec![1, 0, 1, 0]),
+            |w| edit_plan(w, |p| p.plain = vec![1, 0, 1, 0]),
             BLANK,
         ),
         voter_case(
             "b_blank_2",
             Blank,
-            |w| planned(w, |p| p.plain = vec![2, 0, 0, 0]),
+            |w| edit_plan(w, |p| p.plain = vec![2, 0, 0, 0]),
             "answers[0].individual_proofs[0]",
         ),
         voter_case(
             "b_blank_minus_1",
             Blank,
-            |w| planned(w, |p| p.plain = vec![-1, 1, 1, 0]),
+            |w| edit_plan(w, |p| p.plain = vec![-1, 1, 1, 0]),
             "answers[0].individual_proofs[0]",
         ),
         voter_case(
             "b_not_blank_nothing_chosen",
             Blank,
-            |w| planned(w, |p| p.plain = vec![0; 4]),
+            |w| edit_plan(w, |p| p.plain = vec![0; 4]),
             OVERALL,
         ),
         voter_case(
             "b_blank_overvote",
             Blank,
-            |w| planned(w, |p| p.plain = vec![0, 1, 1, 1]),
+            |w| edit_plan(w, |p| p.plain = vec![0, 1, 1, 1]),
             OVERALL,
         ),
         voter_case(
             "b_blank_overvote_proved_for_max_plus_1",
             Blank,
-            |w| planned(w, |p| (p.plain, p.overall) = (vec![0, 1, 1, 1], vec![2, 3])),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![0, 1, 1, 1];
+                    p.overall = vec![2, 3];
+                })
+            },
             OVERALL,
         ),
         voter_case(
             "b_blank_question_answered_without_blank",
             Blank,
-            |w| planned(w, |p| (p.plain, p.blank) = (vec![1, 0, 0], false)),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![1, 0, 0];
+                    p.blank = false;
+                })
+            },
             "event 3: ballot: answers[0].choices: 3 instead of 4",
         ),
         voter_case(
             "b_blank_question_proved_without_blank",
             Blank,
-            |w| planned(w, |p| (p.overall, p.blank) = (vec![0, 1, 2], false)),
+            |w| {
+                edit_plan(w, |p| {
+                    p.overall = vec![0, 1, 2];
+                    p.blank = false;
+                })
+            },
             COUNT,
         ),
         voter_case(
             "b_question_without_blank_answered_with",
             Plain,
-            |w| planned(w, |p| (p.plain, p.blank) = (vec![1, 0, 0, 0], true)),
+            |w| {
+                edit_plan(w, |p| {
+                    p.plain = vec![1, 0, 0, 0];
+                    p.blank = true;
+                })
+            },
             "event 3: ballot: answers[0].choices: 4 instead of 3",
         ),
         voter_case(
             "b_one_answer_more",
             Plain,
-            |w| planned(w, |p| p.plain.push(0)),
+            |w| edit_plan(w, |p| p.plain.push(0)),
             "answers[0].choices: 4 instead of 3",
         ),
         voter_case(
             "b_one_answer_less",
             Plain,
-            |w| planned(w, |p| p.plain = vec![1, 0]),
+            |w| edit_plan(w, |p| p.plain = vec![1, 0]),
             "answers[0].choices: 2 instead of 3",
         ),
     ]);
 }
 
 #[test]
-fn proofs_and_parts_in_the_wrong_place_are_refused() {
+fn rejects_misplaced_or_missing_proofs_and_answers() {
     use Kind::{Blank, Plain};
-    judge(&[
+    run_cases(&[
         voter_case(
             "b_individual_proofs_of_two_choices_swapped",
             Plain,
-            |w| resigned(w, |b, _, _, _| b.answers[0].individual_proofs.swap(0, 1)),
+            |w| edit_and_sign(w, |b, _, _, _| b.answers[0].individual_proofs.swap(0, 1)),
             "answers[0].individual_proofs[0]",
         ),
         voter_case(
             "b_branches_0_and_1_swapped",
             Plain,
-            |w| resigned(w, |b, _, _, _| b.answers[0].individual_proofs[1].swap(0, 1)),
+            |w| edit_and_sign(w, |b, _, _, _| b.answers[0].individual_proofs[1].swap(0, 1)),
             INDIVIDUAL,
         ),
         voter_case(
             "b_choices_swapped_with_their_proofs",
             Plain,
             |w| {
-                resigned(w, |b, _, _, _| {
+                edit_and_sign(w, |b, _, _, _| {
                     b.answers[0].choices.swap(0, 1);
                     b.answers[0].individual_proofs.swap(0, 1);
                 })
@@ -243,44 +300,44 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
         voter_case(
             "b_answers_swapped",
             Plain,
-            |w| resigned(w, |b, _, _, _| b.answers.swap(0, 1)),
+            |w| edit_and_sign(w, |b, _, _, _| b.answers.swap(0, 1)),
             "ballot: answers[0]",
         ),
         voter_case(
             "b_answer_missing",
             Plain,
-            |w| resigned(w, |b, _, _, _| drop(b.answers.pop())),
+            |w| edit_and_sign(w, |b, _, _, _| drop(b.answers.pop())),
             "answers: 1 instead of 2",
         ),
         voter_case(
             "b_answer_extra",
             Plain,
-            |w| resigned(w, |b, _, _, _| b.answers.push(b.answers[1].clone())),
+            |w| edit_and_sign(w, |b, _, _, _| b.answers.push(b.answers[1].clone())),
             "answers: 3 instead of 2",
         ),
         voter_case(
             "b_proof_missing",
             Plain,
-            |w| resigned(w, |b, _, _, _| drop(b.answers[0].individual_proofs.pop())),
+            |w| edit_and_sign(w, |b, _, _, _| drop(b.answers[0].individual_proofs.pop())),
             COUNT,
         ),
         voter_case(
             "b_proof_empty",
             Plain,
-            |w| resigned(w, |b, _, _, _| b.answers[0].overall_proof.clear()),
+            |w| edit_and_sign(w, |b, _, _, _| b.answers[0].overall_proof.clear()),
             COUNT,
         ),
         voter_case(
             "b_blank_proof_missing",
             Blank,
-            |w| resigned(w, |b, _, _, _| b.answers[0].blank_proof = None),
+            |w| edit_and_sign(w, |b, _, _, _| b.answers[0].blank_proof = None),
             COUNT,
         ),
         voter_case(
             "b_blank_proof_extra",
             Plain,
             |w| {
-                resigned(w, |b, _, _, _| {
+                edit_and_sign(w, |b, _, _, _| {
                     b.answers[0].blank_proof = Some(b.answers[0].overall_proof.clone())
                 })
             },
@@ -290,7 +347,7 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             "b_blank_proof_with_three_branches",
             Blank,
             |w| {
-                resigned(w, |b, _, _, _| {
+                edit_and_sign(w, |b, _, _, _| {
                     let more = b.answers[0].overall_proof[0];
                     b.answers[0].blank_proof.as_mut().unwrap().push(more);
                 })
@@ -301,7 +358,7 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             "b_overall_proof_in_place_of_blank_proof",
             Blank,
             |w| {
-                resigned(w, |b, _, _, _| {
+                edit_and_sign(w, |b, _, _, _| {
                     b.answers[0].blank_proof = Some(b.answers[0].overall_proof[..2].to_vec())
                 })
             },
@@ -312,7 +369,7 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             Plain,
             |w| {
                 let other: Ballot = serde_json::from_slice(&w.ballots[1]).unwrap();
-                resigned(w, |b, _, _, _| {
+                edit_and_sign(w, |b, _, _, _| {
                     b.answers[0].individual_proofs[1] =
                         other.answers[0].individual_proofs[1].clone()
                 });
@@ -324,7 +381,7 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             Plain,
             |w| {
                 let other: Ballot = serde_json::from_slice(&w.ballots[1]).unwrap();
-                resigned(w, |b, _, _, _| b.answers = other.answers);
+                edit_and_sign(w, |b, _, _, _| b.answers = other.answers);
             },
             "answers[0].individual_proofs[0]",
         ),
@@ -332,10 +389,10 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             "b_ciphertexts_of_another_voter_plus_known",
             Plain,
             |w| {
-                // Copying what another chose without knowing it: the ciphertexts rerandomised,
-                // proofs guessed.
+                // Try to copy another voter's unknown choice by rerandomising their ciphertexts
+                // without valid proofs.
                 let other: Ballot = serde_json::from_slice(&w.ballots[1]).unwrap();
-                resigned(w, |b, voting, _, rng| {
+                edit_and_sign(w, |b, voting, _, rng| {
                     for (own, theirs) in
                         b.answers[0].choices.iter_mut().zip(&other.answers[0].choices)
                     {
@@ -365,7 +422,7 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             "b_alpha_identity",
             Plain,
             |w| {
-                resigned(w, |b, voting, params, rng| {
+                edit_and_sign(w, |b, voting, params, rng| {
                     let sealed = |m| {
                         let r = Scalar::ZERO;
                         let c = Ciphertext {
@@ -384,7 +441,7 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             "b_challenges_all_0",
             Plain,
             |w| {
-                resigned(w, |b, _, _, _| {
+                edit_and_sign(w, |b, _, _, _| {
                     b.answers[0].overall_proof.iter_mut().for_each(|p| p.challenge = Scalar::ZERO)
                 })
             },
@@ -394,10 +451,10 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             "b_sum_of_challenges_kept",
             Plain,
             |w| {
-                resigned(w, |b, _, _, _| {
+                edit_and_sign(w, |b, _, _, _| {
                     let p = &mut b.answers[0].overall_proof;
-                    (p[0].challenge, p[1].challenge) =
-                        (p[0].challenge + Scalar::ONE, p[1].challenge - Scalar::ONE);
+                    p[0].challenge = p[0].challenge + Scalar::ONE;
+                    p[1].challenge = p[1].challenge - Scalar::ONE;
                 })
             },
             OVERALL,
@@ -406,7 +463,7 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
 }
 
 #[test]
-fn ballots_of_others_and_changed_ballots_are_refused() {
+fn rejects_foreign_modified_and_duplicate_ballots() {
     use Kind::{Mixed, Plain};
     let unlisted = |w: &mut World| {
         w.voters[2].secret = Scalar::from(77);
@@ -414,17 +471,17 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
         let plain = w.votes[2].1.clone();
         w.ballots[2] = forge::bytes(&w.ballot(2, &plain));
     };
-    judge(&[
+    run_cases(&[
         voter_case(
             "b_of_another_uuid",
             Plain,
-            |w| elsewhere(w, |w| w.params.uuid = "o3JHbEwRLoXJh2".into()),
+            |w| use_other_election(w, |w| w.params.uuid = "o3JHbEwRLoXJh2".into()),
             "event 3: ballot: election_uuid",
         ),
         voter_case(
             "b_of_another_election_with_this_uuid",
             Plain,
-            |w| elsewhere(w, |w| w.params.name = "别的".into()),
+            |w| use_other_election(w, |w| w.params.name = "别的".into()),
             "event 3: ballot: election_hash",
         ),
         voter_case(
@@ -432,20 +489,20 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
             Mixed,
             |w| {
                 w.voters[2].secret = w.voters[1].secret;
-                resigned(w, |_, _, _, _| {});
+                edit_and_sign(w, |_, _, _, _| {});
             },
             "event 3: ballot: signature: not by the credential",
         ),
         voter_case(
             "b_signature_hash_of_another",
             Plain,
-            |w| changed(w, |b| b.signature.hash.replace_range(0..2, "AA")),
+            |w| edit_unsigned(w, |b| b.signature.hash.replace_range(0..2, "AA")),
             "event 3: ballot: signature.hash",
         ),
         voter_case(
             "b_signature_proof_changed",
             Plain,
-            |w| changed(w, |b| b.signature.proof.response = Scalar::ONE),
+            |w| edit_unsigned(w, |b| b.signature.proof.response = Scalar::ONE),
             "event 3: ballot: signature",
         ),
         voter_case(
@@ -453,7 +510,7 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
             Plain,
             |w| {
                 let other = w.voters[1].point;
-                changed(w, |b| b.credential = other);
+                edit_unsigned(w, |b| b.credential = other);
             },
             "event 3: ballot: signature",
         ),
@@ -471,36 +528,41 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
         refused(
             "b_not_listed",
             Plain,
-            Wrong::Ballots(unlisted),
+            Tamper::Ballots(unlisted),
             Check::BallotCredentials,
             "event 3: ballot: credential",
         ),
         refused(
             "b_copy_at_the_end",
             Plain,
-            Wrong::Ballots(|w| w.ballots.push(w.ballots[1].clone())),
+            Tamper::Ballots(|w| w.ballots.push(w.ballots[1].clone())),
             Check::BallotCopies,
             "event 5: ballot: the same bytes as event 2",
         ),
         refused(
             "b_copy_of_the_first_after_the_re_vote",
             Plain,
-            Wrong::Ballots(|w| w.ballots.push(w.ballots[0].clone())),
+            Tamper::Ballots(|w| w.ballots.push(w.ballots[0].clone())),
             Check::BallotCopies,
             "event 5: ballot: the same bytes as event 1",
         ),
-        voter_case("j_space", Plain, |w| text(w, ":", ": "), "event 3: ballot: not canonical"),
+        voter_case(
+            "j_space",
+            Plain,
+            |w| replace_text(w, ":", ": "),
+            "event 3: ballot: not canonical",
+        ),
         voter_case(
             "j_field_added",
             Plain,
-            |w| text(w, "\"answers\"", "\"a\":1,\"answers\""),
+            |w| replace_text(w, "\"answers\"", "\"a\":1,\"answers\""),
             "event 3: ballot:",
         ),
         voter_case(
             "j_field_twice",
             Plain,
             |w| {
-                text(
+                replace_text(
                     w,
                     "{\"election_uuid\"",
                     "{\"election_uuid\":\"o3JHbEwRLoXJh1\",\"election_uuid\"",
@@ -508,14 +570,19 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
             },
             "event 3: ballot:",
         ),
-        voter_case("j_lone_surrogate", Plain, |w| text(w, "o3JH", "\\ud800"), "event 3: ballot:"),
+        voter_case(
+            "j_lone_surrogate",
+            Plain,
+            |w| replace_text(w, "o3JH", "\\ud800"),
+            "event 3: ballot:",
+        ),
         voter_case(
             "j_escape_not_needed",
             Plain,
-            |w| text(w, "o3JH", "\\u006f3JH"),
+            |w| replace_text(w, "o3JH", "\\u006f3JH"),
             "event 3: ballot: not canonical",
         ),
-        voter_case("j_bom", Plain, |w| text(w, "{", "\u{feff}{"), "event 3: ballot:"),
+        voter_case("j_bom", Plain, |w| replace_text(w, "{", "\u{feff}{"), "event 3: ballot:"),
         voter_case("j_invalid_utf8", Plain, |w| w.ballots[2][3] = 0xff, "event 3: ballot:"),
         voter_case(
             "j_deep",
@@ -533,13 +600,13 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
         voter_case(
             "j_challenge_as_number",
             Plain,
-            |w| text(w, "\"challenge\":\"", "\"challenge\":1,\"x\":\""),
+            |w| replace_text(w, "\"challenge\":\"", "\"challenge\":1,\"x\":\""),
             "event 3: ballot: answers[0]",
         ),
         voter_case(
             "j_response_leading_zero",
             Plain,
-            |w| text(w, "\"response\":\"", "\"response\":\"0"),
+            |w| replace_text(w, "\"response\":\"", "\"response\":\"0"),
             "event 3: ballot: answers[0]",
         ),
         voter_case(
@@ -548,7 +615,7 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
             |w| {
                 let b: Ballot = serde_json::from_slice(&w.ballots[2]).unwrap();
                 let alpha = b.answers[0].choices[0].alpha.to_string();
-                text(w, &alpha, &alpha.to_uppercase());
+                replace_text(w, &alpha, &alpha.to_uppercase());
             },
             "event 3: ballot: answers[0].choices[0].alpha",
         ),
@@ -557,7 +624,7 @@ fn ballots_of_others_and_changed_ballots_are_refused() {
             Plain,
             |w| {
                 let minus_1 = format!("7{}ec", "f".repeat(61)).parse().unwrap();
-                resigned(w, |b, _, _, _| b.answers[0].choices[0].alpha = minus_1);
+                edit_and_sign(w, |b, _, _, _| b.answers[0].choices[0].alpha = minus_1);
             },
             "event 3: ballot: answers[0].choices[0]: not in the subgroup",
         ),

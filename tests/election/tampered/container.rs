@@ -1,30 +1,31 @@
-//! Chain and container.
+//! Tampering with the hash chain and the tar container.
 
 use crate::tampered::tape::{self, Member};
 use crate::tampered::world::{Kind, World};
-use crate::tampered::{Case, Wrong, failed, judge, refused, run};
+use crate::tampered::{Case, Tamper, failed, refused, run, run_cases};
 use rayon::prelude::*;
 use yepiao::election::audit::Check;
 
-// The members of the world "Plain": 0 the head; 1 to 5 Setup; 6, 7 … 12, 13 ballots; 14 the end; 15
-// to 17 the tally; 18 to 20 the share; 21, 22 the result.
+// A `Plain` archive has these members: header (0), setup (1 to 5), ballots (6 to 13), end of voting
+// (14), tally (15 to 17), partial decryption (18 to 20) and result (21 and 22).
 
 fn members(
     name: &'static str,
     change: fn(&mut Vec<Member>),
     check: Check,
-    culprit: &'static str,
+    expected_message: &'static str,
 ) -> Case {
-    refused(name, Kind::Plain, Wrong::Members(change), check, culprit).blinds()
+    refused(name, Kind::Plain, Tamper::Members(change), check, expected_message)
+        .blocks_other_checks()
 }
 
 fn bytes(
     name: &'static str,
     change: fn(&mut Vec<u8>),
     check: Check,
-    culprit: &'static str,
+    expected_message: &'static str,
 ) -> Case {
-    refused(name, Kind::Plain, Wrong::Bytes(change), check, culprit).blinds()
+    refused(name, Kind::Plain, Tamper::Bytes(change), check, expected_message).blocks_other_checks()
 }
 
 fn edit(all: &mut [Member], at: usize, from: &str, to: &str) {
@@ -37,7 +38,7 @@ fn edit(all: &mut [Member], at: usize, from: &str, to: &str) {
 #[test]
 fn broken_chains_are_refused() {
     use Check::{Chain, Digests, Grammar};
-    judge(&[
+    run_cases(&[
         members(
             "c_parent_missing",
             |m| {
@@ -167,7 +168,7 @@ fn broken_chains_are_refused() {
             "does not carry the time",
         ),
         members("c_head_missing", |m| drop(m.remove(0)), Check::Bytes, "not a Belenios archive")
-            .blinds(),
+            .blocks_other_checks(),
         members(
             "c_head_twice",
             |m| m.insert(1, m[0].clone()),
@@ -193,7 +194,7 @@ fn broken_chains_are_refused() {
 
 #[test]
 fn rejects_non_canonical_containers() {
-    judge(&[
+    run_cases(&[
         bytes("a_end_blocks", |b| b.resize(b.len() + 1024, 0), Check::Bytes, "a block of zeros"),
         bytes("a_trailing_byte", |b| b.push(0), Check::Bytes, "ends inside the member"),
         bytes("a_trailing_block", |b| b.extend([b'x'; 512]), Check::Bytes, "the size of member"),
@@ -293,17 +294,18 @@ fn plain() -> Vec<u8> {
     let mut world = World::smallest();
     world.write_setup();
     world.cast();
-    tape::bytes(&tape::members(&world.hold()))
+    tape::bytes(&tape::members(&world.finish()))
 }
 
-/// Every byte of two headers and their padding, each with two other values; and every 61st byte of
-/// the rest.
+/// Tries two bit flips in every byte of the first two headers and their padding, and one in every
+/// 61st byte after that.
 #[test]
-fn no_byte_can_be_changed() {
+fn rejects_archive_with_any_changed_byte() {
     let good = plain();
     let near = (0..1536).flat_map(|at| [1, 0x80].map(|bit| (at, bit)));
     let far = (1536..good.len()).step_by(61).map(|at| (at, 1));
     let places: Vec<(usize, u8)> = near.chain(far).collect();
+
     let wrong: Vec<_> = places
         .into_par_iter()
         .filter(|(at, bit)| {
@@ -323,8 +325,9 @@ fn truncated_archive_is_never_accepted_as_complete() {
         let mut world = World::smallest();
         world.write_setup();
         world.cast();
-        world.hold()
+        world.finish()
     });
+
     let mut ends = vec![0];
     for member in &events {
         let end = ends.last().unwrap() + 512 + member.body.len().next_multiple_of(512);
@@ -336,6 +339,7 @@ fn truncated_archive_is_never_accepted_as_complete() {
                 && m.name.ends_with(".event.json")
         })
     };
+
     let cuts: Vec<usize> = (0..good.len()).filter(|at| at % 512 < 2 || at % 97 == 0).collect();
     let wrong: Vec<_> =
         cuts.into_par_iter().filter(|at| run(&good[..*at]).is_valid() != whole(*at)).collect();

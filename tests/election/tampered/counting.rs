@@ -2,7 +2,7 @@
 
 use crate::tampered::tape::Event;
 use crate::tampered::world::{Kind, World};
-use crate::tampered::{Case, Wrong, judge, refused};
+use crate::tampered::{Case, Tamper, refused, run_cases};
 use yepiao::crypto::decryption;
 use yepiao::crypto::elgamal::{Ciphertext, EncodedCiphertext};
 use yepiao::crypto::group::{Point, Scalar};
@@ -17,9 +17,9 @@ fn events(
     kind: Kind,
     change: fn(&mut World, &mut Vec<Event>),
     check: Check,
-    culprit: &'static str,
+    expected_message: &'static str,
 ) -> Case {
-    refused(name, kind, Wrong::Events(change), check, culprit)
+    refused(name, kind, Tamper::Events(change), check, expected_message)
 }
 
 fn replace(text: &mut Vec<u8>, from: &str, to: &str) {
@@ -34,15 +34,15 @@ fn tally(e: &[Event]) -> Vec<Vec<Ciphertext>> {
 }
 
 /// Changes the tally and its digest, leaving later events unchanged.
-fn retold(e: &mut [Event], change: impl FnOnce(&mut Vec<Vec<Ciphertext>>)) {
+fn edit_tally(e: &mut [Event], change: impl FnOnce(&mut Vec<Vec<Ciphertext>>)) {
     let mut sums = tally(e);
     change(&mut sums);
     let rows: Vec<Vec<EncodedCiphertext>> =
         sums.iter().map(|row| row.iter().map(Ciphertext::encode).collect()).collect();
-    retext(e, to_canonical(&rows).unwrap());
+    replace_tally(e, to_canonical(&rows).unwrap());
 }
 
-fn retext(e: &mut [Event], body: Vec<u8>) {
+fn replace_tally(e: &mut [Event], body: Vec<u8>) {
     let old = Digest::of(&e[6].data[0]).to_string();
     let new = Digest::of(&body).to_string();
     e[6].data[0] = body;
@@ -53,17 +53,17 @@ fn retext(e: &mut [Event], body: Vec<u8>) {
 fn share(e: &mut [Event], at: usize, change: impl FnOnce(&mut PartialDecryption)) {
     let mut share: PartialDecryption = serde_json::from_slice(&e[at].data[0]).unwrap();
     change(&mut share);
-    reshare(e, at, to_canonical(&share).unwrap());
+    replace_share(e, at, to_canonical(&share).unwrap());
 }
 
-fn reshare(e: &mut [Event], at: usize, body: Vec<u8>) {
+fn replace_share(e: &mut [Event], at: usize, body: Vec<u8>) {
     let old = Digest::of(&e[at].data[0]).to_string();
     let new = Digest::of(&body).to_string();
     e[at].data[0] = body;
     replace(&mut e[at].data[1], &old, &new);
 }
 
-fn owner(e: &mut [Event], at: usize, from: &str, to: &str) {
+fn change_owner(e: &mut [Event], at: usize, from: &str, to: &str) {
     replace(&mut e[at].data[1], &format!("\"owner\":{from},"), &format!("\"owner\":{to},"));
 }
 
@@ -75,65 +75,65 @@ fn result(e: &mut [Event], to: &str) {
 fn false_sums_are_refused() {
     use Check::{BallotCopies, EncryptedTally, TallySize};
     use Kind::{Heavy, Mixed, Plain};
-    const GIFT: fn(&mut Vec<Vec<Ciphertext>>) = |sums| {
+    const ADD_VOTES: fn(&mut Vec<Vec<Ciphertext>>) = |sums| {
         let more = Point::generator().times(&Scalar::from(5000));
         sums[1][0].beta = sums[1][0].beta + more;
     };
-    let more = |w: &mut World, e: &mut Vec<Event>| *e = w.hold_on(GIFT);
-    judge(&[
+    let more = |w: &mut World, e: &mut Vec<Event>| *e = w.finish_with(ADD_VOTES);
+    run_cases(&[
         refused(
             "t_gift_retallied",
             Mixed,
-            Wrong::Events(more),
+            Tamper::Events(more),
             EncryptedTally,
             "event 6: encrypted tally: [1][0]",
         ),
         events(
             "t_gift_rechained",
             Mixed,
-            |_, e| retold(e, GIFT),
+            |_, e| edit_tally(e, ADD_VOTES),
             EncryptedTally,
             "event 6: encrypted tally: [1][0]",
         ),
         events(
             "t_gift_leaves_the_result_wrong",
             Mixed,
-            |_, e| retold(e, GIFT),
+            |_, e| edit_tally(e, ADD_VOTES),
             Check::Result,
             "result[1][0]",
         ),
         events(
             "t_answers_swapped",
             Plain,
-            |_, e| retold(e, |s| s[0].swap(0, 2)),
+            |_, e| edit_tally(e, |s| s[0].swap(0, 2)),
             EncryptedTally,
             "event 6: encrypted tally: [0][0]",
         ),
         events(
             "t_questions_swapped",
             Plain,
-            |_, e| retold(e, |s| s.swap(0, 1)),
+            |_, e| edit_tally(e, |s| s.swap(0, 1)),
             EncryptedTally,
             "encrypted tally: [0][0]",
         ),
         events(
             "t_row_missing",
             Plain,
-            |_, e| retold(e, |s| drop(s.pop())),
+            |_, e| edit_tally(e, |s| drop(s.pop())),
             EncryptedTally,
             "not one ciphertext",
         ),
         events(
             "t_cell_extra",
             Plain,
-            |_, e| retold(e, |s| s[0].push(Ciphertext::zero())),
+            |_, e| edit_tally(e, |s| s[0].push(Ciphertext::zero())),
             EncryptedTally,
             "not one ciphertext",
         ),
         events(
             "t_all_zero",
             Plain,
-            |_, e| retold(e, |s| s.iter_mut().flatten().for_each(|c| *c = Ciphertext::zero())),
+            |_, e| edit_tally(e, |s| s.iter_mut().flatten().for_each(|c| *c = Ciphertext::zero())),
             EncryptedTally,
             "encrypted tally: [0][0]",
         ),
@@ -143,7 +143,7 @@ fn false_sums_are_refused() {
             |_, e| {
                 let mut body = e[6].data[0].clone();
                 body.push(b' ');
-                retext(e, body);
+                replace_tally(e, body);
             },
             EncryptedTally,
             "event 6: encrypted tally: not canonical",
@@ -151,7 +151,7 @@ fn false_sums_are_refused() {
         events(
             "t_deep",
             Plain,
-            |_, e| retext(e, "[".repeat(10_000).into_bytes()),
+            |_, e| replace_tally(e, "[".repeat(10_000).into_bytes()),
             EncryptedTally,
             "event 6: encrypted tally",
         ),
@@ -176,7 +176,7 @@ fn false_sums_are_refused() {
             Check::Digests,
             "event 6: its sized",
         )
-        .blinds(),
+        .blocks_other_checks(),
         events(
             "t_large_weight_as_number",
             Heavy,
@@ -184,7 +184,7 @@ fn false_sums_are_refused() {
             Check::Digests,
             "event 6: its sized",
         )
-        .blinds(),
+        .blocks_other_checks(),
         events(
             "b_dropped_rechained",
             Plain,
@@ -220,14 +220,14 @@ fn false_sums_are_refused() {
 fn false_shares_are_refused() {
     use Check::{Quorum, Shares};
     use Kind::{Blank, Joint, Mixed, Plain};
-    judge(&[
+    run_cases(&[
         events(
             "d_owners_swapped",
             Blank,
             |_, e| {
-                owner(e, 7, "1", "9");
-                owner(e, 8, "2", "1");
-                owner(e, 7, "9", "2");
+                change_owner(e, 7, "1", "9");
+                change_owner(e, 8, "2", "1");
+                change_owner(e, 7, "9", "2");
             },
             Shares,
             "event 7: partial decryption of trustee 2",
@@ -249,7 +249,7 @@ fn false_shares_are_refused() {
             |w, e| {
                 let other =
                     to_canonical(&make_share("other", &w.keys[1], &tally(e), &mut w.rng)).unwrap();
-                reshare(e, 8, other);
+                replace_share(e, 8, other);
             },
             Shares,
             "event 8: partial decryption of trustee 2",
@@ -261,7 +261,7 @@ fn false_shares_are_refused() {
                 // Give every voter a weight of 1, as in the count by people.
                 let all: Vec<String> = w.voters.iter().map(|v| v.point.to_string()).collect();
                 w.credentials = to_canonical(&all).unwrap();
-                e[8] = w.hold()[8].clone();
+                e[8] = w.finish()[8].clone();
             },
             Shares,
             "event 8: partial decryption of trustee 2",
@@ -344,7 +344,7 @@ fn false_shares_are_refused() {
                     &s.decryption_factors[0][0].to_string(),
                     &format!("7{}ec", "f".repeat(61)),
                 );
-                reshare(e, 7, body);
+                replace_share(e, 7, body);
             },
             Shares,
             "decryption_factors[0][0]: not in the subgroup",
@@ -359,7 +359,7 @@ fn false_shares_are_refused() {
                     "\"challenge\":\"",
                     "\"challenge\":\"9999999999999999999999999999999999999999999999999999999999999999999999999999\",\"a\":\"",
                 );
-                reshare(e, 7, body);
+                replace_share(e, 7, body);
             },
             Shares,
             "event 7: partial decryption: decryption_proofs[0][0]",
@@ -367,36 +367,42 @@ fn false_shares_are_refused() {
         events(
             "d_deep",
             Plain,
-            |_, e| reshare(e, 7, "[".repeat(10_000).into_bytes()),
+            |_, e| replace_share(e, 7, "[".repeat(10_000).into_bytes()),
             Shares,
             "event 7: partial decryption:",
         ),
-        events("d_owner_0", Plain, |_, e| owner(e, 7, "1", "0"), Shares, "there is no trustee 0")
-            .blinds(),
+        events(
+            "d_owner_0",
+            Plain,
+            |_, e| change_owner(e, 7, "1", "0"),
+            Shares,
+            "there is no trustee 0",
+        )
+        .blocks_other_checks(),
         events(
             "d_owner_2_to_32",
             Plain,
-            |_, e| owner(e, 7, "1", "4294967296"),
+            |_, e| change_owner(e, 7, "1", "4294967296"),
             Check::Digests,
             "event 7: its owned",
         )
-        .blinds(),
+        .blocks_other_checks(),
         events(
             "d_owner_minus_1",
             Plain,
-            |_, e| owner(e, 7, "1", "-1"),
+            |_, e| change_owner(e, 7, "1", "-1"),
             Check::Digests,
             "event 7: its owned",
         )
-        .blinds(),
+        .blocks_other_checks(),
         events(
             "d_of_nobody",
             Joint,
-            |_, e| owner(e, 8, "3", "4"),
+            |_, e| change_owner(e, 8, "3", "4"),
             Shares,
             "event 8: partial decryption: there is no trustee 4",
         )
-        .blinds(),
+        .blocks_other_checks(),
         events(
             "d_twice",
             Plain,
@@ -411,7 +417,7 @@ fn false_shares_are_refused() {
             Quorum,
             "trustee 2 must take part, and gave no valid share",
         )
-        .blinds(),
+        .blocks_other_checks(),
         events(
             "d_below_threshold",
             Joint,
@@ -419,7 +425,7 @@ fn false_shares_are_refused() {
             Quorum,
             "of trustees 1 to 3 only 1 gave a valid share, 2 are needed",
         )
-        .blinds(),
+        .blocks_other_checks(),
         events(
             "d_two_members_without_the_single",
             Mixed,
@@ -427,7 +433,7 @@ fn false_shares_are_refused() {
             Quorum,
             "trustee 1 must take part",
         )
-        .blinds(),
+        .blocks_other_checks(),
         events(
             "d_above_threshold_with_one_false",
             Joint,
@@ -439,8 +445,8 @@ fn false_shares_are_refused() {
             Shares,
             "event 8: partial decryption of trustee 2",
         ),
-        // Two honest shares, a right result and a third share whose proof verifies: only all three
-        // together show it.
+        // The forged third share has a valid proof and the result is correct, so only comparing all
+        // three shares detects it.
         events(
             "d_surplus_forged",
             Joint,
@@ -450,8 +456,7 @@ fn false_shares_are_refused() {
                 let phi = w.phi();
                 let x = w.keys[2];
                 let alpha = sums[0][0].alpha;
-                let (factor, proof) =
-                    forged_factor(&phi, &x, &alpha, [w.nonce(), w.nonce()].map(|n| *n));
+                let (factor, proof) = forged_factor(&phi, &x, &alpha, *w.nonce(), *w.nonce());
                 assert!(factor != alpha.times(&x), "not forged");
                 share(e, 9, |s| {
                     s.decryption_factors[0][0] = factor.encode();
@@ -464,16 +469,18 @@ fn false_shares_are_refused() {
     ]);
 }
 
-/// A wrong factor with a proof of version 1 that verifies, because its challenge hashes neither
-/// alpha nor the factor: A = a·G, B chosen freely, c from both, t = a − c·x, and only then f =
-/// c⁻¹·(B − t·alpha).
-fn forged_factor(phi: &str, x: &Scalar, alpha: &Point, [a, b]: [Scalar; 2]) -> (Point, Proof) {
+/// Forges a factor with a valid version 1 proof, whose challenge covers neither alpha nor the
+/// factor.
+///
+/// Choose A = a·G and any B, derive c from them, set t = a − c·x, and solve f = c⁻¹·(B − t·alpha).
+fn forged_factor(phi: &str, x: &Scalar, alpha: &Point, a: Scalar, b: Scalar) -> (Point, Proof) {
     let key = Point::generator_times(x);
     let [commitment, chosen] = [a, b].map(|scalar| Point::generator_times(&scalar));
     let text = format!("decrypt|{phi}|{}|", key.encode());
     let challenge = Transcript::new(text.as_bytes())
         .points(&[commitment.encode(), chosen.encode()])
         .challenge();
+
     let response = a - challenge * *x;
     let factor = (chosen - alpha.times(&response)).times(&challenge.invert().unwrap());
     let proof = Proof { challenge, response };
@@ -488,8 +495,8 @@ fn forged_factor(phi: &str, x: &Scalar, alpha: &Point, [a, b]: [Scalar; 2]) -> (
 fn false_results_are_refused() {
     use Check::Result;
     use Kind::{Heavy, Plain};
-    // Right: voter 0 chose the third and 同意 in the end, 1 the third and 反对, 2 the second and
-    // 弃权.
+    // In the correct result, voters 0 and 1 chose the third candidate and voter 2 the second. On
+    // the proposal, they voted for, against and abstain respectively.
     let right = r#"{"result":[[0,1,21923],[12050,9873,1]]}"#;
     let mut cases = vec![
         events(
@@ -599,13 +606,15 @@ fn false_results_are_refused() {
             "result: result[0]",
         ),
     ];
+
     for case in &mut cases {
         // The quorum check cannot run if the result is unreadable.
         case.all_run = false;
     }
-    judge(&cases);
+    run_cases(&cases);
+
     let mut world = World::plan(Plain);
     world.write_setup();
     world.cast();
-    assert_eq!(world.hold().last().unwrap().data[0], right.as_bytes());
+    assert_eq!(world.finish().last().unwrap().data[0], right.as_bytes());
 }

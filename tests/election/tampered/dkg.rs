@@ -36,14 +36,15 @@ pub struct Dkg {
 
 impl Dkg {
     pub fn new(size: usize, threshold: usize, rng: &mut ChaCha20Rng) -> Self {
-        let mut some = |n: usize| -> Vec<Scalar> { (0..n).map(|_| Scalar::random(rng)).collect() };
-        let signing = some(size);
-        let receiving = some(size);
+        let mut random_scalars =
+            |n: usize| -> Vec<Scalar> { (0..n).map(|_| Scalar::random(rng)).collect() };
+        let signing = random_scalars(size);
+        let receiving = random_scalars(size);
         Self {
             threshold,
             signing,
             receiving,
-            polynomials: (0..size).map(|_| some(threshold)).collect(),
+            polynomials: (0..size).map(|_| random_scalars(threshold)).collect(),
         }
     }
 
@@ -51,7 +52,7 @@ impl Dkg {
         self.signing.len()
     }
 
-    /// `S_j = Σ_i f_i(j)`; 0 is the joint secret.
+    /// Returns member j's share `S_j = Σ_i f_i(j)`. Index 0 gives the joint secret.
     pub fn share(&self, at: usize) -> Scalar {
         let at = Scalar::from(at as u64);
         let evaluate = |f: &Vec<Scalar>| f.iter().rev().fold(Scalar::ZERO, |sum, a| sum * at + *a);
@@ -82,7 +83,12 @@ impl Dkg {
     }
 
     /// A member's signature over all certificates and their own polynomial.
-    pub fn seen(&self, member: usize, certs: &[SignedMessage], rng: &mut ChaCha20Rng) -> Proof {
+    pub fn sign_certificates(
+        &self,
+        member: usize,
+        certs: &[SignedMessage],
+        rng: &mut ChaCha20Rng,
+    ) -> Proof {
         let certs = String::from_utf8(to_canonical(&certs).unwrap()).unwrap();
         let text = format!(
             r#"certs_sig|{{"certs":{certs},"coefexps":{}}}"#,
@@ -97,7 +103,7 @@ impl Dkg {
         key
     }
 
-    /// The public part.
+    /// Builds the public joint key with its certificates and signatures.
     pub fn public(&self, rng: &mut ChaCha20Rng) -> Pedersen {
         let members = || 1..=self.size();
         let certs: Vec<SignedMessage> =
@@ -105,7 +111,7 @@ impl Dkg {
         Pedersen {
             threshold: u32::try_from(self.threshold).unwrap(),
             coefexps: members().map(|i| self.coefexps(i, rng)).collect(),
-            signatures: members().map(|i| self.seen(i, &certs, rng)).collect(),
+            signatures: members().map(|i| self.sign_certificates(i, &certs, rng)).collect(),
             verification_keys: members().map(|i| self.key(i, &self.share(i), rng)).collect(),
             certs,
         }

@@ -1,7 +1,7 @@
 //! A ballot builder for forgeries. The caller controls every plaintext, proof statement and field.
 //!
-//! Written from the specification once more (protocol.md Part II section 4), not with the product's
-//! list of claims, so that a mistake in that list shows here.
+//! It follows protocol.md Part II section 4 independently of the library's proof statements, so
+//! that it can expose mistakes in them.
 
 use std::fmt::Write as _;
 
@@ -54,8 +54,8 @@ impl Nonces for Fresh<'_> {
     }
 }
 
-/// Proves that one of the branches, each "this ciphertext encrypts this number", is true. If none
-/// is, the proof is false.
+/// Proves that at least one ciphertext encrypts the number paired with it. If none does, the proof
+/// is invalid.
 pub fn disjunction(
     y: &Point,
     prefix: &str,
@@ -82,11 +82,11 @@ pub fn texts(of: &[EncodedCiphertext]) -> String {
 /// How one question is answered, and what is proved about it.
 #[derive(Clone)]
 pub struct Plan {
-    /// "Blank" first where possible.
+    /// The plaintexts, starting with the blank flag if the question allows blank votes.
     pub plain: Vec<i64>,
     /// Values of the individual proofs' branches.
     pub individual: Vec<i64>,
-    /// Values of the overall proof's branches about the sum.
+    /// The sums that the overall proof allows.
     pub overall: Vec<i64>,
     pub blank: bool,
 }
@@ -103,7 +103,7 @@ impl Plan {
     }
 }
 
-/// What a voter's program knows.
+/// The data available to a voting client.
 pub struct Voting<'a> {
     pub y: Point,
     pub phi: &'a str,
@@ -126,6 +126,7 @@ impl Voting<'_> {
         let choices: Vec<EncodedCiphertext> = sealed.iter().map(|s| s.c.encode()).collect();
         let all = texts(&choices);
         let total = sum(&sealed[usize::from(plan.blank)..]);
+
         let mut individual_proofs = Vec::new();
         for (s, encoded) in sealed.iter().zip(&choices) {
             let branches: Vec<_> = plan.individual.iter().map(|value| (*s, *value)).collect();
@@ -136,6 +137,7 @@ impl Voting<'_> {
                 rng,
             ));
         }
+
         let counts = plan.overall.iter().map(|value| (total, *value));
         let (overall_proof, blank_proof) = if plan.blank {
             let branches: Vec<_> = std::iter::once((sealed[0], 1)).chain(counts).collect();

@@ -6,8 +6,8 @@ use crate::tampered::{failed, run};
 use rayon::prelude::*;
 use yepiao::election::audit::Check;
 
-/// `S B* (E (T (P* R?)?)?)?`, read from the left.
-fn admitted(text: &str) -> bool {
+/// Whether the sequence matches `S B* (E (T (P* R?)?)?)?`.
+fn matches_grammar(text: &str) -> bool {
     let Some(rest) = text.strip_prefix('S') else { return false };
     let rest = rest.trim_start_matches('B');
     let Some(rest) = rest.strip_prefix('E') else { return rest.is_empty() };
@@ -20,8 +20,9 @@ fn accepts_exactly_the_event_sequences_in_the_grammar() {
     let mut world = World::smallest();
     world.write_setup();
     world.cast();
-    let all = world.hold();
+    let all = world.finish();
     let kinds: Vec<(char, Event)> = "SBETPR".chars().zip(all).collect();
+
     let mut sequences: Vec<Vec<usize>> = vec![Vec::new()];
     let mut from = 0;
     for _ in 0..5 {
@@ -33,6 +34,7 @@ fn accepts_exactly_the_event_sequences_in_the_grammar() {
         }
         from = until;
     }
+
     let wrong: Vec<String> = sequences
         .par_iter()
         .skip(1)
@@ -41,11 +43,12 @@ fn accepts_exactly_the_event_sequences_in_the_grammar() {
             let events: Vec<Event> = sequence.iter().map(|at| kinds[*at].1.clone()).collect();
             let report = run(&tape::bytes(&tape::members(&events)));
             let passed = !failed(&report).contains(&Check::Grammar);
-            // Beyond the grammar a sequence may have too few shares, or one ballot or share twice.
-            let fine = passed == admitted(&text) && (passed || !report.is_valid());
+            // A grammatical sequence can still be invalid because of missing shares or duplicates.
+            let fine = passed == matches_grammar(&text) && (passed || !report.is_valid());
             (!fine).then(|| format!("{text}: {passed}"))
         })
         .collect();
+
     assert_eq!(sequences.len(), 1 + 6 + 36 + 216 + 1296 + 7776);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

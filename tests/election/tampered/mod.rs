@@ -1,10 +1,10 @@
 //! Generates small archives with exactly one named fault each. Everything else (proofs, signatures,
 //! chain, headers, tally, shares and result) is recomputed to be consistent, without validation.
 //!
-//! Depths: a [`Wrong::Plan`] is there from the beginning; a [`Wrong::Setup`] changes the texts of
-//! the Setup, and all ballots are for those; [`Wrong::Ballots`] is added up, decrypted and
-//! published (`…_retallied`); [`Wrong::Events`] keeps what follows but adapts the chain
-//! (`…_rechained`); [`Wrong::Members`] and [`Wrong::Bytes`] adapt nothing (`…_kept`).
+//! The stage determines how much is recomputed. [`Tamper::Plan`] and [`Tamper::Setup`] apply before
+//! any ballot is made. [`Tamper::Ballots`] is followed by a new tally and result (`…_retallied`).
+//! [`Tamper::Events`] only repairs the chain (`…_rechained`). [`Tamper::Members`] and
+//! [`Tamper::Bytes`] repair nothing (`…_kept`).
 
 #![allow(
     clippy::as_conversions,
@@ -34,7 +34,7 @@ use world::{Kind, World};
 use yepiao::election::audit::{Check, Report, Status, audit};
 
 /// The stage at which the fault is injected.
-pub enum Wrong {
+pub enum Tamper {
     Plan(fn(&mut World)),
     Setup(fn(&mut World)),
     Ballots(fn(&mut World)),
@@ -48,9 +48,9 @@ pub enum Wrong {
 pub struct Case {
     pub name: &'static str,
     pub kind: Kind,
-    pub wrong: Wrong,
+    pub tamper: Tamper,
     pub expected: Option<Check>,
-    pub culprit: &'static str,
+    pub expected_message: &'static str,
     /// Whether all other checks can still run.
     pub all_run: bool,
 }
@@ -58,87 +58,98 @@ pub struct Case {
 pub fn refused(
     name: &'static str,
     kind: Kind,
-    wrong: Wrong,
+    tamper: Tamper,
     check: Check,
-    culprit: &'static str,
+    expected_message: &'static str,
 ) -> Case {
-    Case { name, kind, wrong, expected: Some(check), culprit, all_run: true }
+    Case { name, kind, tamper, expected: Some(check), expected_message, all_run: true }
 }
 
-pub fn accepted(name: &'static str, kind: Kind, wrong: Wrong) -> Case {
-    Case { name, kind, wrong, expected: None, culprit: "", all_run: false }
+pub fn accepted(name: &'static str, kind: Kind, tamper: Tamper) -> Case {
+    Case { name, kind, tamper, expected: None, expected_message: "", all_run: false }
 }
 
 impl Case {
     /// Marks a fault that prevents some other checks from running.
-    pub fn blinds(self) -> Self {
+    pub fn blocks_other_checks(self) -> Self {
         Self { all_run: false, ..self }
     }
 
     fn archive(&self) -> Vec<u8> {
         let mut world = World::plan(self.kind);
-        if let Wrong::Plan(act) = self.wrong {
+        if let Tamper::Plan(act) = self.tamper {
             act(&mut world);
         }
+
         world.write_setup();
-        if let Wrong::Setup(act) = self.wrong {
+        if let Tamper::Setup(act) = self.tamper {
             act(&mut world);
         }
-        if matches!(self.wrong, Wrong::Plan(_) | Wrong::Setup(_)) {
+
+        if matches!(self.tamper, Tamper::Plan(_) | Tamper::Setup(_)) {
             world.cast();
         } else {
-            world.cast_as_ever(self.kind);
+            world.cast_cached(self.kind);
         }
-        if let Wrong::Ballots(act) = self.wrong {
+        if let Tamper::Ballots(act) = self.tamper {
             act(&mut world);
         }
-        let mut events = world.hold();
-        if let Wrong::Events(act) = self.wrong {
+
+        let mut events = world.finish();
+        if let Tamper::Events(act) = self.tamper {
             act(&mut world, &mut events);
         }
+
         let mut members = tape::members(&events);
-        if let Wrong::Members(act) = self.wrong {
+        if let Tamper::Members(act) = self.tamper {
             act(&mut members);
         }
+
         let mut bytes = tape::bytes(&members);
-        if let Wrong::Bytes(act) = self.wrong {
+        if let Tamper::Bytes(act) = self.tamper {
             act(&mut bytes);
         }
         bytes
     }
 
     /// Runs the case, and describes any unexpected result.
-    fn judge(&self) -> Option<String> {
+    fn check(&self) -> Option<String> {
         let archive = self.archive();
         keep::keep(self.name, "bel", &archive);
+
         let report = run(&archive);
-        let told = findings(&report);
-        let wrong = |what: &str| Some(format!("{}: {what}\n  {}", self.name, told.join("\n  ")));
+        let messages = findings(&report);
+        let fail = |what: &str| Some(format!("{}: {what}\n  {}", self.name, messages.join("\n  ")));
+
         let Some(check) = self.expected else {
             return if report.is_valid() && failed(&report).is_empty() {
                 None
             } else {
-                wrong("not accepted")
+                fail("not accepted")
             };
         };
+
         if report.is_valid() {
-            return wrong("ACCEPTED");
+            return fail("ACCEPTED");
         }
         let Some(ran) = report.of(check).filter(|ran| ran.status == Status::Failed) else {
-            return wrong(&format!("{check:?} did not fail"));
+            return fail(&format!("{check:?} did not fail"));
         };
-        let named = ran.findings.iter().any(|finding| tell(finding).contains(self.culprit));
+
+        let named =
+            ran.findings.iter().any(|finding| describe(finding).contains(self.expected_message));
         if !named {
-            return wrong(&format!("nobody says `{}`", self.culprit));
+            return fail(&format!("nobody says `{}`", self.expected_message));
         }
+
         // The result cannot be checked without enough valid shares.
-        let below = failed(&report).contains(&Check::Quorum);
-        let silent = |ran: &&yepiao::election::audit::Ran| {
+        let has_no_quorum = failed(&report).contains(&Check::Quorum);
+        let was_skipped = |ran: &&yepiao::election::audit::Ran| {
             matches!(ran.status, Status::Impossible | Status::NotReached)
-                && !(below && ran.check == Check::Result)
+                && !(has_no_quorum && ran.check == Check::Result)
         };
-        match report.checks.iter().find(silent) {
-            Some(ran) if self.all_run => wrong(&format!("{:?} did not run", ran.check)),
+        match report.checks.iter().find(was_skipped) {
+            Some(ran) if self.all_run => fail(&format!("{:?} did not run", ran.check)),
             _ => None,
         }
     }
@@ -148,14 +159,14 @@ pub fn run(bytes: &[u8]) -> Report {
     audit(bytes, &mut |_| {})
 }
 
-fn tell(finding: &yepiao::election::audit::Finding) -> String {
+fn describe(finding: &yepiao::election::audit::Finding) -> String {
     let height = finding.height.map_or(String::new(), |height| format!("event {height}: "));
     format!("{height}{}", finding.fault)
 }
 
 pub fn findings(report: &Report) -> Vec<String> {
     let of = |ran: &yepiao::election::audit::Ran| {
-        ran.findings.iter().map(|f| format!("{:?}: {}", ran.check, tell(f))).collect()
+        ran.findings.iter().map(|f| format!("{:?}: {}", ran.check, describe(f))).collect()
     };
     report.checks.iter().flat_map(|ran| -> Vec<String> { of(ran) }).collect()
 }
@@ -165,12 +176,13 @@ pub fn failed(report: &Report) -> Vec<Check> {
 }
 
 /// Runs all cases and reports every failure.
-pub fn judge(cases: &[Case]) {
+pub fn run_cases(cases: &[Case]) {
     let mut names: Vec<&str> = cases.iter().map(|case| case.name).collect();
     names.sort_unstable();
     names.dedup();
     assert_eq!(names.len(), cases.len(), "two cases have one name");
-    let wrong: Vec<String> = cases.par_iter().filter_map(Case::judge).collect();
+
+    let failures: Vec<String> = cases.par_iter().filter_map(Case::check).collect();
     println!("{} cases", cases.len());
-    assert!(wrong.is_empty(), "{} of {}:\n{}", wrong.len(), cases.len(), wrong.join("\n"));
+    assert!(failures.is_empty(), "{} of {}:\n{}", failures.len(), cases.len(), failures.join("\n"));
 }

@@ -1,7 +1,7 @@
 //! Tampering by the organiser with the election, credentials or weights.
 
 use crate::tampered::world::{Kind, World};
-use crate::tampered::{Case, Wrong, judge, refused};
+use crate::tampered::{Case, Tamper, refused, run_cases};
 use yepiao::election::audit::Check;
 
 fn replace(text: &mut Vec<u8>, from: &str, to: &str) {
@@ -10,12 +10,13 @@ fn replace(text: &mut Vec<u8>, from: &str, to: &str) {
     *text = before.replacen(from, to, 1).into_bytes();
 }
 
-fn election(name: &'static str, change: fn(&mut World), culprit: &'static str) -> Case {
-    refused(name, Kind::Blank, Wrong::Setup(change), Check::Election, culprit).blinds()
+fn election(name: &'static str, change: fn(&mut World), expected_message: &'static str) -> Case {
+    refused(name, Kind::Blank, Tamper::Setup(change), Check::Election, expected_message)
+        .blocks_other_checks()
 }
 
-fn credentials(name: &'static str, change: fn(&mut World), culprit: &'static str) -> Case {
-    refused(name, Kind::Plain, Wrong::Setup(change), Check::Credentials, culprit)
+fn credentials(name: &'static str, change: fn(&mut World), expected_message: &'static str) -> Case {
+    refused(name, Kind::Plain, Tamper::Setup(change), Check::Credentials, expected_message)
 }
 
 /// Changes the weight `,9873` of the second voter.
@@ -41,7 +42,7 @@ fn public_key(w: &mut World, to: &str) {
 
 #[test]
 fn rejects_invalid_election_parameters() {
-    judge(&[
+    run_cases(&[
         election(
             "e_space",
             |w| replace(&mut w.election, ":", ": "),
@@ -167,14 +168,14 @@ fn rejects_invalid_election_parameters() {
         refused(
             "e_key_of_somebody_else",
             Kind::Blank,
-            Wrong::Plan(|w| w.rekey(w.x + yepiao::crypto::group::Scalar::ONE)),
+            Tamper::Plan(|w| w.rekey(w.x + yepiao::crypto::group::Scalar::ONE)),
             Check::ElectionKey,
             "event 0: election: public_key",
         ),
         refused(
             "e_answers_swapped_after_voting_retallied",
             Kind::Plain,
-            Wrong::Ballots(|w| {
+            Tamper::Ballots(|w| {
                 let texts = &mut w.params.questions[0].answers;
                 texts.swap(0, 2);
                 w.election = yepiao::election::json::to_canonical(&w.params).unwrap();
@@ -187,7 +188,7 @@ fn rejects_invalid_election_parameters() {
 
 #[test]
 fn rejects_invalid_credentials() {
-    judge(&[
+    run_cases(&[
         credentials(
             "w_leading_zero",
             |w| weight(w, ",09873"),
@@ -232,7 +233,7 @@ fn rejects_invalid_credentials() {
         refused(
             "w_changed_after_the_tally_rechained",
             Kind::Plain,
-            Wrong::Events(|w, events| {
+            Tamper::Events(|w, events| {
                 weight(w, ",9874");
                 events[0] = w.setup();
             }),
@@ -242,7 +243,7 @@ fn rejects_invalid_credentials() {
         refused(
             "w_changed_after_the_tally_size",
             Kind::Plain,
-            Wrong::Events(|w, events| {
+            Tamper::Events(|w, events| {
                 weight(w, ",9874");
                 events[0] = w.setup();
             }),
@@ -252,7 +253,7 @@ fn rejects_invalid_credentials() {
         refused(
             "w_voter_struck_off_after_voting_rechained",
             Kind::Plain,
-            Wrong::Events(|w, events| {
+            Tamper::Events(|w, events| {
                 w.voters.remove(2);
                 let list: Vec<String> =
                     w.voters.iter().map(|v| format!("{},{}", v.point, v.weight)).collect();
@@ -267,10 +268,14 @@ fn rejects_invalid_credentials() {
 
 #[test]
 fn rejects_setup_data_with_wrong_references() {
-    let refer = |name, change: fn(&mut World, &mut Vec<crate::tampered::Event>), check, culprit| {
-        refused(name, Kind::Plain, Wrong::Events(change), check, culprit).blinds()
+    let refer = |name,
+                 change: fn(&mut World, &mut Vec<crate::tampered::Event>),
+                 check,
+                 expected_message| {
+        refused(name, Kind::Plain, Tamper::Events(change), check, expected_message)
+            .blocks_other_checks()
     };
-    judge(&[
+    run_cases(&[
         refer(
             "s_extra_field",
             |_, e| replace(&mut e[0].data[3], "}", ",\"a\":1}"),

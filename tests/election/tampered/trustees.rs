@@ -2,7 +2,7 @@
 
 use crate::tampered::dkg::{self, Dkg};
 use crate::tampered::world::{Kind, World};
-use crate::tampered::{Case, Wrong, judge, refused};
+use crate::tampered::{Case, Tamper, refused, run_cases};
 use yepiao::crypto::group::{Point, Scalar};
 use yepiao::election::audit::Check;
 use yepiao::election::trustees::{Item, Pedersen, TrusteeKey};
@@ -12,8 +12,7 @@ fn single(w: &mut World, at: usize) -> &mut TrusteeKey {
     key
 }
 
-/// The joint key of the world "Mixed", the item after the Single; its members are the trustees 2,
-/// 3, 4.
+/// Modifies the joint key of a `Mixed` election, whose members are trustees 2, 3 and 4.
 fn joint(w: &mut World, change: impl FnOnce(&mut Pedersen, &Dkg, &mut chacha20::ChaCha20Rng)) {
     let dkg = w.dkg.clone().unwrap();
     let Item::Pedersen(public) = &mut w.items[1] else { panic!("not a joint key") };
@@ -21,7 +20,7 @@ fn joint(w: &mut World, change: impl FnOnce(&mut Pedersen, &Dkg, &mut chacha20::
 }
 
 /// Regenerates the joint key from modified secrets, with valid signatures.
-fn remade(w: &mut World, change: impl FnOnce(&mut Dkg)) {
+fn regenerate(w: &mut World, change: impl FnOnce(&mut Dkg)) {
     let mut dkg = w.dkg.take().unwrap();
     let x = w.x - dkg.share(0);
     change(&mut dkg);
@@ -31,16 +30,22 @@ fn remade(w: &mut World, change: impl FnOnce(&mut Dkg)) {
     w.join(dkg);
 }
 
-fn plan(name: &'static str, kind: Kind, change: fn(&mut World), culprit: &'static str) -> Case {
-    refused(name, kind, Wrong::Plan(change), Check::Trustees, culprit)
+fn plan(
+    name: &'static str,
+    kind: Kind,
+    change: fn(&mut World),
+    expected_message: &'static str,
+) -> Case {
+    refused(name, kind, Tamper::Plan(change), Check::Trustees, expected_message)
 }
 
-fn mixed(name: &'static str, change: fn(&mut World), culprit: &'static str) -> Case {
-    plan(name, Kind::Mixed, change, culprit).blinds()
+fn mixed(name: &'static str, change: fn(&mut World), expected_message: &'static str) -> Case {
+    plan(name, Kind::Mixed, change, expected_message).blocks_other_checks()
 }
 
-fn text(name: &'static str, change: fn(&mut World), culprit: &'static str) -> Case {
-    refused(name, Kind::Plain, Wrong::Setup(change), Check::Trustees, culprit).blinds()
+fn text(name: &'static str, change: fn(&mut World), expected_message: &'static str) -> Case {
+    refused(name, Kind::Plain, Tamper::Setup(change), Check::Trustees, expected_message)
+        .blocks_other_checks()
 }
 
 fn replace(w: &mut World, from: &str, to: &str) {
@@ -50,9 +55,9 @@ fn replace(w: &mut World, from: &str, to: &str) {
 }
 
 #[test]
-fn single_trustees_without_their_key_are_refused() {
+fn rejects_invalid_individual_trustee_keys() {
     use Kind::Blank;
-    judge(&[
+    run_cases(&[
         plan(
             "k_pok_of_another",
             Blank,
@@ -69,8 +74,8 @@ fn single_trustees_without_their_key_are_refused() {
             "k_rogue_key",
             Blank,
             |w| {
-                // The third key cancels the others: whoever made it would hold the election's key
-                // alone.
+                // The third key cancels out the others, so its creator alone would know the
+                // election key.
                 let alone = Scalar::from(4321);
                 let others = Point::generator_times(&(w.keys[0] + w.keys[1]));
                 single(w, 2).public_key = (Point::generator_times(&alone) - others).encode();
@@ -99,7 +104,7 @@ fn single_trustees_without_their_key_are_refused() {
         refused(
             "k_trustee_added_afterwards",
             Blank,
-            Wrong::Setup(|w| {
+            Tamper::Setup(|w| {
                 w.single();
                 w.trustees = yepiao::election::json::to_canonical(&w.items).unwrap();
                 w.rekey(w.x - w.keys[3]);
@@ -127,7 +132,7 @@ fn single_trustees_without_their_key_are_refused() {
 
 #[test]
 fn rejects_joint_keys_that_violate_the_protocol() {
-    judge(&[
+    run_cases(&[
         mixed(
             "p_threshold_1_afterwards",
             |w| joint(w, |p, _, _| p.threshold = 1),
@@ -141,7 +146,7 @@ fn rejects_joint_keys_that_violate_the_protocol() {
         mixed(
             "p_threshold_n",
             |w| {
-                remade(w, |d| {
+                regenerate(w, |d| {
                     *d = Dkg {
                         threshold: 3,
                         polynomials: d
@@ -168,8 +173,8 @@ fn rejects_joint_keys_that_violate_the_protocol() {
         mixed(
             "p_one_member",
             |w| {
-                w.sharers = vec![1, 2];
-                remade(w, |d| {
+                w.decryptors = vec![1, 2];
+                regenerate(w, |d| {
                     d.signing.truncate(1);
                     d.receiving.truncate(1);
                     d.polynomials.truncate(1);
@@ -249,12 +254,12 @@ fn rejects_joint_keys_that_violate_the_protocol() {
         ),
         mixed(
             "p_polynomial_of_higher_degree",
-            |w| remade(w, |d| d.polynomials[1].push(Scalar::from(9))),
+            |w| regenerate(w, |d| d.polynomials[1].push(Scalar::from(9))),
             "joint key 2, member 2: the polynomial",
         ),
         mixed(
             "p_polynomial_of_lower_degree",
-            |w| remade(w, |d| d.polynomials[1].truncate(1)),
+            |w| regenerate(w, |d| d.polynomials[1].truncate(1)),
             "joint key 2, member 2: the polynomial",
         ),
         mixed(
@@ -290,7 +295,7 @@ fn rejects_joint_keys_that_violate_the_protocol() {
                     let mut other = d.clone();
                     other.polynomials[1][0] = Scalar::from(5);
                     p.coefexps[1] = other.coefexps(2, rng);
-                    p.signatures[1] = other.seen(2, &p.certs, rng);
+                    p.signatures[1] = other.sign_certificates(2, &p.certs, rng);
                 })
             },
             "trustee 2: the key does not follow",
@@ -305,7 +310,7 @@ fn rejects_joint_keys_that_violate_the_protocol() {
             |w| {
                 joint(w, |p, d, rng| {
                     let fewer = p.certs[..2].to_vec();
-                    p.signatures[1] = d.seen(2, &fewer, rng);
+                    p.signatures[1] = d.sign_certificates(2, &fewer, rng);
                 })
             },
             "joint key 2, member 2: did not sign",
@@ -366,20 +371,20 @@ fn rejects_joint_keys_that_violate_the_protocol() {
 }
 
 #[test]
-fn only_the_culprit_of_a_false_polynomial_is_named() {
+fn invalid_polynomial_is_blamed_only_on_its_sender() {
     let mut world = World::plan(Kind::Mixed);
     joint(&mut world, |p, _, _| p.coefexps[1].signature.response = Scalar::ONE);
     let (_, faults) = yepiao::election::trustees::Trustees::parse(
         &yepiao::election::json::to_canonical(&world.items).unwrap(),
     );
-    let told: Vec<String> = faults.iter().map(ToString::to_string).collect();
-    assert_eq!(told, ["joint key 2, member 2: the polynomial is not valid"]);
+    let messages: Vec<String> = faults.iter().map(ToString::to_string).collect();
+    assert_eq!(messages, ["joint key 2, member 2: the polynomial is not valid"]);
 }
 
 /// Summing the polynomials and hashing the certificates only once keeps this linear in the input
 /// instead of cubic.
 #[test]
-fn a_large_joint_key_is_checked_in_time() {
+fn accepts_joint_key_with_sixty_members() {
     let mut world = World::plan(Kind::Plain);
     world.items.clear();
     let dkg = Dkg::new(60, 31, &mut world.rng);

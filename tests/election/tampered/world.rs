@@ -22,15 +22,15 @@ use crate::tampered::tape::Event;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// No blank, one Single.
+    /// One trustee, with no blank votes.
     Plain,
-    /// Blank possible, three Singles.
+    /// Three individual trustees, with blank votes allowed.
     Blank,
-    /// min 0, weights above 2^30, two Singles.
+    /// Two individual trustees, an optional question and a total weight above 2^30.
     Heavy,
-    /// Two of three.
+    /// A 2-of-3 trustee group.
     Joint,
-    /// Single and two of three, blank.
+    /// One individual trustee and a 2-of-3 group, with blank votes allowed.
     Mixed,
 }
 
@@ -52,9 +52,9 @@ pub struct World {
     pub x: Scalar,
     pub dkg: Option<Dkg>,
     /// The trustees who decrypt.
-    pub sharers: Vec<usize>,
+    pub decryptors: Vec<usize>,
     pub voters: Vec<Voter>,
-    /// Who votes what.
+    /// The voter index and plaintext choices for each ballot.
     pub votes: Vec<(usize, Vec<Vec<i64>>)>,
     pub election: Vec<u8>,
     pub trustees: Vec<u8>,
@@ -78,6 +78,7 @@ impl World {
         let min = u32::from(kind != Kind::Heavy);
         let questions =
             vec![question(&three, blank, min, 2), question(&["同意", "反对", "弃权"], None, 1, 1)];
+
         let one = |plain: &[i64]| {
             let lead: &[i64] = if blank.is_some() { &[0] } else { &[] };
             [lead, plain].concat()
@@ -93,6 +94,7 @@ impl World {
             (2, vec![one(&[0, 1, 0]), vec![0, 0, 1]]),
             (0, vec![one(&[0, 0, 1]), vec![1, 0, 0]]),
         ];
+
         let weights: &[u64] =
             if kind == Kind::Heavy { &[1 << 30, 9_873, 1, 0] } else { &[12_050, 9_873, 1, 7] };
         let mut voter = |weight: &u64| {
@@ -100,6 +102,7 @@ impl World {
             Voter { secret, point: Point::generator_times(&secret).encode(), weight: *weight }
         };
         let voters = weights.iter().map(&mut voter).collect();
+
         let params = Parameters {
             version: 1,
             description: "d".into(),
@@ -119,7 +122,7 @@ impl World {
             keys: Vec::new(),
             x: Scalar::ZERO,
             dkg: None,
-            sharers: Vec::new(),
+            decryptors: Vec::new(),
             voters,
             votes,
             election: Vec::new(),
@@ -127,6 +130,7 @@ impl World {
             credentials: Vec::new(),
             ballots: Vec::new(),
         };
+
         let (singles, joint) = match kind {
             Kind::Plain => (1, false),
             Kind::Blank => (3, false),
@@ -135,16 +139,17 @@ impl World {
             Kind::Mixed => (1, true),
         };
         (0..singles).for_each(|_| world.single());
-        world.sharers = (1..=singles).collect();
+        world.decryptors = (1..=singles).collect();
         if joint {
             let dkg = Dkg::new(3, 2, &mut world.rng);
             world.join(dkg);
-            world.sharers.extend([singles + 1, singles + 3]);
+            world.decryptors.extend([singles + 1, singles + 3]);
         }
         world
     }
 
-    /// One question with one answer, one vote: for tests that try thousands of archives.
+    /// Builds an election with one question, answer and vote, for tests that try thousands of
+    /// archives.
     pub fn smallest() -> Self {
         let mut world = Self::plan(Kind::Plain);
         world.params.questions.truncate(1);
@@ -222,7 +227,7 @@ impl World {
     }
 
     /// Casts the standard ballots, which are cached for each kind of election.
-    pub fn cast_as_ever(&mut self, kind: Kind) {
+    pub fn cast_cached(&mut self, kind: Kind) {
         static MADE: [OnceLock<Vec<Vec<u8>>>; KINDS.len()] =
             [const { OnceLock::new() }; KINDS.len()];
         let made = MADE[kind as usize].get_or_init(|| {
@@ -232,13 +237,14 @@ impl World {
             world.ballots
         });
         self.ballots.clone_from(made);
+
         // Reseed, so that the cached ballots' randomness is not reused.
         self.rng =
             ChaCha20Rng::from_seed(Digest::of(format!("tampered/{kind:?}/later").as_bytes()).0);
     }
 
-    /// Totals in the clear: the last vote of each voter times the weight.
-    pub fn clear(&self) -> Vec<Vec<u64>> {
+    /// Computes the expected totals from each voter's last vote and weight.
+    pub fn plaintext_totals(&self) -> Vec<Vec<u64>> {
         let last: BTreeMap<usize, &Vec<Vec<i64>>> =
             self.votes.iter().map(|(voter, plain)| (*voter, plain)).collect();
         let mut totals: Vec<Vec<u64>> =
@@ -259,10 +265,12 @@ impl World {
         };
         let weights: BTreeMap<&str, u64> =
             listed.iter().map(|text| (text.get(..64).unwrap_or_default(), weight(text))).collect();
+
         let ballots =
             self.ballots.iter().filter_map(|bytes| serde_json::from_slice::<Ballot>(bytes).ok());
         let last: BTreeMap<String, Ballot> =
             ballots.map(|ballot| (ballot.credential.to_string(), ballot)).collect();
+
         let zero = |q: &Question| vec![Ciphertext::zero(); q.ciphertexts()];
         let mut sums: Vec<Vec<Ciphertext>> = self.params.questions.iter().map(zero).collect();
         let mut voters = 0;
@@ -285,7 +293,7 @@ impl World {
     pub fn setup(&self) -> Event {
         let [e, t, c] =
             [&self.election, &self.trustees, &self.credentials].map(|bytes| Digest::of(bytes));
-        let refers =
+        let setup_data =
             format!(r#"{{"election":"{e}","trustees":"{t}","credentials":"{c}"}}"#).into_bytes();
         Event {
             kind: "Setup",
@@ -293,7 +301,7 @@ impl World {
                 self.election.clone(),
                 self.trustees.clone(),
                 self.credentials.clone(),
-                refers,
+                setup_data,
             ],
         }
     }
@@ -308,19 +316,21 @@ impl World {
     }
 
     /// Tallies and decrypts the current ballots, and returns the archive's events.
-    pub fn hold(&mut self) -> Vec<Event> {
-        self.hold_on(|_| {})
+    pub fn finish(&mut self) -> Vec<Event> {
+        self.finish_with(|_| {})
     }
 
-    /// Like `hold`, but changes the encrypted tally before it is decrypted.
-    pub fn hold_on(&mut self, change: impl FnOnce(&mut Vec<Vec<Ciphertext>>)) -> Vec<Event> {
+    /// Like `finish`, but changes the encrypted tally before it is decrypted.
+    pub fn finish_with(&mut self, change: impl FnOnce(&mut Vec<Vec<Ciphertext>>)) -> Vec<Event> {
         let (mut sums, voters, weight) = self.sums();
         change(&mut sums);
+
         let mut events = vec![self.setup()];
         events.extend(
             self.ballots.iter().map(|ballot| Event { kind: "Ballot", data: vec![ballot.clone()] }),
         );
         events.push(Event { kind: "EndBallots", data: Vec::new() });
+
         let tally: Vec<Vec<_>> =
             sums.iter().map(|row| row.iter().map(Ciphertext::encode).collect()).collect();
         let tally = to_canonical(&tally).unwrap();
@@ -331,9 +341,11 @@ impl World {
         )
         .into_bytes();
         events.push(Event { kind: "EncryptedTally", data: vec![tally, sized] });
-        for owner in self.sharers.clone() {
+
+        for owner in self.decryptors.clone() {
             events.push(self.share_event(owner, &sums));
         }
+
         let table = Table::new(weight.saturating_mul(10).min(1 << 34));
         let open =
             |c: &Ciphertext| count(table.find(&(c.beta - c.alpha.times(&self.x))).unwrap_or(0));
@@ -349,7 +361,7 @@ impl World {
     }
 }
 
-/// A count as the format writes it.
+/// Formats a count as Belenios does, using a string for large values.
 pub fn count(n: u64) -> String {
     if n < 1 << 30 { n.to_string() } else { format!("\"{n}\"") }
 }

@@ -1,12 +1,9 @@
-/**
- * What the page calls each check. They stand apart from the audit, so that its worker does not carry them a second
- * time.
- */
+/** Display names for the checks. They have their own module to keep them out of the audit worker's bundle. */
 import type { ArchiveCheck } from './archive/checks.ts';
 import type { RecordCheck } from './record/checks.ts';
 import { said, type Said } from './said.ts';
 
-/** What a check is called, and what holds if it passed. */
+/** A check's name, and a description of what passing it means. */
 export interface Words {
   readonly name: Said;
   readonly meaning: Said;
@@ -18,12 +15,11 @@ const words = (name: readonly [string, string], meaning: readonly [string, strin
 });
 
 export const ARCHIVE_CHECKS: Readonly<Record<ArchiveCheck, Words>> = {
-  // Every byte that carries no content is the one the format forces: else two files could claim to be the same
-  // election.
+  // Headers and padding must be canonical. Otherwise two different files could represent the same election.
   bytes: words(['文件', 'File'], ['文件完整，没有夹带别的东西', 'complete, with nothing hidden in it']),
   digests: words(['内容', 'Contents'], ['每份内容都与它的文件校验码相符', 'every part matches its checksum']),
   chain: words(['前后相连', 'Sequence'], ['每条记录都接着前一条，没有抽掉或插入', 'no event was removed or inserted']),
-  // The independent tool does not ask this, and counts only part of the ballots where the order is another.
+  // Belenios does not check the order of events, and misses some ballots if they are out of order.
   grammar: words(
     ['先后次序', 'Order of events'],
     ['先设定，再投票、截止、相加、开票', 'setup, votes, close, sum, decryption, result'],
@@ -52,7 +48,7 @@ export const ARCHIVE_CHECKS: Readonly<Record<ArchiveCheck, Words>> = {
     ['投票资格', 'Right to vote'],
     ['每张选票的资格码都在名单上', "every ballot's credential is on the list"],
   ),
-  // A copied ballot would undo a later one of the same voter.
+  // Replaying a ballot would undo the same voter's later ballot.
   ballot_copies: words(['复制的选票', 'Copied ballots'], ['没有一张选票被原样放进两次', 'no ballot appears twice']),
   encrypted_tally: words(
     ['加密的总数', 'Encrypted sum'],
@@ -71,8 +67,7 @@ export const ARCHIVE_CHECKS: Readonly<Record<ArchiveCheck, Words>> = {
 };
 
 export const RECORD_CHECKS: Readonly<Record<RecordCheck, Words>> = {
-  // No name twice, no path trick, no bomb, no byte that belongs to no file: else two programs could see two records in
-  // one file.
+  // Rejects duplicate names, unsafe paths, zip bombs and stray bytes, so that every zip reader sees the same record.
   container: words(['压缩包', 'Zip'], ['只装着档案的文件，没有夹带', "contains only the record's files"]),
   files: words(['文件齐全', 'Files'], ['该有的文件都在，没有多余的', 'no file is missing or unexpected']),
   manifest: words(['文件清单', 'Manifest'], ['每个文件都与清单上的文件校验码相符', 'every file matches its checksum']),
@@ -82,20 +77,22 @@ export const RECORD_CHECKS: Readonly<Record<RecordCheck, Words>> = {
     ['就是公示的名册，人数和面积都对得上', 'as published; people and areas agree'],
   ),
   package: words(['公告内容', 'Announcement'], ['选票上问的就是公告的事项', 'the ballot matches the announcement']),
-  // With φ every ballot and every decryption commits to both lists of credentials, their weights and the service's
-  // keys.
+  // The election fingerprint φ binds every ballot and decryption to both credential lists, their weights and the
+  // service's keys.
   opening: words(
     ['投票前约定', 'Setup'],
     ['名单、面积、钥匙都在投票前定死', 'lists, areas and keys locked in advance'],
   ),
-  // Else two sums could be decrypted without anybody who signs twice; and a copied key could sign in its owner's name.
+  // Without a majority, two separate groups of trustees could decrypt different sums. Duplicate keys are also rejected,
+  // since they would let one trustee sign for another.
   threshold: words(
     ['保管人门限', 'Threshold'],
     ['要过半数的保管人一起才能解密', 'decryption needs a majority of trustees'],
   ),
   log: words(['公开记录', 'Log'], ['每条都合规则，截止后没有再添选票', 'valid entries; no ballots after closing']),
   checkpoint: words(['防改码', 'Checkpoint'], ['公布的防改码就是这份记录的', 'the signed checkpoint matches the log']),
-  // Of a ballot that does not count, digest and credential are compared with the log; nothing follows from its proofs.
+  // For an uncounted ballot, only the digest and credential are compared with the log. Its proofs cannot affect the
+  // result.
   cast: words(['收到的选票', 'Ballots cast'], ['记录里的每一张选票都在', 'every logged ballot is present']),
   pair: words(['两份档案', 'Both archives'], ['人数、面积两份里的选票完全相同', 'both contain the same ballots']),
   rebuilt: words(['重新生成', 'Rebuilt'], ['由公开记录重新生成，一字不差', 'rebuilt from the log, byte for byte']),
@@ -106,7 +103,7 @@ export const RECORD_CHECKS: Readonly<Record<RecordCheck, Words>> = {
     ['保管人签字', 'Signatures'],
     ['保管人签字解密的正是这两个合计', 'the trustees signed these exact totals'],
   ),
-  // The proofs of the archives alone do not bind what was decrypted.
+  // The archives' own decryption proofs do not commit to the ciphertext that was decrypted.
   strong: words(['解密证明', 'Decryption'], ['每位保管人都证明没有解密别的', 'trustees decrypted the signed totals']),
   outcome: words(['表决结果', 'Outcome'], ['按法律和规则重新算过', 'recomputed under the law and the rules']),
   certificate: words(

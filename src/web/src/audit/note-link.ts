@@ -4,7 +4,7 @@ import { base64url, fromBase64url, textOf, utf8 } from '../crypto/bytes.ts';
 /** Encodes a note for a link's fragment. */
 export const toLinkParameter = (note: string): string => `note=${base64url(utf8(note))}`;
 
-/** The note in a link or in its fragment. */
+/** Extracts the note from a link or URL fragment. */
 export function findLinkedNote(link: string): string | undefined {
   const encoded = /[#?&]note=([\w-]+)/.exec(link.replace(/^[^#]*/, ''))?.[1];
   const bytes = encoded === undefined ? undefined : fromBase64url(encoded);

@@ -1,4 +1,4 @@
-/** What a voter saved of a secret ballot: the receipt, or the link in the QR code of its picture. */
+/** Parses a voter's saved ballot receipt, either as text or as the link in its QR code. */
 import { trimLink } from '../base/link.ts';
 import { findLinkedNote, toLinkParameter } from './note-link.ts';
 import { noteAsSent } from './saved.ts';
@@ -11,7 +11,7 @@ export interface SavedBallot {
   readonly receipt?: string;
 }
 
-/** The poll ends a receipt's second line, and the tracker is its sixth. */
+/** Captures the poll ID at the end of a receipt's second line, and the tracker on its sixth line. */
 const RECEIPT = /^yepiao\/receipt\/v1\n.*\/(\w+)\n(?:.*\n){3}([A-Za-z0-9+/]{43})\n/;
 const TRACKER_LINK = /\/p\/(\w+)(?:\?[^#\s]*)?#\/check\/(\S+)/;
 

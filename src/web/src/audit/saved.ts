@@ -1,9 +1,9 @@
 /**
- * Texts as they were sent, without what editors, mail programs and chats do to them. Every check runs on what comes out
- * here.
+ * Undoes the changes that editors, email clients and chat apps make to saved text. All checks run on the normalised
+ * text.
  */
 
-/** The text in any encoding that Notepad offers on a Chinese Windows; empty if the bytes are no text. */
+/** Decodes any encoding that Notepad offers on Chinese Windows. Returns an empty string if decoding fails. */
 export function readSavedText(bytes: Uint8Array): string {
   const decode = (encoding: string): string | undefined => {
     try {
@@ -12,8 +12,10 @@ export function readSavedText(bytes: Uint8Array): string {
       return undefined;
     }
   };
-  const wide = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
-  const text = wide ? decode(wide) : (decode('utf-8') ?? decode('gb18030'));
+
+  const utf16Encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
+  const text = utf16Encoding ? decode(utf16Encoding) : (decode('utf-8') ?? decode('gb18030'));
+
   return (text ?? '')
     .replace(/\r\n?/g, '\n')
     .replace(/[^\n]+/g, (line) => line.trim())
@@ -21,8 +23,8 @@ export function readSavedText(bytes: Uint8Array): string {
 }
 
 /**
- * A receipt or a checkpoint without blanks and invisible marks around its lines, and with one empty line, before the
- * signatures. These are of the text as it was sent, so nothing can be smuggled in so.
+ * Normalises a receipt or checkpoint by trimming lines, removing invisible characters and restoring the blank line
+ * before the signatures. This is safe because the signatures are verified against the result.
  */
 export function noteAsSent(copy: string): string {
   const lines = copy.split(/[\n\r]/).map((line) =>
@@ -31,7 +33,8 @@ export function noteAsSent(copy: string): string {
       .replace(/\u00a0/g, ' ')
       .trim(),
   );
-  // Old tables of GBK give U+2015 for the dash.
+
+  // Older GBK tables map the em dash to U+2015.
   return `${lines.filter(Boolean).join('\n').replace(/^―/gm, '—').replace('\n—', '\n\n—')}\n`;
 }
 

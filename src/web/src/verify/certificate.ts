@@ -1,4 +1,6 @@
-/** A signed tally that was opened without its record. It has no ballots, and not even the key that signed it. */
+/**
+ * Handles a signed tally opened without its record. It cannot be verified, since it contains neither ballots nor a key.
+ */
 import { said, type Said } from '../audit/said.ts';
 import { fromBase64url, hex, textOf } from '../crypto/bytes.ts';
 import { digestOfText } from '../crypto/hash.ts';

@@ -1,11 +1,11 @@
-/** The checks of a file in two piles: those that failed, which the page never folds away, and the others. */
+/** Separates a file's failed checks, which are always visible, from those that can be collapsed. */
 import { isWrong, type Ran } from '../audit/report.ts';
 import { said, type Said } from '../audit/said.ts';
 import { ARCHIVE_CHECKS, RECORD_CHECKS, type Words } from '../audit/check-words.ts';
 import { W } from './words.ts';
 import type { Audited } from './work/messages.ts';
 
-/** What is wrong, and where: in a file of the record, or at a place of the archive. */
+/** A problem and its location in the record or archive. */
 export interface Finding {
   readonly said: Said;
   readonly file?: string;
@@ -14,7 +14,7 @@ export interface Finding {
 }
 
 export interface CheckGroup {
-  /** Of an archive within a record. */
+  /** The heading, if the checks belong to an archive within a record. */
   readonly title?: Said;
   readonly checks: readonly Ran<string, Finding>[];
   readonly words: Readonly<Record<string, Words>>;
@@ -30,15 +30,15 @@ function groupsOf(opened: Audited): CheckGroup[] {
   ];
 }
 
-/** Of a damaged file only the damage is put first: the other checks fail because of it. */
+/** For a damaged file, only the container check is listed under `failed`, since it causes the other failures. */
 export function sortChecks(opened: Audited, isDamaged: boolean): Record<'failed' | 'others', CheckGroup[]> {
-  const comesFirst = (ran: Ran<string, Finding>, { words }: CheckGroup): boolean =>
-    isWrong(ran) && (!isDamaged || words[ran.check] === RECORD_CHECKS.container);
-  const pile = (first: boolean): CheckGroup[] =>
+  const comesFirst = (result: Ran<string, Finding>, { words }: CheckGroup): boolean =>
+    isWrong(result) && (!isDamaged || words[result.check] === RECORD_CHECKS.container);
+  const selectGroups = (first: boolean): CheckGroup[] =>
     groupsOf(opened)
-      .map((group) => ({ ...group, checks: group.checks.filter((ran) => comesFirst(ran, group) === first) }))
+      .map((group) => ({ ...group, checks: group.checks.filter((result) => comesFirst(result, group) === first) }))
       .filter(({ checks }) => checks.length > 0);
-  return { failed: pile(true), others: pile(false) };
+  return { failed: selectGroups(true), others: selectGroups(false) };
 }
 
 export const nameChecks = (groups: readonly CheckGroup[]): Said[] =>

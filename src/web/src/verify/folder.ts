@@ -18,7 +18,7 @@ const toFolder = (name: string, files: ReadonlyMap<string, File>): Folder => ({
   contents: new Blob([...files.values()]),
 });
 
-/** Takes the files of a folder dialog. Returns nothing if there are too many. */
+/** Reads the files selected in a folder dialog. Returns undefined if there are too many. */
 export function readChosenFolder(files: readonly File[]): Folder | undefined {
   if (files.length > MAX_ENTRIES) return undefined;
 
@@ -35,7 +35,7 @@ const readBatch = (reader: FileSystemDirectoryReader): Promise<FileSystemEntry[]
 const readFile = (entry: FileSystemEntry): Promise<File> =>
   new Promise((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
 
-/** Returns nothing if the folder has too many files or levels. */
+/** Returns undefined if the folder has too many files or is nested too deeply. */
 export async function readDroppedFolder(root: FileSystemDirectoryEntry): Promise<Folder | undefined> {
   const files = new Map<string, File>();
   const folders = [{ reader: root.createReader(), prefix: '', depth: 0 }];

@@ -1,4 +1,4 @@
-/** Finds a ballot in a record that was audited, and says what became of it. The service is not asked. */
+/** Finds a ballot in an audited record and reports its status, without contacting the server. */
 import type { LoggedBallot } from '../audit/record/log.ts';
 import { said, shown, type Said } from '../audit/said.ts';
 import { moment, short } from '../base/figures.ts';
@@ -14,26 +14,27 @@ export interface Answer {
   readonly detail: Said;
 }
 
-/** Characters of a SHA-256 in base64, without the padding. */
+/** The length of a SHA-256 digest in unpadded base64. */
 const TRACKER_LENGTH = 43;
 const trackerOf = ({ sha256 }: LoggedBallot): string =>
   base64(fromHex(sha256) ?? new Uint8Array()).slice(0, TRACKER_LENGTH);
 
-/** Nothing if the text is neither a short code nor a whole tracker. Two ballots may have the same short code. */
-function findBallots(ballots: readonly LoggedBallot[], typed: string): LoggedBallot[] | undefined {
-  const code = parseShortCode(typed);
+/** Returns all matching ballots, since short codes can collide, or undefined if the input is not a code or tracker. */
+function findBallots(ballots: readonly LoggedBallot[], input: string): LoggedBallot[] | undefined {
+  const code = parseShortCode(input);
   if (code) return ballots.filter((ballot) => shortCode(trackerOf(ballot)) === code);
-  const tracker = typed.normalize('NFKC').replace(/[\s=]/g, '');
+
+  const tracker = input.normalize('NFKC').replace(/[\s=]/g, '');
   return tracker.length === TRACKER_LENGTH ? ballots.filter((ballot) => trackerOf(ballot) === tracker) : undefined;
 }
 
-const NO_CODE: Answer = {
+const INVALID_CODE: Answer = {
   tone: 'warn',
   headline: said('这不是查票码', 'This is not a valid tracker'),
   detail: said('查票码在回执上，是 12 位字母和数字。', 'It is on your receipt: 12 letters and digits.'),
 };
 
-function absent({ losses }: Searched, ballot: Said): Answer {
+function describeMissing({ losses }: Searched, ballot: Said): Answer {
   const detail =
     losses.length > 0
       ? said(
@@ -51,9 +52,10 @@ function absent({ losses }: Searched, ballot: Said): Answer {
   };
 }
 
-/** Why a ballot does not count. */
+/** Explains why a ballot was not counted. Returns undefined if it counts. */
 function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | undefined {
   if (stage === 'cancelled') return said('表决已取消，所有选票都不计。', 'The vote was cancelled; no ballot counts.');
+
   switch (fate.became) {
     case 'counts':
       return undefined;
@@ -69,7 +71,8 @@ function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | un
       );
     case 'void': {
       const decision = voids.find(({ index }) => index === fate.by);
-      const [reason, authority] = [shown(decision?.reason ?? ''), shown(decision?.authority ?? '')];
+      const reason = shown(decision?.reason ?? '');
+      const authority = shown(decision?.authority ?? '');
       return said(
         `这张票已作废（第 ${fate.by} 条）。理由：${reason}。决定人：${authority}`,
         `It was declared void (entry ${fate.by}). Reason: ${reason}. Decided by: ${authority}`,
@@ -78,12 +81,13 @@ function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | un
   }
 }
 
-function found(logged: LoggedBallot, record: Searched, ballot: Said): Answer {
+function describeFound(logged: LoggedBallot, record: Searched, ballot: Said): Answer {
   const time = short(moment(logged.time));
   const place = said(
     `${time.zh} 投出，在公开记录第 ${logged.index} 条。`,
     `Cast on ${time.en}; entry ${logged.index} of the log.`,
   );
+
   const reason = reasonOf(logged, record);
   if (reason)
     return {
@@ -91,6 +95,7 @@ function found(logged: LoggedBallot, record: Searched, ballot: Said): Answer {
       headline: said(`找到了${ballot.zh}，但没有计入`, `Found ${ballot.en}, but it does not count`),
       detail: said(place.zh + reason.zh, place.en + ' ' + reason.en),
     };
+
   const headline =
     record.stage === 'counted'
       ? said(`找到了${ballot.zh}，已计入结果`, `Found ${ballot.en}: it is counted`)
@@ -98,10 +103,13 @@ function found(logged: LoggedBallot, record: Searched, ballot: Said): Answer {
   return { tone: 'good', headline, detail: place };
 }
 
-/** `whose`: whether the page knows the ballot to be the reader's. */
-export function lookUp(record: Searched, typed: string, whose: 'own' | 'any'): Answer[] {
-  const ballots = findBallots(record.ballots, typed);
-  if (!ballots) return [NO_CODE];
+/** Looks up a ballot. Pass `own` if it is known to be the user's. */
+export function lookUp(record: Searched, input: string, whose: 'own' | 'any'): Answer[] {
+  const ballots = findBallots(record.ballots, input);
+  if (!ballots) return [INVALID_CODE];
+
   const ballot = whose === 'own' ? said('您的票', 'your ballot') : said('这张票', 'this ballot');
-  return ballots.length === 0 ? [absent(record, ballot)] : ballots.map((logged) => found(logged, record, ballot));
+  return ballots.length === 0
+    ? [describeMissing(record, ballot)]
+    : ballots.map((logged) => describeFound(logged, record, ballot));
 }

@@ -1,4 +1,4 @@
-/** What an audit recomputed, in few words: the whole vote, each item, each candidate. */
+/** Short summaries of the recomputed result for the poll, each agenda item and each candidate. */
 import { STAGE_WORDS } from '../audit/archive/report.ts';
 import { compare } from '../audit/outcome/committee.ts';
 import type { Weight } from '../audit/outcome/weight.ts';
@@ -9,7 +9,7 @@ import { CAUSES } from '../base/struck.ts';
 import { verdictOf, type Outcome } from '../public/result/verdict.ts';
 import type { Audited } from './work/messages.ts';
 
-/** Nobody has a seat where no committee came about. */
+/** Returns the candidates who won seats, or none if too few were elected to form a committee. */
 const seated = ({ readings: { byRule } }: CommitteeResult): readonly number[] =>
   byRule.verdict === 'too_few_elected' ? [] : byRule.elected;
 
@@ -27,7 +27,7 @@ export function outcomeOf(item: ItemResult): Outcome {
 export const stageOf = (opened: Audited): Said =>
   opened.kind === 'record' ? RECORD_STAGE_WORDS[opened.report.stage] : STAGE_WORDS[opened.report.stage];
 
-/** What was decided and what the headline leaves out; without a result, how far the vote had come. */
+/** Returns the result's headline and details, or the poll's stage if it has no result yet. */
 export function summarize(opened: Audited): [headline: Said, ...detail: Said[]] {
   if (opened.kind !== 'record' || !opened.report.items) return [stageOf(opened)];
   const { headline, detail } = verdictOf(opened.report.items.map(outcomeOf));
@@ -58,18 +58,19 @@ function standingOf(item: CommitteeResult, position: number): Said {
   const struck = item.struck.find(({ candidate }) => candidate === position);
   if (struck) return CAUSES[struck.cause] ?? STANDINGS.noSeat;
   if (seated(item).includes(position)) return STANDINGS.elected;
-  const [lacksPeople, lacksArea] = [
-    approvals[position]?.standing.people !== 'above',
-    approvals[position]?.standing.area !== 'above',
-  ];
+
+  const lacksPeople = approvals[position]?.standing.people !== 'above';
+  const lacksArea = approvals[position]?.standing.area !== 'above';
+
   if (lacksPeople) return lacksArea ? STANDINGS.neither : STANDINGS.people;
   if (lacksArea) return STANDINGS.area;
+
   if (verdict === 'too_few_elected') return STANDINGS.noSeat;
   if (alternates.includes(position)) return STANDINGS.alternate;
   return ties.some(({ candidates }) => candidates.includes(position)) ? STANDINGS.tied : STANDINGS.noSeat;
 }
 
-/** Every answer of a choice, in the ballot's order. */
+/** Lists a multiple-choice item's options in ballot order. */
 export function listOffers({ options, readings: { byRule } }: ChoiceResult): RankedCandidate[] {
   return options.map(({ name, both }, position) => {
     const isElected = position === byRule.winner;
@@ -82,7 +83,7 @@ export function listOffers({ options, readings: { byRule } }: ChoiceResult): Ran
   });
 }
 
-/** Those who have a seat first, and all in the order of the rules. */
+/** Sorts candidates by the poll's ranking rule, with the elected ones first. */
 export function rankCandidates(item: CommitteeResult): RankedCandidate[] {
   const { tookPart } = item.readings.byRule;
   return item.options

@@ -1,26 +1,28 @@
-/** How long an audit will still take, by its pace so far. */
+/** Estimates an audit's remaining time from its progress so far. */
 import { said, type Said } from '../audit/said.ts';
 import type { Progress } from './work/team.ts';
 
 /**
- * Gives a function that is told each step of one audit with its time in milliseconds, and says what is left once it
- * can.
+ * Creates an estimator for one audit. Call it with each progress update and the current time in milliseconds. It
+ * returns undefined until it has enough data.
  */
 export function watchPace(): (progress: Progress, now: number) => Said | undefined {
   let first: { readonly part: number; readonly now: number } | undefined;
   return ({ part, ballots }, now) => {
-    // What comes before the ballots says nothing of their pace.
+    // Ignore the setup phase, which does not predict how fast ballots are checked.
     if (ballots === 0) return undefined;
+
     first ??= { part, now };
     if (part <= first.part) return undefined;
-    return sayLeft((((now - first.now) / 1000) * (1 - part)) / (part - first.part));
+    return formatTimeLeft((((now - first.now) / 1000) * (1 - part)) / (part - first.part));
   };
 }
 
-/** In coarse steps, so that the line stands still long enough to be read. */
-function sayLeft(exact: number): Said {
+/** Rounds the estimate so that the text does not change too quickly to read. */
+function formatTimeLeft(exact: number): Said {
   const seconds = 5 * Math.max(Math.ceil(exact / 5), 1);
   if (seconds <= 90) return said(`大约还要 ${seconds} 秒`, `About ${seconds} seconds left`);
+
   const minutes = Math.round(seconds / 60);
   return said(`大约还要 ${minutes} 分钟`, `About ${minutes} minutes left`);
 }

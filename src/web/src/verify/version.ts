@@ -1,6 +1,6 @@
 /**
- * The version that checks. The program writes it into the page's head (`crates/api/src/render/pages.rs`); a page
- * straight from the build has none.
+ * The verifier's version, which the binary inserts into the page's `<head>` (`crates/api/src/render/pages.rs`). It is
+ * empty in the raw build output.
  */
 export const VERSION =
   document.querySelector<HTMLMetaElement>('meta[name=generator]')?.content.replace(/^yepiao ?/, '') ?? '';

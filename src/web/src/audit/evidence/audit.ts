@@ -1,6 +1,5 @@
 /**
- * The audit of `evidence.zip`, written from docs/spec/evidence.md and apart from the program's. The steps are those of
- * its table.
+ * Audits `evidence.zip`, independently of the Rust verifier. Step numbers refer to the table in docs/spec/evidence.md.
  */
 import { fromHex, hex } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
@@ -39,30 +38,30 @@ import { areRestoresPossible, isInOrder, isPossibleEnd } from './times.ts';
 import { areTotalsPossible } from './totals.ts';
 
 export interface BoardEvidence extends Board {
-  /** Of the entry that the file is about. */
+  /** The leaf of the post that this evidence file covers. */
   readonly leaf: EntryLeaf;
-  /** Missing if it was taken down. */
+  /** Undefined if the post was taken down. */
   readonly entry: Entry | undefined;
   readonly attachments: readonly string[];
 }
 
 export interface ListEvidence {
   readonly opening: Opening;
-  /** Missing if it was taken down. */
+  /** Undefined if the consultation's text was taken down. */
   readonly wording: Wording | undefined;
   readonly end: End;
-  /** Of the end. */
+  /** The digest of the signed tally. */
   readonly digest: DigestText;
-  /** Line 1 is the first, here and below. */
+  /** The response hashes. Index 0 is response 1, as in `lines` and `statuses`. */
   readonly hashes: readonly DigestText[];
-  /** Only in the full form. */
+  /** The responses, which only the full evidence file includes. */
   readonly lines: readonly Line[] | undefined;
-  /** Only where the lines were counted again. */
+  /** The status of each response, if the responses were recounted. */
   readonly statuses: readonly LineStatus[] | undefined;
   readonly conduct: Conduct | undefined;
   /** False for a petition whose signers declared their own flats. */
   readonly hasRoll: boolean;
-  /** What the posted result discloses, if the file has its text. */
+  /** The disclosures in the posted result, if the file includes its text. */
   readonly disclosure: Disclosure | undefined;
 }
 
@@ -77,10 +76,10 @@ export type EvidenceReport =
   | { readonly evidence: Evidence; readonly fault?: never }
   | { readonly fault: EvidenceFault; readonly evidence?: never };
 
-/** The hash of a line that the service no longer had. */
-const NO_LINE = '0'.repeat(64);
+/** The placeholder hash for a response that was missing from the database. */
+const MISSING_LINE_HASH = '0'.repeat(64);
 
-/** Returns nothing if the file is no zip with `evidence.json`. */
+/** Returns undefined unless the source is a zip that contains `evidence.json`. */
 export function auditEvidence(source: Source): EvidenceReport | undefined {
   const container = F.openEvidenceContainer(source);
   try {
@@ -93,22 +92,27 @@ export function auditEvidence(source: Source): EvidenceReport | undefined {
 
 function checkAll(files: F.Files): Evidence {
   const { index, key } = files.read(F.INDEX, (bytes) => {
-    const own = F.readIndex(bytes);
-    return { index: own, key: parseKey(own.key) };
+    const parsed = F.readIndex(bytes);
+    return { index: parsed, key: parseKey(parsed.key) };
   });
   const hasList = index.entry === undefined || [F.OPENING, F.HASHES, F.END].some((name) => files.has(name));
   checkPresence(files, index, hasList);
+
   const board = index.entry === undefined ? undefined : checkBoard(files, key, index.entry);
   const list = hasList ? checkList(files, readList(files, key, index.form === 'full'), board) : undefined;
   const stamps = checkStamps(files, key, board, list);
+
   checkSeal(files, key, index);
   if (!isInOrder(list?.end.endedAt ?? board?.leaf.at ?? 0, index.madeAt)) throw new Refusal('impossible_time', F.INDEX);
+
   return { form: index.form, key: index.key, madeAt: index.madeAt, board, list, stamps };
 }
 
-/** Step 2. */
+/** Checks that no file is missing or unexpected (step 2). */
 function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, hasList: boolean): void {
-  const [hasBoard, isFull] = [entry !== undefined, form === 'full'];
+  const hasBoard = entry !== undefined;
+  const isFull = form === 'full';
+
   const required = [
     F.INDEX,
     F.SEAL,
@@ -119,6 +123,7 @@ function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, h
   ];
   const missing = [...required, ...named.keys()].find((name) => !files.has(name));
   if (missing !== undefined) throw new Refusal('file_missing', missing);
+
   const isAllowed = (name: string): boolean => {
     if (name === F.ENTRY || F.BOARD_STAMP.test(name)) return hasBoard;
     if (name === F.WORDING || name === F.END_STAMP) return hasList;
@@ -131,12 +136,13 @@ function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, h
   if (unknown !== undefined) throw new Refusal('file_unknown', unknown);
 }
 
-/** Step 3. */
+/** Checks the board against its checkpoint, and the post against its leaf (step 3). */
 function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence {
   const signed = files.readNote(F.CHECKPOINT, key, (text) => text);
   const board = files.read(F.LEAVES, readBoard);
   if (deriveCheckpointText(key.name, board) !== signed) throw new Refusal('board_rewritten', F.LEAVES);
-  const leaf = board.leaves.find((own): own is EntryLeaf => own.type === 'entry' && own.number === number);
+
+  const leaf = board.leaves.find((item): item is EntryLeaf => item.type === 'entry' && item.number === number);
   if (!leaf || !areNumbersRunning(board.leaves)) throw new Refusal('entry_dropped', F.LEAVES);
   if (!files.has(F.ENTRY)) return { ...board, leaf, entry: undefined, attachments: [] };
 
@@ -144,6 +150,7 @@ function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence
   if (entry?.number !== number || entry.kind !== leaf.kind || !key.name.endsWith(`/${entry.community}`)) {
     throw new Refusal('entry_rewritten', F.ENTRY, number);
   }
+
   const attachments = files.names.filter((name) => F.ATTACHMENT.test(name));
   const foreign = attachments.find((name) => !entry.names.includes(files.digests.get(name) ?? ''));
   if (foreign !== undefined) throw new Refusal('other_attachment', foreign);
@@ -151,18 +158,23 @@ function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence
   return { ...board, leaf, entry, attachments };
 }
 
-/** Steps 4 to 6. */
+/** Reads the consultation's files and checks their hashes against the signed tally (steps 4 to 6). */
 function readList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence {
-  const { end, digest } = files.readNote(F.END, key, (text, own) => ({ end: readEnd(text), digest: own }));
-  const { opening, first } = files.read(F.OPENING, (bytes) => ({
-    opening: readOpening(bytes),
-    first: leafHash(bytes),
+  const { end, digest } = files.readNote(F.END, key, (text, noteDigest) => ({
+    end: readEnd(text),
+    digest: noteDigest,
   }));
+  const { opening, openingHash } = files.read(F.OPENING, (bytes) => ({
+    opening: readOpening(bytes),
+    openingHash: leafHash(bytes),
+  }));
+
   const isRecounted = isFull && end.state === 'closed';
   const misplaced = [F.VOTERS, F.TABLE].find((name) => files.has(name) !== isRecounted);
   if (misplaced !== undefined) throw new Refusal(isRecounted ? 'file_missing' : 'file_unknown', misplaced);
+
   if (end.list !== opening.list) throw new Refusal('other_end', F.END);
-  if (hex(first) !== end.opening) throw new Refusal('text_changed', F.OPENING);
+  if (hex(openingHash) !== end.opening) throw new Refusal('text_changed', F.OPENING);
   if (files.has(F.WORDING) && files.digests.get(F.WORDING) !== opening.text)
     throw new Refusal('text_changed', F.WORDING);
   const wording = files.has(F.WORDING) ? files.read(F.WORDING, readWording) : undefined;
@@ -170,8 +182,9 @@ function readList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence {
   const listed = files.read(F.HASHES, readHashes);
   checkNumbers(listed, end.size, F.HASHES);
   const hashes = listed.map(({ hash }) => hash);
-  if (hex(rootOf([first, ...hashes.flatMap((hash) => fromHex(hash) ?? [])])) !== end.root)
+  if (hex(rootOf([openingHash, ...hashes.flatMap((hash) => fromHex(hash) ?? [])])) !== end.root)
     throw new Refusal('line_changed', F.HASHES);
+
   const lines = isFull ? checkLines(files, hashes) : undefined;
   return {
     opening,
@@ -187,36 +200,39 @@ function readList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence {
   };
 }
 
-/** Demands the numbers from 1 to `size` − 1, each once and in order. */
+/** Checks that the items are numbered consecutively from 1 to `size` − 1. */
 function checkNumbers(
   items: readonly { readonly number: number; readonly hash?: DigestText }[],
   size: number,
   file: string,
 ): void {
-  const isThere = new Map<number, boolean>();
+  const isPresent = new Map<number, boolean>();
   for (const { number, hash } of items) {
-    if (number < 1 || number >= size || isThere.has(number)) throw new Refusal('line_added', file, number);
-    isThere.set(number, hash !== NO_LINE);
+    if (number < 1 || number >= size || isPresent.has(number)) throw new Refusal('line_added', file, number);
+    isPresent.set(number, hash !== MISSING_LINE_HASH);
   }
+
   for (let number = 1; number < size; number += 1)
-    if (!isThere.get(number)) throw new Refusal('line_dropped', file, number);
+    if (!isPresent.get(number)) throw new Refusal('line_dropped', file, number);
+
   const moved = items.find(({ number }, index) => number !== index + 1);
   if (moved) throw new Refusal('line_reordered', file, moved.number);
 }
 
-/** Step 6. */
+/** Reads the responses and checks each one against its hash (step 6). */
 function checkLines(files: F.Files, hashes: readonly DigestText[]): Line[] {
   const read = files.read(F.LINES, (bytes) =>
     splitLines(bytes).map((line) => ({ line: readLine(line), hash: hex(leafHash(line)) })),
   );
   const lines = read.map(({ line }) => line);
   checkNumbers(lines, hashes.length + 1, F.LINES);
+
   const changed = read.find(({ hash }, index) => hash !== hashes[index]);
   if (changed) throw new Refusal('line_changed', F.LINES, changed.line.number);
   return lines;
 }
 
-/** Steps 7 to 9. */
+/** Checks that the consultation's responses, totals and posted result are consistent (steps 7 to 9). */
 function checkList(files: F.Files, list: ListEvidence, board: BoardEvidence | undefined): ListEvidence {
   const { opening, wording, end } = list;
   const electorate = files.has(F.VOTERS) ? readSignedElectorate(files, end) : undefined;
@@ -242,7 +258,7 @@ function readSignedElectorate(files: F.Files, end: End): Electorate {
   return electorate;
 }
 
-/** Whether the result is posted follows from the list. Otherwise, leaving out the board would avoid checks. */
+/** Requires the board whenever a result must have been posted, so that a forger cannot skip checks by omitting it. */
 function checkParts(files: F.Files, { opening: { purpose }, end }: ListEvidence): void {
   const isPosted = end.state === 'closed' ? purpose !== 'petition' : purpose === 'signed_vote' && end.size > 1;
   if (files.has(F.LEAVES) !== isPosted) throw new Refusal(isPosted ? 'file_missing' : 'file_unknown', F.LEAVES);
@@ -256,7 +272,7 @@ function checkTotals(opening: Opening, { totals, size }: End): void {
     throw new Refusal('other_verdict', F.END);
 }
 
-/** Counts the lines again, compares the totals and the table, and returns the list with the findings. */
+/** Recounts the responses, checks the totals and the table, and adds the findings to the returned evidence. */
 function checkCount(files: F.Files, list: ListEvidence, electorate: Electorate): ListEvidence {
   const { opening, end, lines = [] } = list;
   if (!isPossibleElectorate(electorate, opening)) throw new Refusal('impossible_electorate', F.VOTERS);
@@ -268,7 +284,7 @@ function checkCount(files: F.Files, list: ListEvidence, electorate: Electorate):
   return { ...list, statuses, conduct, hasRoll: electorate.hasRoll };
 }
 
-/** Step 10. */
+/** Checks that each timestamp covers the expected digest (step 10). */
 function checkStamps(
   files: F.Files,
   key: NoteKey,
@@ -280,6 +296,7 @@ function checkStamps(
     const text = board && deriveCheckpointText(key.name, board, Number(F.BOARD_STAMP.exec(file)?.[1]));
     return text && hex(digestOfText(text));
   };
+
   return files.names
     .filter((file) => file.startsWith('stamps/'))
     .map((file) => {
@@ -289,13 +306,14 @@ function checkStamps(
     });
 }
 
-/** Step 11. */
+/** Checks every file against the signed index (step 11). */
 function checkSeal(files: F.Files, key: NoteKey, index: F.Index): void {
   const sealed = files.readNote(F.SEAL, key, (text) => {
     const named = /^yepiao\/evidence\/v1\n([0-9a-f]{64})\n$/.exec(text)?.[1];
     if (named === undefined) throw new Fault('note', 'not the two lines of evidence.txt');
     return named;
   });
+
   const changed = [[F.INDEX, sealed] as const, ...index.files].find(
     ([name, digest]) => files.digests.get(name) !== digest,
   );

@@ -1,4 +1,4 @@
-/** The board's leaves, and a kept checkpoint held against them. The estate's page loads this too. */
+/** Reads the board's leaves and checks saved checkpoints against them. The community page also uses this module. */
 import { base64 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import type { Digest } from '../../crypto/hash.ts';
@@ -12,7 +12,7 @@ export interface EntryLeaf {
   readonly number: number;
   readonly kind: string;
   readonly digest: DigestText;
-  /** When it was posted. */
+  /** The time of publication. */
   readonly at: number;
 }
 
@@ -23,10 +23,10 @@ export interface Board {
   readonly hashes: readonly Digest[];
 }
 
-/** How far the clocks of two instances may differ. */
+/** The allowed clock skew between two servers, in milliseconds. */
 const CLOCK_TOLERANCE = 60_000;
 
-/** The items of a file that ends each with a line feed. */
+/** Splits a file into lines. Every line must end with a line feed. */
 export function splitLines(bytes: Uint8Array): Uint8Array[] {
   const lines: Uint8Array[] = [];
   for (let from = 0; from < bytes.length; ) {
@@ -44,6 +44,7 @@ function readLeaf(reader: Reader): BoardLeaf {
     const { at, next } = reader.fields(['at', 'next', 'type']);
     return { type, at: wholeNumber(at), next: wholeNumber(next) };
   }
+
   const { digest, kind, number, posted_at } = reader.fields(['digest', 'kind', 'number', 'posted_at', 'type']);
   return {
     type,
@@ -67,7 +68,7 @@ function writeText({ origin, size, root, number, time }: BoardCheckpoint): strin
   return `${origin}\n${size}\n${base64(root)}\nlast ${number} ${time}\n`;
 }
 
-/** The text of the checkpoint of the first `size` leaves; nothing if there are not as many. */
+/** Returns the checkpoint text for the first `size` leaves, or undefined if the board has fewer. */
 export function deriveCheckpointText(
   origin: string,
   { leaves, hashes }: Board,
@@ -86,19 +87,23 @@ export function deriveCheckpointText(
   );
 }
 
-/** Whether no number is left out, except where a restore or the start says so. */
+/** Whether the posts are numbered consecutively, apart from gaps declared by a start or restore leaf. */
 export function areNumbersRunning([start, ...rest]: readonly BoardLeaf[]): boolean {
   if (start?.type !== 'start') return false;
-  let [expected, newest, isRestored] = [start.next, 0, false];
+
+  let expected = start.next;
+  let newest = 0;
+  let isRestored = false;
   for (const leaf of rest) {
     if (leaf.type === 'entry') {
-      const isJoined = leaf.number < start.next && !isRestored;
-      if (leaf.number <= newest || (!isJoined && leaf.number !== expected)) return false;
+      const predatesSigning = leaf.number < start.next && !isRestored;
+      if (leaf.number <= newest || (!predatesSigning && leaf.number !== expected)) return false;
       newest = leaf.number;
-      if (!isJoined) expected += 1;
+      if (!predatesSigning) expected += 1;
     } else {
       if (leaf.type === 'start' || leaf.next < expected) return false;
-      [expected, isRestored] = [leaf.next, true];
+      expected = leaf.next;
+      isRestored = true;
     }
   }
   return true;
@@ -106,18 +111,22 @@ export function areNumbersRunning([start, ...rest]: readonly BoardLeaf[]): boole
 
 export type CheckpointOutcome = 'included' | 'lost' | 'newer' | 'checkpoint_fork';
 
-/** Holds a checkpoint whose signature was checked against the board as it was at `madeAt`. */
-export function judgeCheckpoint(kept: BoardCheckpoint, board: Board, madeAt: number): CheckpointOutcome {
-  if (deriveCheckpointText(kept.origin, board, kept.size) === writeText(kept)) return 'included';
+/** Compares a saved checkpoint with the board as of `madeAt`. The caller must verify the checkpoint's signature. */
+export function judgeCheckpoint(saved: BoardCheckpoint, board: Board, madeAt: number): CheckpointOutcome {
+  if (deriveCheckpointText(saved.origin, board, saved.size) === writeText(saved)) return 'included';
+
   const { leaves } = board;
   const isLost = leaves.some((leaf, index) => {
-    // A backup from before the board was proved brings a new leaf 0, of the same time as its restore.
-    if (leaf.type !== 'restore' || (index >= kept.size && leaf.at !== leaves[0]?.at)) return false;
+    // Restoring a backup that predates signing creates a new leaf 0 with the same time as the restore.
+    if (leaf.type !== 'restore' || (index >= saved.size && leaf.at !== leaves[0]?.at)) return false;
     // An entry that was posted after the restore cannot have been lost in it.
-    if (leaves.slice(index).some((later) => later.type === 'entry' && later.number === kept.number)) return false;
-    return kept.time < leaf.at || (kept.number < leaf.next && kept.number > findNewestNumber(leaves.slice(0, index)));
+    if (leaves.slice(index).some((later) => later.type === 'entry' && later.number === saved.number)) return false;
+    return (
+      saved.time < leaf.at || (saved.number < leaf.next && saved.number > findNewestNumber(leaves.slice(0, index)))
+    );
   });
   if (isLost) return 'lost';
-  const isAhead = kept.size > leaves.length || kept.number > findNewestNumber(leaves);
-  return isAhead && kept.time + CLOCK_TOLERANCE >= madeAt ? 'newer' : 'checkpoint_fork';
+
+  const isAhead = saved.size > leaves.length || saved.number > findNewestNumber(leaves);
+  return isAhead && saved.time + CLOCK_TOLERANCE >= madeAt ? 'newer' : 'checkpoint_fork';
 }

@@ -1,4 +1,4 @@
-/** Which lines of a list count, their totals and the verdict, by "The count" in docs/spec/evidence.md. */
+/** Recounts a consultation's responses and derives the verdict. See "The count" in docs/spec/evidence.md. */
 import { majorityOf, type Subject } from '../outcome/law.ts';
 import { readMatter, type MatterVerdict } from '../outcome/matter.ts';
 import { equals, ZERO, type Weight } from '../outcome/weight.ts';
@@ -10,16 +10,19 @@ export type LineStatus = 'counts' | 'replaced' | 'withdrawal' | 'lapsed';
 /** A voter's position in the electorate, or the key that a former owner had. */
 type Signer = number | string;
 
-/** What the lines show about how a result came about. */
+/** Findings from the responses that show how far staff actions affected the result. */
 export interface Conduct {
   readonly lines: LineCounts;
-  /** The verdict if owners' own answers stood and changed numbers did not count, if it differs. */
+  /**
+   * The verdict if owners' direct responses took priority and changed phone numbers were ignored. Set only if it
+   * differs.
+   */
   readonly verdictByOwnLines: MatterVerdict | undefined;
-  /** How many voters were counted with other flats, names or another area than their line has. */
+  /** The number of voters whose flats, names or area changed between their response and the count. */
   readonly changedVoters: number;
 }
 
-/** A voter and the line that counts for them. */
+/** A voter and their counted response. */
 export interface CountedLine {
   readonly voter: Voter;
   readonly line: Line;
@@ -28,16 +31,16 @@ export interface CountedLine {
 
 export interface Count {
   readonly totals: Omit<Totals, 'verdict'>;
-  /** In the order of the lines. */
+  /** The status of each response, in response order. */
   readonly statuses: readonly LineStatus[];
-  /** In the order of the electorate. */
+  /** The counted responses, in electorate order. */
   readonly counted: readonly CountedLine[];
   readonly conduct: Conduct;
 }
 
 export const nameFlat = ({ building, stair, room }: Flat): string => JSON.stringify([building, stair, room]);
 
-/** Whether the line's copy of the roll is still what the electorate says about this voter. */
+/** Whether the flats, names and area recorded with a response still match the voter's. */
 export const matchesLine = (voter: Voter, line: Line): boolean =>
   voter.area === line.area && JSON.stringify([voter.units, voter.names]) === JSON.stringify([line.units, line.names]);
 
@@ -46,7 +49,8 @@ function groupBySigner(lines: readonly Line[], { voters, hasRoll, spellings }: E
   const byFlat = new Map(
     voters.flatMap(({ units }, position) => units.map((unit) => [nameFlat(unit), position] as const)),
   );
-  const spell = (name: string): string => spellings.get(name) ?? name;
+  const normalizeName = (name: string): string => spellings.get(name) ?? name;
+
   const groups = new Map<Signer, Line[]>();
   for (const line of lines) {
     const { holders, names } = line.sender ? { holders: [line.sender.holder], names: [line.sender.name] } : line;
@@ -55,11 +59,12 @@ function groupBySigner(lines: readonly Line[], { voters, hasRoll, spellings }: E
       if (!voter) return false;
       return (
         voter.holders.some((holder) => holders.includes(holder)) ||
-        voter.names.some((name) => names.map(spell).includes(spell(name)))
+        voter.names.some((name) => names.map(normalizeName).includes(normalizeName(name)))
       );
     };
-    const ofFlats = hasRoll ? line.units.flatMap((unit) => byFlat.get(nameFlat(unit)) ?? []).filter(hasSigner) : [];
-    const positions = [byKey.get(line.voter) ?? [], ofFlats].flat();
+
+    const flatOwners = hasRoll ? line.units.flatMap((unit) => byFlat.get(nameFlat(unit)) ?? []).filter(hasSigner) : [];
+    const positions = [byKey.get(line.voter) ?? [], flatOwners].flat();
     for (const signer of new Set<Signer>(positions.length > 0 ? positions : [line.voter])) {
       const group = groups.get(signer) ?? [];
       group.push(line);
@@ -69,20 +74,30 @@ function groupBySigner(lines: readonly Line[], { voters, hasRoll, spellings }: E
   return groups;
 }
 
-function findStanding(lines: readonly Line[], corrected: ReadonlySet<number | undefined>): Standing | undefined {
+function findEffectiveResponse(
+  lines: readonly Line[],
+  corrected: ReadonlySet<number | undefined>,
+): Standing | undefined {
   const admitted: Line[] = [];
   let standing: Line | undefined;
   let latest = -Infinity;
-  /** Of the direct lines that were not passed over; `undefined` for one without a sender. */
+  /** The phones that sent the accepted direct responses. A response without a sender adds `undefined`. */
   const phones = new Set<string | undefined>();
+
   for (const line of lines) {
     const phone = line.sender?.phone;
     if (isDirect(line) && line.sender?.isNumberChanged && phones.size > Number(phones.has(phone))) continue;
+
     admitted.push(line);
     if (isDirect(line)) phones.add(phone);
+
     const date = corrected.has(line.number) ? -Infinity : line.signedAt;
-    if (isDirect(line) || date >= latest) [standing, latest] = [line, Math.max(latest, date)];
+    if (isDirect(line) || date >= latest) {
+      standing = line;
+      latest = Math.max(latest, date);
+    }
   }
+
   return standing && { line: standing, admitted, hasSkipped: admitted.length < lines.length };
 }
 
@@ -92,25 +107,26 @@ const add = (one: Weight, other: Weight): Weight => ({
 });
 
 /**
- * Counts lines that are in the order of their numbers. The opening must have been compared with the end's totals, which
- * bounds its sizes.
+ * Counts responses, which must be sorted by number. Check the opening against the signed totals first, because that
+ * limits how many options it can declare.
  */
 export function countLines(opening: Opening, lines: readonly Line[], electorate: Electorate): Count {
   const corrected = new Set(lines.map(({ corrects }) => corrects));
   const statuses = new Map<Line, LineStatus>();
   const standings = new Map<Signer, Standing>();
   const ownStandings = new Map<Signer, Standing>();
-  for (const [signer, own] of groupBySigner(lines, electorate)) {
-    const asVoter = typeof signer === 'number' ? 'counts' : 'lapsed';
-    const standing = findStanding(own, corrected);
+
+  for (const [signer, signerLines] of groupBySigner(lines, electorate)) {
+    const status = typeof signer === 'number' ? 'counts' : 'lapsed';
+    const standing = findEffectiveResponse(signerLines, corrected);
     if (standing) {
       standings.set(signer, standing);
-      statuses.set(standing.line, standing.line.isWithdrawal ? 'withdrawal' : asVoter);
+      statuses.set(standing.line, standing.line.isWithdrawal ? 'withdrawal' : status);
     }
     // A comment does not replace an earlier one.
-    if (opening.purpose === 'comments') own.forEach((line) => statuses.set(line, asVoter));
+    if (opening.purpose === 'comments') signerLines.forEach((line) => statuses.set(line, status));
 
-    const ownStanding = findStanding(preferOwnLines(own), corrected);
+    const ownStanding = findEffectiveResponse(preferOwnLines(signerLines), corrected);
     if (ownStanding) ownStandings.set(signer, ownStanding);
   }
 
@@ -147,11 +163,13 @@ function addUp(
   }));
   const weigh = (isAdded: (line: Line | undefined) => boolean): Weight =>
     voters.reduce((sum, { weight, line }) => (isAdded(line) ? add(sum, weight) : sum), ZERO);
+
   const answered = weigh((line) => line !== undefined);
   const silent = add(
     weigh((line) => line === undefined),
     electorate.others,
   );
+
   const byQuestion = questions.map(({ options }, question) => ({
     options: Array.from({ length: options }, (_, option) =>
       weigh((line) => line?.answers[question]?.includes(option) === true),
@@ -172,7 +190,7 @@ export function areTotalsEqual(one: Count['totals'], other: Count['totals']): bo
   return one.lapsed === other.lapsed && listWeights(one).every((weight, index) => equals(weight, others[index]));
 }
 
-/** The verdict of a signed vote with possible totals. */
+/** Returns the verdict of a recorded vote. The totals must already have been validated. */
 export function decideList(subject: Subject, { entitled, answered, questions }: Count['totals']): MatterVerdict {
   const [favour = ZERO, against = ZERO, abstain = ZERO] = questions[0]?.options ?? [];
   const turnout = { total: entitled, valid: answered, blank: ZERO, invalid: ZERO };

@@ -1,4 +1,4 @@
-/** Reads what a posted result discloses beside its totals. */
+/** Parses the disclosures that follow the totals in a posted result. */
 import type { MatterVerdict } from '../outcome/matter.ts';
 import { equals, ZERO, type Weight } from '../outcome/weight.ts';
 import type { End, Opening } from './list.ts';
@@ -9,11 +9,11 @@ interface RollChanges {
   readonly published: Weight;
   readonly removed: Weight;
   readonly added: Weight;
-  /** If people or area changed, the text omits this number, and it is 1. */
+  /** The number of roll corrections. Defaults to 1 if people or area changed, since the text then omits it. */
   readonly rollVersions: number;
 }
 
-/** What the staff changed in the 30 days before the publication. */
+/** Changes that staff made in the 30 days before publication. */
 interface EarlierChanges {
   readonly removed: number;
   readonly added: number;
@@ -22,9 +22,9 @@ interface EarlierChanges {
 }
 
 export interface Disclosure {
-  /** The verdict by the roll at the publication, if it differs. */
+  /** The verdict using the roll at the time of publication, if it differs. */
   readonly verdictAsPublished: MatterVerdict | undefined;
-  /** The verdict by owners' own answers, if it differs. */
+  /** The verdict if owners' direct responses took priority, if it differs. */
   readonly verdictByOwnLines: MatterVerdict | undefined;
   readonly electorate: RollChanges & { readonly renamed: number; readonly numbersChanged: number };
   readonly earlier: EarlierChanges;
@@ -33,7 +33,7 @@ export interface Disclosure {
 }
 
 export function readDisclosure(text: Sentences, opening: Opening, end: End): Disclosure {
-  // The members are read in the order of their sentences.
+  // The order of these properties matters, because each one consumes the next sentences.
   return {
     verdictAsPublished: text.takeVerdict('请注意：结果取决于发布以后对名册的更正。按发布时的名册计算'),
     verdictByOwnLines: text.takeVerdict(
@@ -82,9 +82,9 @@ function readEarlierChanges(text: Sentences): EarlierChanges {
 }
 
 function readLineCounts(text: Sentences): LineCounts {
-  const ways = text.takeNumbers('答复的方式：手机 # 户；由工作人员登记的，上门 # 户、纸质 # 户、委托 # 户。');
-  ensure(ways);
-  const [phone = 0, door = 0, paper = 0, mandate = 0] = ways;
+  const methodCounts = text.takeNumbers('答复的方式：手机 # 户；由工作人员登记的，上门 # 户、纸质 # 户、委托 # 户。');
+  ensure(methodCounts);
+  const [phone = 0, door = 0, paper = 0, mandate = 0] = methodCounts;
 
   const ownReplaced = text.takeCount('有 # 户的手机答复被工作人员登记的答复或撤回取代。');
   const enteredCorrected = text.takeCount(

@@ -1,4 +1,4 @@
-/** Checks the electorate by itself, and against the copies of the roll that the lines have. */
+/** Checks that the electorate is valid and matches the owner details recorded with each response. */
 import { equals, ZERO } from '../outcome/weight.ts';
 import type { ListEvidence } from './audit.ts';
 import { matchesLine, nameFlat } from './count.ts';
@@ -9,7 +9,7 @@ const areDistinct = (items: readonly string[]): boolean => new Set(items).size =
 
 export function isPossibleElectorate({ voters, hasRoll, others }: Electorate, opening: Opening): boolean {
   const flats = voters.flatMap(({ units }) => units);
-  // Two developers vote together for their unsold flats, and separately, under the same key, for a joint one.
+  // Two developers can appear twice under one key: once for their unsold flats and once for a flat they own jointly.
   const soleOwners = voters.filter(({ holders }) => holders.length <= 1);
 
   return (
@@ -22,7 +22,7 @@ export function isPossibleElectorate({ voters, hasRoll, others }: Electorate, op
   );
 }
 
-/** A line may differ from its voter only if the roll changed while the list ran. */
+/** A response's owner details may differ from the electorate only if the roll changed during the consultation. */
 export function agreesWithLines(electorate: Electorate, list: ListEvidence): boolean {
   if (list.opening.purpose !== 'petition') {
     return list.disclosure?.electorate.rollVersions !== 0 || hasEverySigner(electorate, list);
@@ -42,6 +42,6 @@ function hasEverySigner({ voters }: Electorate, { lines = [], end }: ListEvidenc
     return line.holders.length === 0 || JSON.stringify(line.holders) === JSON.stringify(voter.holders);
   };
 
-  // Releases that signed nothing used the newest roll even after the deadline.
+  // Skip responses that predate signing, because those releases used the latest roll even after the deadline.
   return lines.slice(end.joined).every(hasSigner);
 }

@@ -1,4 +1,4 @@
-/** Reads `entry.json`, and checks what any kind of entry states twice. */
+/** Reads `entry.json` and checks that a post's date and account figures are consistent. */
 import { textOf } from '../../crypto/bytes.ts';
 import { digestText, readCanonical, wholeNumber, type DigestText } from '../json.ts';
 import { toLocalDate, UTC_OFFSETS } from './times.ts';

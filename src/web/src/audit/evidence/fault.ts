@@ -1,4 +1,4 @@
-/** Why an evidence file is refused. The names are those of docs/spec/evidence.md and of `yepiao verify`. */
+/** Reasons for rejecting an evidence file. The names match docs/spec/evidence.md and `yepiao verify`. */
 
 export type EvidenceCheck =
   | 'container'
@@ -35,7 +35,7 @@ export type EvidenceCheck =
 export interface EvidenceFault {
   readonly check: EvidenceCheck;
   readonly file: string | undefined;
-  /** Of the line or the entry. */
+  /** The number of the affected response or post. */
   readonly number: number | undefined;
 }
 

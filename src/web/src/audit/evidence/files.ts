@@ -1,4 +1,4 @@
-/** The files of `evidence.zip`: which there may be, and reading them. */
+/** Defines and reads the files allowed in `evidence.zip`. */
 import { hex, textOf } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import { digestOfText } from '../../crypto/hash.ts';
@@ -37,7 +37,7 @@ const LIMITS = new Map<string, number>([
 const findLimit = (name: string): number | undefined =>
   ATTACHMENT.test(name) ? 64 * MIB : BOARD_STAMP.test(name) ? MIB : LIMITS.get(name);
 
-/** The container of an evidence file; nothing for any other file. */
+/** Opens an evidence zip. Returns undefined for any other kind of file. */
 export function openEvidenceContainer(source: Source): Container | undefined {
   try {
     const container = Container.open(source, findLimit);
@@ -70,8 +70,8 @@ export const readIndex = (bytes: Uint8Array) =>
   });
 
 /**
- * The files of a container that passed step 1. Each is unpacked again when it is read, so that attachments never fill
- * the memory.
+ * The files of a container that passed step 1. Files are unpacked on each read to avoid holding all attachments in
+ * memory.
  */
 export class Files {
   readonly digests = new Map<string, DigestText>();
@@ -79,11 +79,13 @@ export class Files {
 
   constructor(container: Container) {
     this.container = container;
+
     const unknown = [...container.listed].find((name) => findLimit(name) === undefined);
     if (unknown !== undefined) throw new Refusal('file_unknown', unknown);
     const [doubled] = container.doubled;
     if (doubled !== undefined) throw new Refusal('file_doubled', doubled);
     if (container.faults.length > 0) throw new Refusal('container');
+
     for (const name of container.names) {
       const finished = container.stream(name)?.finish();
       if (!finished || finished.fault) throw new Refusal('container', name);
@@ -91,7 +93,7 @@ export class Files {
     }
   }
 
-  /** In alphabetical order. */
+  /** The file names in alphabetical order. */
   get names(): string[] {
     return [...this.digests.keys()];
   }
@@ -100,10 +102,11 @@ export class Files {
     return this.digests.has(name);
   }
 
-  /** What `read` makes of a file's bytes. Its `Fault` becomes `malformed`. */
+  /** Parses a file with `read`. If it throws a `Fault`, the file is reported as `malformed`. */
   read<T>(name: string, read: (bytes: Uint8Array) => T): T {
     const bytes = this.container.stream(name)?.undigested.take(Number.MAX_SAFE_INTEGER);
     if (!bytes) throw new Refusal('file_missing', name);
+
     try {
       return read(bytes);
     } catch (error) {
@@ -111,17 +114,19 @@ export class Files {
     }
   }
 
-  /** What `read` makes of the text of a note that `key` alone has signed. */
+  /** Checks that a note is signed by `key` and no other key, then parses its text with `read`. */
   readNote<T>(name: string, key: NoteKey, read: (text: string, digest: DigestText) => T): T {
     return this.read(name, (bytes) => {
       const note = Note.parse(bytes);
       const signatures = (textOf(bytes) ?? '').slice(note.text.length).trim().split('\n');
+
       try {
         note.verifyBy(key);
       } catch {
         throw new Refusal('signature', name);
       }
       if (signatures.length > 1) throw new Refusal('signature', name);
+
       return read(note.text, hex(digestOfText(note.text)));
     });
   }

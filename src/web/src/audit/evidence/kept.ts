@@ -1,6 +1,6 @@
 /**
- * Holds a receipt or a checkpoint that somebody kept against an evidence file. Only this shows that the estate's key
- * signed two histories.
+ * Checks a saved receipt or checkpoint against an evidence file. This is the only way to detect that the community's
+ * key signed two different histories.
  */
 import { hex, utf8 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
@@ -22,7 +22,7 @@ import {
 } from './notes.ts';
 import { isInOrder } from './times.ts';
 
-/** A note whose signature is still to be checked. `note` is all of it, as it was sent. */
+/** A saved note whose signature has not been verified yet. `note` is its complete original text. */
 export type KeptNote = { readonly note: string } & (
   | ({ readonly kind: 'receipt' } & LineReceipt)
   | ({ readonly kind: 'checkpoint' } & BoardCheckpoint)
@@ -32,19 +32,20 @@ export type KeptOutcome = 'other_key' | 'false_note' | 'unrelated' | 'receipt_fo
 
 export interface Judged extends Pick<KeptNote, 'kind' | 'number' | 'time'> {
   readonly outcome: KeptOutcome;
-  /** Of an included receipt, in the full form. */
+  /** The response that the receipt confirms, if its content is available. */
   readonly line?: Line | undefined;
   readonly status?: LineStatus | undefined;
 }
 
 export type EvidenceVerdict = 'valid' | 'invalid' | 'incomplete';
 
-/** Reads a note, or a link with one. Returns nothing if it is neither a list's receipt nor a board's checkpoint. */
-export function readKeptNote(given: string): KeptNote | undefined {
-  const note = noteAsSent(findLinkedNote(given) ?? given);
+/** Parses a note or a link containing one. Returns undefined unless it is a response receipt or a board checkpoint. */
+export function readKeptNote(input: string): KeptNote | undefined {
+  const note = noteAsSent(findLinkedNote(input) ?? input);
   try {
     const { text } = Note.parse(utf8(note));
-    const [receipt, checkpoint] = [parseLineReceipt(text), parseBoardCheckpoint(text)];
+    const receipt = parseLineReceipt(text);
+    const checkpoint = parseBoardCheckpoint(text);
     return receipt ? { note, kind: 'receipt', ...receipt } : checkpoint && { note, kind: 'checkpoint', ...checkpoint };
   } catch (error) {
     if (error instanceof Fault) return undefined;
@@ -52,7 +53,7 @@ export function readKeptNote(given: string): KeptNote | undefined {
   }
 }
 
-/** Returns nothing if the key with this text signed the note. */
+/** Returns undefined if the note has a valid signature from the given key. */
 export function findSignatureFault(kept: KeptNote, keyText: string): 'other_key' | 'false_note' | undefined {
   const key = parseKey(keyText);
   try {
@@ -63,7 +64,7 @@ export function findSignatureFault(kept: KeptNote, keyText: string): 'other_key'
   return kept.kind === 'checkpoint' && kept.origin !== key.name ? 'false_note' : undefined;
 }
 
-/** `opening` and `line` are the hashes that the list has for leaf 0 and for the receipt's number. */
+/** Compares a receipt with the recorded hashes of leaf 0 (`opening`) and of the response with its number (`line`). */
 export function judgeReceipt(
   receipt: LineReceipt,
   opening: DigestText,
@@ -73,22 +74,22 @@ export function judgeReceipt(
 ): KeptOutcome {
   if (hex(receipt.opening) === opening && hex(receipt.hash) === line) return 'included';
 
-  // Whatever follows a backup's lines was recorded after the restore, and so after a lost line.
+  // Responses that were not in the backup were recorded after the restore, so they must be newer than a lost one.
   const lastOlder = lines.filter(({ recordedAt }) => recordedAt <= receipt.time).pop()?.number ?? 0;
   const couldHaveLost = ({ at, kept }: Restore): boolean =>
     receipt.number > kept &&
     receipt.time <= at &&
     lastOlder <= kept &&
-    // Only a backup without lines can have had the list as a draft, which is then published again.
+    // The opening can only differ if the backup held a draft that was later republished. A draft has no responses.
     (hex(receipt.opening) === opening || kept === 0);
   return restores.some(couldHaveLost) ? 'lost' : 'receipt_fork';
 }
 
-/** Whether this is the receipt's list under another id. */
+/** Whether the evidence covers the receipt's consultation under a different ID. */
 function isRenamed(receipt: LineReceipt, { opening, hashes, lines }: ListEvidence): boolean {
   if (hashes.includes(hex(receipt.hash))) return true;
 
-  // Signed votes open at midnight, so two honest ones can differ in nothing but their ids.
+  // Recorded votes open at midnight, so two genuine openings can be identical apart from their IDs.
   if (opening.purpose === 'signed_vote' && lines?.[receipt.number - 1]?.recordedAt !== receipt.time) return false;
 
   const original = hashLeaf({
@@ -116,19 +117,24 @@ export function judgeKeptNote(kept: KeptNote, evidence: Evidence): Judged {
   const { key, list } = evidence;
   const { kind, number, time } = kept;
   const conclude = (outcome: KeptOutcome): Judged => ({ kind, number, time, outcome });
+
   const fault = findSignatureFault(kept, key);
   if (fault) return conclude(fault);
+
   if (kept.kind === 'checkpoint') return conclude(judgeKeptCheckpoint(kept, evidence));
   if (list?.end.list !== kept.list) return conclude(list && isRenamed(kept, list) ? 'receipt_fork' : 'unrelated');
+
   const judged = conclude(judgeReceipt(kept, list.end.opening, list.hashes[number - 1], list.end.restores, list.lines));
   return judged.outcome === 'included'
     ? { ...judged, line: list.lines?.[number - 1], status: list.statuses?.[number - 1] }
     : judged;
 }
 
-/** The verdict on a file that passed, with what was kept. */
+/** Combines the outcomes for the saved notes into a verdict on an otherwise valid file. */
 export function weighOutcomes(kept: readonly Pick<Judged, 'outcome'>[]): EvidenceVerdict {
-  const open = kept.filter(({ outcome }) => outcome !== 'included');
-  if (open.length === 0) return 'valid';
-  return open.every(({ outcome }) => ['lost', 'newer', 'unrelated'].includes(outcome)) ? 'incomplete' : 'invalid';
+  const unconfirmed = kept.filter(({ outcome }) => outcome !== 'included');
+  if (unconfirmed.length === 0) return 'valid';
+  return unconfirmed.every(({ outcome }) => ['lost', 'newer', 'unrelated'].includes(outcome))
+    ? 'incomplete'
+    : 'invalid';
 }

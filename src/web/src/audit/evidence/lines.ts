@@ -1,4 +1,4 @@
-/** Checks that the service could have accepted each line. */
+/** Checks that the service could have accepted each response. */
 import type { ListEvidence } from './audit.ts';
 import { nameFlat } from './count.ts';
 import type { End, Line, Opening } from './list.ts';
@@ -53,7 +53,7 @@ function hasPossibleSource(line: Line, { purpose }: Opening, { joined }: End): b
   if (purpose === 'petition') return isDirect(line) && !line.sender && line.way !== 'mandate';
 
   const isByPhone = line.way === 'phone';
-  // Releases that signed nothing did not store the sender.
+  // Releases that predate signing did not store the sender.
   const hasPossibleSender = line.sender
     ? isByPhone && line.holders.includes(line.sender.holder)
     : !isByPhone || line.number <= joined;

@@ -1,4 +1,6 @@
-/** The files of a list, as docs/spec/evidence.md defines them. Each reader throws a `Fault` for another form. */
+/**
+ * Parsers for a consultation's files, as defined in docs/spec/evidence.md. Each throws a `Fault` on malformed input.
+ */
 import { textOf, utf8 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import type { Reader } from '../../crypto/json.ts';
@@ -160,17 +162,18 @@ function readTotals(reader: Reader) {
   };
 }
 
-/** The service was restored at `at` from a backup that had the lines up to the number `kept`. */
+/** A restore at time `at`, from a backup that contained the first `kept` responses. */
 export interface Restore {
   readonly at: number;
   readonly kept: number;
 }
 
 export type End = ReturnType<typeof readEnd>;
-/** Reads the text of the note. */
+/** Parses the text of the signed tally. */
 export function readEnd(text: string) {
   const json = /^yepiao\/list-end\/v1\n([^\n]*)\n$/.exec(text)?.[1];
   if (json === undefined) throw new Fault('note', 'not the two lines of an end');
+
   return readCanonical(utf8(json), (reader) => {
     const fields = reader.fields([
       'ended_at',
@@ -190,6 +193,7 @@ export function readEnd(text: string) {
     const state = oneOf('closed', 'cancelled')(fields.state);
     const readIfClosed = <T>(field: Reader, read: (reader: Reader) => T): T | undefined =>
       state === 'closed' ? read(field) : orNull(field, (given) => given.refuse('null'));
+
     return {
       list: fields.list.text(),
       estate: fields.estate.text(),

@@ -1,10 +1,10 @@
-/** Marks on lines, which show where the staff had a hand in what counts ("Marks" in docs/spec/evidence.md). */
+/** Flags responses that staff actions affected. See "Marks" in docs/spec/evidence.md. */
 import type { Line, Opening } from './list.ts';
 
-/** The line that stands for a voter or a former owner. */
+/** The effective response of a voter or a former owner. */
 export interface Standing {
   readonly line: Line;
-  /** All of the signer's lines that were not skipped. */
+  /** All of the signer's responses that were not skipped. */
   readonly admitted: readonly Line[];
   readonly hasSkipped: boolean;
 }
@@ -18,7 +18,7 @@ export type Mark =
   | 'entered_again'
   | 'remembered';
 
-/** How the counted lines were submitted, and how many standing lines have each mark. */
+/** The number of counted responses per submission method, and of effective responses per flag. */
 export interface LineCounts extends Readonly<Record<Line['way'], number>> {
   readonly enteredLate: number;
   readonly ownReplaced: number;
@@ -31,31 +31,31 @@ export interface LineCounts extends Readonly<Record<Line['way'], number>> {
 
 export const isDirect = (line: Line): boolean => line.enteredBy === undefined;
 
-const saysSame = (one: Line, other: Line): boolean =>
+const hasSameAnswers = (one: Line, other: Line): boolean =>
   one.isWithdrawal === other.isWithdrawal && JSON.stringify(one.answers) === JSON.stringify(other.answers);
 
-/** One signer's answers from an unchanged number, or else what the staff entered. */
+/** Returns a signer's direct responses from an unchanged phone number, falling back to those that staff entered. */
 export function preferOwnLines(lines: readonly Line[]): Line[] {
-  const own = lines.filter((line) => isDirect(line) && !line.sender?.isNumberChanged);
-  return own.length > 0 ? own : lines.filter((line) => !isDirect(line));
+  const direct = lines.filter((line) => isDirect(line) && !line.sender?.isNumberChanged);
+  return direct.length > 0 ? direct : lines.filter((line) => !isDirect(line));
 }
 
 export function listMarks({ line, admitted, hasSkipped }: Standing, { purpose, closesAt }: Opening): Mark[] {
   const marks: Mark[] = [];
   if (line.sender?.isNumberChanged) marks.push('changed_number');
   if (!isDirect(line) && line.recordedAt >= closesAt) marks.push('entered_late');
-  // A comment replaces nothing.
+  // A comment never replaces an earlier one.
   if (purpose === 'comments') return marks;
 
   if (hasSkipped) marks.push('kept_over_changed_number');
   if (isDirect(line)) return marks;
 
   if (admitted.some(isDirect)) marks.push('replaces_own_line');
-  else if (!admitted.every((other) => saysSame(other, line))) marks.push('replaces_entered_line');
+  else if (!admitted.every((other) => hasSameAnswers(other, line))) marks.push('replaces_entered_line');
   return marks;
 }
 
-/** `standings` has voters under their positions, and former owners under their keys. */
+/** In `standings`, voters are indexed by position and former owners by key. */
 export function countMarks(
   standings: ReadonlyMap<number | string, Standing>,
   corrected: ReadonlySet<number | undefined>,
@@ -64,21 +64,23 @@ export function countMarks(
   const all = [...standings].map(([signer, standing]) => ({
     line: standing.line,
     isVoter: typeof signer === 'number',
-    isCorrection: standing.admitted.every((other) => corrected.has(other.number) || saysSame(other, standing.line)),
+    isCorrection: standing.admitted.every(
+      (other) => corrected.has(other.number) || hasSameAnswers(other, standing.line),
+    ),
     marks: listMarks(standing, opening),
   }));
   const counting = all.filter(({ isVoter, line }) => isVoter && !line.isWithdrawal);
   const notLapsed = all.filter(({ isVoter, line }) => isVoter || line.isWithdrawal);
   const corrections = all.filter(({ isVoter, isCorrection }) => isVoter && isCorrection);
 
-  const countWay = (way: Line['way']): number =>
+  const countByMethod = (way: Line['way']): number =>
     counting.filter(({ line }) => (isDirect(line) ? 'phone' : line.way) === way).length;
   const countMark = (mark: Mark, among: typeof all): number => among.filter(({ marks }) => marks.includes(mark)).length;
   return {
-    phone: countWay('phone'),
-    door: countWay('door'),
-    paper: countWay('paper'),
-    mandate: countWay('mandate'),
+    phone: countByMethod('phone'),
+    door: countByMethod('door'),
+    paper: countByMethod('paper'),
+    mandate: countByMethod('mandate'),
     enteredLate: countMark('entered_late', notLapsed),
     ownReplaced: countMark('replaces_own_line', all),
     enteredReplaced: countMark('replaces_entered_line', notLapsed),

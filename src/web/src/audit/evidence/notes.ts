@@ -1,5 +1,6 @@
 /**
- * An estate's key and the notes that owners keep (docs/spec/evidence.md). Small, because the owners' pages load it too.
+ * Parses a community's key, receipts and checkpoints (docs/spec/evidence.md). Keep this module small, because the owner
+ * pages also load it.
  */
 import { fromBase64, hex, utf8 } from '../../crypto/bytes.ts';
 import { VerifyingKey } from '../../crypto/ed25519.ts';
@@ -18,7 +19,7 @@ export interface BoardCheckpoint {
   readonly origin: string;
   readonly size: number;
   readonly root: Digest;
-  /** The newest entry among the leaves, or 0. */
+  /** The number of the latest post, or 0 if there is none. */
   readonly number: number;
   /** The time of the last leaf. */
   readonly time: number;
@@ -26,11 +27,11 @@ export interface BoardCheckpoint {
 
 export interface LineReceipt {
   readonly list: string;
-  /** The hash of the list's leaf 0. */
+  /** The hash of the consultation's opening (leaf 0). */
   readonly opening: Digest;
   readonly number: number;
   readonly hash: Digest;
-  /** When the line was recorded. */
+  /** The time when the response was recorded. */
   readonly time: number;
 }
 
@@ -39,19 +40,20 @@ export function parseKey(text: string): NoteKey {
   const [, name = '', id, encoded = ''] = /^([^+]+)\+([0-9a-f]{8})\+(.+)$/.exec(text) ?? [];
   const bytes = fromBase64(encoded);
   if (bytes?.[0] !== 1) throw new Fault('key', 'not a key: <name>+<id>+<base64>');
+
   const key = new NoteKey(name, 'note', VerifyingKey.fromBytes(bytes.subarray(1)));
   if (hex(key.id) !== id) throw new Fault('key', 'not a key: the id is that of another');
   return key;
 }
 
-/** The fingerprint of a key's text, as the stair's poster prints it. */
+/** Formats a key's fingerprint as it appears on the stairwell poster. */
 export const formatFingerprint = (key: string): string =>
   hex(digestOfText(key))
     .slice(0, 20)
     .toUpperCase()
     .replace(/.{4}(?=.)/g, '$& ');
 
-/** The hash of a leaf of the board, of an opening or of a line. */
+/** Hashes a board leaf, an opening or a response. */
 export const hashLeaf = (leaf: Json): Digest => leafHash(utf8(writeSorted(leaf)));
 
 function parseNumber(text = ''): number | undefined {
@@ -63,35 +65,35 @@ function parseHash(text = ''): Digest | undefined {
   return bytes?.length === 32 ? bytes : undefined;
 }
 
-/** Reads the text of a note, whose signature is still to be checked. */
+/** Parses a checkpoint's text without verifying its signature. */
 export function parseBoardCheckpoint(text: string): BoardCheckpoint | undefined {
   const [, origin, ...fields] = /^([^\n]+)\n(\d+)\n(\S+)\nlast (\d+) (\d+)\n$/.exec(text) ?? [];
-  const [size, root, number, time] = [
-    parseNumber(fields[0]),
-    parseHash(fields[1]),
-    parseNumber(fields[2]),
-    parseNumber(fields[3]),
-  ];
+  const size = parseNumber(fields[0]);
+  const root = parseHash(fields[1]);
+  const number = parseNumber(fields[2]);
+  const time = parseNumber(fields[3]);
+
   return origin && size && root && number !== undefined && time !== undefined
     ? { origin, size, root, number, time }
     : undefined;
 }
 
-/** Reads the text of a note, whose signature is still to be checked. */
+/** Parses a receipt's text without verifying its signature. */
 export function parseLineReceipt(text: string): LineReceipt | undefined {
   const [, header, list, ...fields] = /^(\S+)\n([^\n]+)\n(\S+)\n(\d+)\n(\S+)\n(\d+)\n$/.exec(text) ?? [];
-  const [opening, number, hash, time] = [
-    parseHash(fields[0]),
-    parseNumber(fields[1]),
-    parseHash(fields[2]),
-    parseNumber(fields[3]),
-  ];
+  const opening = parseHash(fields[0]);
+  const number = parseNumber(fields[1]);
+  const hash = parseHash(fields[2]);
+  const time = parseNumber(fields[3]);
+
   return header === RECEIPT_HEADER && list && opening && number && hash && time !== undefined
     ? { list, opening, number, hash, time }
     : undefined;
 }
 
-/** Throws a `Fault`: `note-unsigned` if the key did not sign, `note-false` if its signature is false. */
+/**
+ * Returns a note's verified text. Throws `note-unsigned` if the signature is missing, or `note-false` if it is invalid.
+ */
 function openText(note: string, key: NoteKey): string {
   const parsed = Note.parse(utf8(note));
   parsed.verifyBy(key);

@@ -1,4 +1,4 @@
-/** Checks a list's opening against its wording, and derives from them what other checks need. */
+/** Checks a consultation's opening against its wording, and derives the labels and scope used by other checks. */
 import { labelExtent } from '../record/agenda.ts';
 import type { Flat, Opening, Wording } from './list.ts';
 
@@ -7,7 +7,7 @@ export const SEVERAL = '（可多选）';
 const TITLE_TAKEN_DOWN = '（标题已撤下）';
 const MAX_NAMED_PARTS = 3;
 
-/** The words of a list that its table and its posted result quote. */
+/** The title and questions quoted in a consultation's table and posted result. */
 export type Labels = Pick<Wording, 'title' | 'questions'>;
 
 function fitsPurpose({ purpose, questions, extent }: Opening): boolean {
@@ -24,7 +24,7 @@ function fitsPurpose({ purpose, questions, extent }: Opening): boolean {
 }
 
 function fitsWording(opening: Opening, { title, questions }: Wording): boolean {
-  // The verdict takes the first option for approval, whatever it is called.
+  // The labels matter because the first option always counts as approval.
   const isMotion = questions.every(
     ({ text, options }) => text === title && options.every((option, index) => option === VOTE_OPTIONS[index]),
   );
@@ -42,8 +42,8 @@ export const isPossibleOpening = (opening: Opening, wording: Wording | undefined
   (!wording || fitsWording(opening, wording));
 
 /**
- * What is quoted if the list ended while its title was taken down. The number of options must have been checked, since
- * the opening alone can claim any.
+ * Returns the labels used if the consultation ended while its title was taken down. Validate the number of options
+ * first, since a forged opening can declare any number.
  */
 export function listPlaceholders({ purpose, questions }: Opening): Labels {
   const title = TITLE_TAKEN_DOWN;
@@ -64,7 +64,7 @@ export function labelScope({ extent }: Opening): string {
   return extent.length > MAX_NAMED_PARTS ? `${named}等 ${extent.length} 处` : named;
 }
 
-/** Returns a test of whether a flat is in the extent, which a long extent does not slow down. */
+/** Returns a function that checks in constant time whether a flat is in scope. */
 export function indexScope({ extent }: Opening): (flat: Flat) => boolean {
   const toKey = (building: string, stair?: string): string => JSON.stringify([building, stair]);
   const parts = new Set(extent.map(({ building, stair }) => toKey(building, stair)));

@@ -17,17 +17,17 @@ const PURPOSE_NAMES: Readonly<Record<Opening['purpose'], string>> = {
   signed_vote: '记名表决',
 };
 /** The board removes hints that begin like this from every text, even from a quoted question. */
-const MODEL_HINT_START = '【本文按范本起草';
+const TEMPLATE_HINT_START = '【本文按范本起草';
 const MIN_ANSWERS_SHOWN = 5;
 const ROLE = '(小区工作人员(（负责人）|（成员）)?|街道社区监督|系统管理员|业委会主任|业委会委员)';
 const TAKE_DOWN_REMARK = new RegExp(
   `^((附件|正文|标题和正文)在公布以后由${ROLE}撤下，街道和社区可以查看原文|公布的内容曾经撤下过，后来由${ROLE}恢复)。$`,
 );
 
-const spell = ({ people, area }: Weight): string => `${people} 人、${squareMetres(area)} 平方米`;
+const formatWeight = ({ people, area }: Weight): string => `${people} 人、${squareMetres(area)} 平方米`;
 const countResponses = ({ phone, door, paper, mandate }: LineCounts): number => phone + door + paper + mandate;
 
-/** Whether each line belongs to exactly one voter. Joined lines may be from a later roll. */
+/** Whether each response belongs to exactly one voter. Responses that predate signing may refer to a later roll. */
 const hasOneRoll = ({ electorate }: Disclosure, { end }: ListEvidence): boolean =>
   electorate.rollVersions === 0 && end.joined === 0;
 
@@ -35,8 +35,8 @@ const hasOneRoll = ({ electorate }: Disclosure, { end }: ListEvidence): boolean 
 export function checkResult({ leaves, leaf, entry }: BoardEvidence, list: ListEvidence): Disclosure | undefined {
   const { opening, end } = list;
   const kind = end.totals?.verdict ? 'decision' : 'notice';
-  const isJoined = leaves.some((own) => own.type === 'start' && leaf.number < own.next);
-  if (leaf.kind !== kind || leaf.at !== end.endedAt || isJoined) throw new Refusal('entry_contradicts', LEAVES);
+  const predatesSigning = leaves.some((item) => item.type === 'start' && leaf.number < item.next);
+  if (leaf.kind !== kind || leaf.at !== end.endedAt || predatesSigning) throw new Refusal('entry_contradicts', LEAVES);
   if (!entry) return undefined;
 
   const names = end.table === undefined ? [list.digest] : [end.table, list.digest];
@@ -45,19 +45,19 @@ export function checkResult({ leaves, leaf, entry }: BoardEvidence, list: ListEv
   const text = new Sentences(entry.text);
   const heading = `${PURPOSE_NAMES[opening.purpose]}${end.totals ? '结果' : '取消'}：`;
   const questions = end.totals && readTotals(text, opening, end.totals);
-  ensure(entry.title.startsWith(heading) && mayQuote(list, entry.title.slice(heading.length), questions));
+  ensure(entry.title.startsWith(heading) && matchesWording(list, entry.title.slice(heading.length), questions));
 
   const disclosure = end.totals ? readCircumstances(text, list, end.totals) : readCancellation(text, list);
   ensure(text.rest.every((line) => TAKE_DOWN_REMARK.test(line)));
   return disclosure;
 }
 
-function mayQuote(
+function matchesWording(
   { opening, wording }: ListEvidence,
   title: string,
   questions: Labels['questions'] | undefined,
 ): boolean {
-  if (!wording || JSON.stringify(wording.questions).includes(MODEL_HINT_START)) return true;
+  if (!wording || JSON.stringify(wording.questions).includes(TEMPLATE_HINT_START)) return true;
 
   return [wording, listPlaceholders(opening)].some(
     (labels) =>
@@ -69,14 +69,14 @@ function mayQuote(
 function readTotals(text: Sentences, opening: Opening, totals: Totals): Labels['questions'] {
   const { entitled, answered, silent, lapsed, verdict } = totals;
   const scope = opening.extent.length > 0 ? labelScope(opening) : '全小区';
-  const turnout = `共有业主 ${spell(entitled)}；答复的 ${spell(answered)}；没有答复的 ${spell(silent)}。`;
+  const turnout = `共有业主 ${formatWeight(entitled)}；答复的 ${formatWeight(answered)}；没有答复的 ${formatWeight(silent)}。`;
   ensure(text.take(`这次${PURPOSE_NAMES[opening.purpose]}已经结束。${scope}${turnout}`));
 
   const questions = totals.questions.map((sums, index) => {
     const question = text.takeQuotation(`${opening.questions[index]?.allowsSeveral ? SEVERAL : ''}”：`);
-    const options = sums.options.map((sum) => text.takeQuotation(`” ${spell(sum)}`));
+    const options = sums.options.map((sum) => text.takeQuotation(`” ${formatWeight(sum)}`));
     if (opening.subject) ensure(options.join() === VOTE_OPTIONS.join());
-    if (sums.skipped.people > 0n) ensure(text.take(`没有选的 ${spell(sums.skipped)}`));
+    if (sums.skipped.people > 0n) ensure(text.take(`没有选的 ${formatWeight(sums.skipped)}`));
     return { text: question, options };
   });
   if (opening.questions.some(({ allowsSeveral }) => allowsSeveral)) {

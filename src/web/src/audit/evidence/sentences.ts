@@ -45,7 +45,9 @@ export class Sentences {
     return line.slice(1, -ending.length);
   }
 
-  /** Consumes the next line if it fits, and returns its numbers. `#` stands for a count, and `%` for an area. */
+  /**
+   * Consumes the next line if it matches the template, and returns its numbers. `#` matches a count and `%` an area.
+   */
   takeNumbers(template: string): number[] | undefined {
     const pattern = template.replace(/#/g, '(0|[1-9]\\d*)').replace(/%/g, '((?:0|[1-9]\\d*)\\.\\d\\d)');
     const match = new RegExp(`^${pattern}$`).exec(this.lines[this.position] ?? '');

@@ -1,4 +1,4 @@
-/** Checks `table.csv` by writing each row again from the recount ("The table" in docs/spec/evidence.md). */
+/** Checks `table.csv` by rebuilding each row from the recount. See "The table" in docs/spec/evidence.md. */
 import { textOf } from '../../crypto/bytes.ts';
 import { squareMetres } from '../outcome/weight.ts';
 import { labelExtent } from '../record/agenda.ts';
@@ -12,7 +12,12 @@ import { toLocalDate, UTC_OFFSETS } from './times.ts';
 const BYTE_ORDER_MARK = '\ufeff';
 const VOTER_HEADINGS = ['房号', '姓名', '面积（平方米）'];
 const SALT_ROW = /^"随机数（使别人不能从校验码猜出内容）","[0-9a-f]{32}"\r\n$/;
-const WAYS: Readonly<Record<Line['way'], string>> = { phone: '手机', door: '上门', paper: '纸质', mandate: '委托' };
+const METHOD_LABELS: Readonly<Record<Line['way'], string>> = {
+  phone: '手机',
+  door: '上门',
+  paper: '纸质',
+  mandate: '委托',
+};
 export const MARKS: Readonly<Record<Mark, string>> = {
   changed_number: '号码改过',
   entered_late: '截止后补录',
@@ -65,17 +70,19 @@ export function agreesWithCount(csv: Uint8Array, list: ListEvidence, counted: re
   const placeholders = listPlaceholders(opening);
   const matches = (labels: Labels | undefined, offset: number): boolean => {
     const rows = new Rows(text.slice(BYTE_ORDER_MARK.length));
-    // The options of a signed vote are known even without its wording.
+    // A recorded vote has fixed options, so they can be checked even without its wording.
     const optionLabels = opening.purpose === 'signed_vote' ? placeholders : labels;
-    return takeHead(rows, list, labels) && takeVoters(rows, counted, optionLabels, offset) && SALT_ROW.test(rows.rest);
+    return (
+      takeHeader(rows, list, labels) && takeVoters(rows, counted, optionLabels, offset) && SALT_ROW.test(rows.rest)
+    );
   };
 
   const candidates: (Labels | undefined)[] = wording ? [wording, placeholders] : [undefined];
   return candidates.some((labels) => UTC_OFFSETS.some((offset) => matches(labels, offset)));
 }
 
-/** Without `labels`, the title and the headings may quote any words. */
-function takeHead(rows: Rows, { opening, end }: ListEvidence, labels: Labels | undefined): boolean {
+/** Consumes the title and header rows. Without `labels`, any title and question text is accepted. */
+function takeHeader(rows: Rows, { opening, end }: ListEvidence, labels: Labels | undefined): boolean {
   const scope = opening.extent.length > 0 ? `（限${labelScope(opening)}业主）` : '';
   if (!rows.take(labels ? [`${end.estate} ${labels.title}${scope}`] : rows.peek(0, 1))) return false;
 
@@ -95,16 +102,16 @@ function takeVoters(rows: Rows, counted: readonly CountedLine[], labels: Labels 
 
     const flats = voter.units.map((unit) => labelExtent([unit]) + unit.room).join('、');
     const cells = [flats, voter.names.join('、'), squareMetres(BigInt(voter.area)), ...choices, date];
-    if (rows.take([...cells, describeWay(line, marks)])) return true;
-    // A line does not say whether its sender's browser was remembered.
-    return line.sender !== undefined && rows.take([...cells, describeWay(line, [...marks, 'remembered'])]);
+    if (rows.take([...cells, describeMethod(line, marks)])) return true;
+    // A response does not record whether it came from a remembered browser, so accept that flag too.
+    return line.sender !== undefined && rows.take([...cells, describeMethod(line, [...marks, 'remembered'])]);
   });
 }
 
 const nameChoices = ({ answers }: Line, { questions }: Labels): string[] =>
   answers.map((chosen, question) => chosen.map((option) => questions[question]?.options[option]).join('；'));
 
-/** Reads the answers of the next row. Equal answers must have equal words in every row. */
+/** Reads the answers in the next row. The same answer must have the same label in every row. */
 function readChoices(rows: Rows, { answers }: Line, seen: Map<string, string>): string[] | undefined {
   const cells = rows.peek(VOTER_HEADINGS.length, answers.length);
   for (const [question, chosen] of answers.entries()) {
@@ -116,9 +123,9 @@ function readChoices(rows: Rows, { answers }: Line, seen: Map<string, string>): 
   return cells;
 }
 
-function describeWay({ way, petition }: Line, marks: readonly Mark[]): string {
+function describeMethod({ way, petition }: Line, marks: readonly Mark[]): string {
   const names = marks.map((mark) => MARKS[mark]);
   if (petition?.isFromChangedNumber) names.push(MARKS.changed_number);
   if (petition?.isEnteredAgain) names.push(MARKS.entered_again);
-  return names.length > 0 ? `${WAYS[way]}（${names.join('；')}）` : WAYS[way];
+  return names.length > 0 ? `${METHOD_LABELS[way]}（${names.join('；')}）` : METHOD_LABELS[way];
 }

@@ -1,4 +1,4 @@
-/** Checks that the times in a file, and the restores that it declares, fit together. */
+/** Checks that an evidence file's timestamps and declared restores are consistent. */
 import type { BoardEvidence, ListEvidence } from './audit.ts';
 import type { End, Line, Opening } from './list.ts';
 
@@ -10,11 +10,11 @@ const LAST_TIME = Date.UTC(9999, 11, 30);
 /** Beijing and Urumqi time. The file does not say which one the community uses. */
 export const UTC_OFFSETS: readonly number[] = [8 * HOUR, 6 * HOUR];
 
-/** Returns `2027-05-01`, or nothing for a time beyond the calendar. */
+/** Formats a date as `2027-05-01`. Returns undefined if the time is out of range. */
 export const toLocalDate = (time: number, offset: number): string | undefined =>
   time <= LAST_TIME ? new Date(time + offset).toISOString().slice(0, 10) : undefined;
 
-/** Compares times that were read in different requests, and so perhaps from different clocks. */
+/** Compares times from different requests, allowing for clock skew between servers. */
 export const isInOrder = (earlier: number, later: number): boolean => earlier <= later + CLOCK_TOLERANCE;
 
 function mayEnd({ purpose, closesAt }: Opening, { state, endedAt, totals }: End): boolean {
@@ -37,7 +37,7 @@ export function isPossibleEnd(opening: Opening, end: End): boolean {
 
 export function isLineInTime(line: Line, { opensAt, closesAt }: Opening, end: End): boolean {
   const { signedAt, recordedAt } = line;
-  // Releases that signed nothing had no limit on late entry.
+  // Releases that predate signing had no deadline for late entry.
   const entryEndsAt = end.provedFrom > opensAt ? Infinity : closesAt + LATE_ENTRY;
   const isRecordedInTime =
     line.enteredBy === undefined ? recordedAt === signedAt : signedAt <= recordedAt && recordedAt < entryEndsAt;

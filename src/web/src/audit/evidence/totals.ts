@@ -1,4 +1,4 @@
-/** Checks the signed totals without the lines, which is all that the public form allows. */
+/** Checks that the signed totals are consistent. The public evidence file has no responses to recount. */
 import { equals, isWithin, lessOf, sumOf, ZERO, type Weight } from '../outcome/weight.ts';
 import type { Opening, Totals } from './list.ts';
 
@@ -24,7 +24,7 @@ export function areTotalsPossible(
     if (!sum || !sums.options.every((option) => isPart(option, choosers))) return false;
     return shape.allowsSeveral ? isWithin(choosers, sum) : equals(choosers, sum);
   };
-  // After a change of the roll, one line can count for several voters.
+  // After a roll change, one response can count for several voters.
   const fewestLines = lapsed + (answered.people > 0n ? 1 : 0);
 
   return (

@@ -1,37 +1,35 @@
 /**
- * Counts the voters whose choice follows from the published totals (protocol.md Part I section 16). Totals are examined
- * one at a time, and the costly ones only roughly, so the count is a lower bound: say "at least", never "nobody".
+ * Counts the voters whose choice can be deduced from the published totals (protocol.md Part I section 16). Totals are
+ * examined separately and expensive ones are approximated, so always present the count as a lower bound.
  */
 import type { Weight } from '../outcome/weight.ts';
 import { Voters } from './groups.ts';
 
 /**
- * The steps that one pass over a channel's table of sums may take. Both verifiers have the same, so that they count
- * alike.
+ * The step limit for one pass over a channel's subset-sum table. Both verifiers use this value so that their counts
+ * agree.
  */
 const BUDGET = 2 ** 23;
 
 /** The totals of one question in one channel. */
 export interface Answers {
-  /**
-   * Whether the answers are candidates to mark, so that leaving one out is a choice too. Otherwise a voter gives one
-   * answer.
-   */
+  /** True if voters mark several candidates, so that omitting one is also a choice. False if they select one answer. */
   readonly areMarks: boolean;
   readonly options: readonly Weight[];
   /** Blank and invalid ballots. */
   readonly empty: readonly Weight[];
 }
 
-/** For how many of the voters with these areas at least one choice follows from the totals. */
+/** Returns how many voters, given their areas, have at least one choice revealed by the totals. */
 export function countExposed(areas: readonly bigint[], questions: readonly Answers[], budget = BUDGET): number {
   const voters = new Voters(areas);
   const totalsOf = ({ options, empty }: Answers): Weight[] => [...options, ...empty];
   const found = voters.findWays(questions.flatMap(totalsOf), budget);
+
   const exposed = voters.classes.filter(({ index }) => {
     const isInside = (total: Weight): boolean => found.get(total)?.[index]?.without === false;
     const isOutside = (total: Weight): boolean => found.get(total)?.[index]?.with === false;
-    // Not being blank is no choice, nor is not giving one of three answers.
+    // Merely ruling out a blank ballot, or one of three answers, does not reveal a choice.
     return questions.some((question) => {
       const totals = totalsOf(question);
       return (
@@ -42,5 +40,6 @@ export function countExposed(areas: readonly bigint[], questions: readonly Answe
       );
     });
   });
+
   return exposed.reduce((sum, { size }) => sum + size, 0);
 }

@@ -1,12 +1,12 @@
-/** Which sums so many of some numbers can have: the table of the subset-sum problem, one bit for each sum. */
+/** A subset-sum table with one row per subset size and one bit per reachable sum. */
 
-/** So many numbers with this sum. */
+/** A subset size and the sum to reach. */
 export interface Target {
   readonly count: number;
   readonly sum: number;
 }
 
-/** The smallest target whose table also answers for both. */
+/** Returns the smallest target whose table covers both arguments. */
 export const cover = (one: Target, other: Target): Target => ({
   count: Math.max(one.count, other.count),
   sum: Math.max(one.sum, other.sum),
@@ -15,10 +15,12 @@ export const cover = (one: Target, other: Target): Target => ({
 export class Sums {
   /** Row j has bit s set if j of the numbers added so far have the sum s. */
   private readonly rows: Int32Array[];
-  /** The words of each row that may have a bit set. */
+  /** The number of words in use in each row. */
   private readonly lengths: number[];
 
-  /** For targets up to `limit`: the table of no numbers, or a copy of a table that is at least as large. */
+  /**
+   * Creates a table for targets up to `limit`. It starts empty or as a copy of `from`, which must be at least as large.
+   */
   constructor(limit: Target, from?: Sums) {
     const width = Math.floor(limit.sum / 32) + 1;
     this.rows = Array.from(
@@ -35,19 +37,22 @@ export class Sums {
 
   add(number: number): void {
     const { rows, lengths } = this;
-    const [words, bits] = [Math.floor(number / 32), number % 32];
-    // From the last row down, so that the number is used once.
+    const words = Math.floor(number / 32);
+    const bits = number % 32;
+
+    // Go through the rows backwards so that the number is used only once.
     for (let count = rows.length - 1; count > 0; count--) {
       const source = rows[count - 1] as Int32Array;
       const target = rows[count] as Int32Array;
       const used = lengths[count - 1] as number;
       const length = Math.min(used + 1, target.length - words);
       if (used === 0 || length <= 0) continue;
+
       let carry = 0;
       for (let at = 0; at < length; at++) {
         const word = source[at] as number;
         target[at + words] = (target[at + words] as number) | (word << bits) | carry;
-        // In two steps, because a shift by 32 shifts by nothing.
+        // Shift in two steps, because JavaScript treats a shift by 32 as a shift by 0.
         carry = (word >>> 1) >>> (31 - bits);
       }
       lengths[count] = Math.max(lengths[count] as number, length + words);

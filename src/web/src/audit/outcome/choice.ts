@@ -1,6 +1,6 @@
 /**
- * One of several offers, 都不同意 or 弃权. No law lets an offer win by plurality, so each is decided as a matter: its
- * votes are in favour, 都不同意 is against, and all other valid votes abstain.
+ * Decides a choice between several options. The law does not allow a plurality win, so each option is treated as a
+ * proposal. Its votes are in favour, "none of these" (都不同意) is against, and all other valid votes are abstentions.
  */
 import { compare, type Committee } from './committee.ts';
 import type { Approval, Majority } from './law.ts';
@@ -12,22 +12,22 @@ type Ranking = Committee['ranking'];
 
 export interface ChoiceVotes {
   readonly turnout: Turnout;
-  /** For each offer, for 都不同意 and for 弃权. They add up to the valid ballots. */
+  /** The totals for each option, then "none of these" and "abstain". They add up to the valid ballots. */
   readonly answers: readonly Weight[];
 }
 
 /**
- * A choice by one reading of who took part. Offers are positions in the published order; `carried` means that one of
- * them won.
+ * The outcome under one definition of turnout. Options are identified by their position in the published order, and
+ * `carried` means that one of them won.
  */
 export interface ChoiceReading extends Omit<MatterReading, 'approval'> {
   readonly approvals: readonly Approval[];
   readonly winner: number | undefined;
-  /** Empty unless a first round brought no decision. */
+  /** The options that go to a run-off. Empty unless a first round ended without a decision. */
   readonly runOff: readonly number[];
 }
 
-/** `ranking` is left out where there can be no run-off. */
+/** Omit `ranking` if a run-off is not allowed. */
 export const decideChoice = (
   majority: Majority,
   votes: ChoiceVotes,
@@ -36,41 +36,49 @@ export const decideChoice = (
 ): Readings<ChoiceReading> =>
   readings(blank, (rule) => readChoice(majority, votes, tookPart(votes.turnout, rule), ranking));
 
-/** The reading where `own` took part. */
+/** Decides the outcome for the given participants. */
 export function readChoice(
   majority: Majority,
   { turnout, answers }: ChoiceVotes,
-  own: Weight,
+  participants: Weight,
   ranking?: Ranking,
 ): ChoiceReading {
   const offers = answers.slice(0, -2);
   const against = answers[offers.length] as Weight;
-  const each = offers.map((favour) =>
-    readMatter(majority, { turnout, favour, against, abstain: lessOf(lessOf(turnout.valid, favour), against) }, own),
+  const outcomes = offers.map((favour) =>
+    readMatter(
+      majority,
+      { turnout, favour, against, abstain: lessOf(lessOf(turnout.valid, favour), against) },
+      participants,
+    ),
   );
-  const winner = each.findIndex(({ verdict }) => verdict === 'carried');
+
+  const winner = outcomes.findIndex(({ verdict }) => verdict === 'carried');
   // Without a winner all offers have the same verdict: they share the turnout and the votes against.
-  const { participation, verdict } = each[Math.max(winner, 0)] as MatterReading;
+  const { participation, verdict } = outcomes[Math.max(winner, 0)] as MatterReading;
+
   return {
-    tookPart: own,
+    tookPart: participants,
     participation,
     verdict,
-    approvals: each.map(({ approval }) => approval),
+    approvals: outcomes.map(({ approval }) => approval),
     winner: winner < 0 ? undefined : winner,
-    runOff: ranking && verdict === 'no_decision' ? selectRunOff(offers, ranking, own) : [],
+    runOff: ranking && verdict === 'no_decision' ? selectRunOff(offers, ranking, participants) : [],
   };
 }
 
 /**
- * The first two and all that are tied with the second; then the leaders by people, and by area, if none of them is in
- * yet.
+ * Selects the top two options and any tied for second place. The leaders by people are added if none of them was
+ * selected, and then likewise the leaders by area.
  */
-function selectRunOff(offers: readonly Weight[], ranking: Ranking, own: Weight): number[] {
-  let selected = offers.map((votes) => offers.filter((other) => compare(ranking, other, votes, own) < 0).length < 2);
+function selectRunOff(offers: readonly Weight[], ranking: Ranking, participants: Weight): number[] {
+  let selected = offers.map(
+    (votes) => offers.filter((other) => compare(ranking, other, votes, participants) < 0).length < 2,
+  );
   for (const count of ['people', 'area'] as const) {
     const leads = offers.map((votes) => offers.every((other) => other[count] <= votes[count]));
-    if (!selected.some((isIn, offer) => isIn && leads[offer]))
+    if (!selected.some((isSelected, offer) => isSelected && leads[offer]))
       selected = leads.map((isLeader, offer) => isLeader || selected[offer] === true);
   }
-  return selected.flatMap((isIn, offer) => (isIn ? [offer] : []));
+  return selected.flatMap((isSelected, offer) => (isSelected ? [offer] : []));
 }

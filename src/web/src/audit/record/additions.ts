@@ -12,19 +12,19 @@ const MAX_OFFERS = 9;
 const MAX_COLUMNS = 8;
 const MAX_ANNEXES = 20;
 const MAX_PARTS = 200;
-/** In fen. */
+/** The maximum amount, in fen. */
 const MAX_AMOUNT = 1e12;
-/** Characters of a cell. */
-const CELL = 1_000;
-/** These bind every owner. */
-const WHOLE_ESTATE_ONLY: readonly Subject[] = [
+/** The maximum number of characters in a comparison table cell. */
+const MAX_CELL_LENGTH = 1_000;
+/** These subjects bind every owner, so the whole community must vote on them. */
+const COMMUNITY_WIDE_SUBJECTS: readonly Subject[] = [
   'committee',
   'property_company',
   'rules_of_procedure',
   'management_rules',
 ];
 
-/** An empty list has one spelling: it is left out. */
+/** Reads an optional list. The canonical encoding omits empty lists. */
 function readOptional<T>(reader: Reader | undefined, read: (entry: Reader) => T): T[] {
   const entries = reader?.list(read);
   if (entries?.length === 0) throw new Fault('json', 'an empty list must be left out');
@@ -45,7 +45,7 @@ export const readExtent = (reader: Reader | undefined): Part[] =>
     return { building: building.text(), ...(stair && { stair: stair.text() }) };
   });
 
-/** What a matter and an offer may have alike. */
+/** The fields shared by proposals and options. */
 export type Cost = Pick<Offer, 'amount' | 'annexes'>;
 
 export const readCost = ({ amount, annexes }: { readonly amount?: Reader; readonly annexes?: Reader }): Cost => ({
@@ -60,7 +60,9 @@ export function readOffer(reader: Reader): Offer {
 
 type Content = Omit<Package, 'digest'>;
 
-/** The version must be the lowest that can say the package, so that older verifiers read all that they can. */
+/**
+ * A package must use the lowest version that supports its content, so that older verifiers can read it where possible.
+ */
 export function checkVersion(version: number, { extent, annexes, follows, items }: Content): void {
   const used = [
     extent.length > 0 && 'extent',
@@ -79,7 +81,8 @@ export function checkVersion(version: number, { extent, annexes, follows, items 
       return field && `items[${index}].${field}`;
     }),
   ];
-  const path = used.find((own) => own !== false);
+  const path = used.find((field) => field !== false);
+
   ensure(version === 1 || version === 2, 'version', `不认识版本 ${version}`, `version ${version} is not known`);
   if (!path)
     return ensure(
@@ -93,23 +96,25 @@ export function checkVersion(version: number, { extent, annexes, follows, items 
   ensure(version === 2, path, '版本 1 不能有这项内容', 'version 1 cannot have this');
 }
 
-/** Extent, annexes and `follows` of the whole poll. */
+/** Checks the poll's scope, attachments and `follows` reference. */
 export function checkPoll({ extent, annexes, follows, items }: Content): void {
   checkCount('extent', extent.length, MAX_PARTS, 0);
   extent.forEach((part, index) => {
     const path = `extent[${index}]`;
     checkLine(`${path}.building`, part.building, NAME);
     if (part.stair !== undefined) checkLine(`${path}.stair`, part.stair, NAME);
-    const isApart = !extent.slice(0, index).some((earlier) => covers([earlier], part) || covers([part], earlier));
-    ensure(isApart, path, '与前面的楼栋或单元重复', 'overlaps an earlier building or stair');
+    const isDisjoint = !extent.slice(0, index).some((earlier) => covers([earlier], part) || covers([part], earlier));
+    ensure(isDisjoint, path, '与前面的楼栋或单元重复', 'overlaps an earlier building or stair');
   });
+
   ensure(
     extent.length === 0 ||
-      items.every((item) => item.type !== 'committee' && !WHOLE_ESTATE_ONLY.includes(item.subject)),
+      items.every((item) => item.type !== 'committee' && !COMMUNITY_WIDE_SUBJECTS.includes(item.subject)),
     'extent',
     '业委会、物业公司、议事规则和管理规约要由全小区表决',
     'the whole estate decides on the committee, the property company and its rules',
   );
+
   checkAnnexes('annexes', annexes);
   ensure(
     follows === undefined || (UUID.test(follows) && follows.length <= NAME),
@@ -137,9 +142,11 @@ export function checkChoice(path: string, { subject, annexes, columns, offers }:
     'a choice cannot be the election of a committee',
   );
   checkAnnexes(`${path}.annexes`, annexes);
+
   checkCount(`${path}.columns`, columns.length, MAX_COLUMNS, 0);
   for (const [index, column] of columns.entries()) checkLine(`${path}.columns[${index}]`, column, NAME);
   checkDistinct(`${path}.columns[]`, columns);
+
   ensure(
     offers.length >= 2 && offers.length <= MAX_OFFERS,
     `${path}.offers`,
@@ -147,23 +154,24 @@ export function checkChoice(path: string, { subject, annexes, columns, offers }:
     '2 to 9 offers are needed',
   );
   offers.forEach((offer, number) => {
-    const at = `${path}.offers[${number}]`;
-    checkLine(`${at}.name`, offer.name, NAME);
+    const offerPath = `${path}.offers[${number}]`;
+    checkLine(`${offerPath}.name`, offer.name, NAME);
     ensure(
       !NONE_ABSTAIN.includes(offer.name),
-      `${at}.name`,
+      `${offerPath}.name`,
       '选票上已有“都不同意”和“弃权”',
       'the ballot has 都不同意 and 弃权 already',
     );
     ensure(
       offer.cells.length === columns.length,
-      `${at}.cells`,
+      `${offerPath}.cells`,
       '每个比较项目应各有一格',
       'not one cell for each column',
     );
-    for (const [index, cell] of offer.cells.entries()) checkText(`${at}.cells[${index}]`, cell, CELL);
-    checkCost(at, offer);
+    for (const [index, cell] of offer.cells.entries()) checkText(`${offerPath}.cells[${index}]`, cell, MAX_CELL_LENGTH);
+    checkCost(offerPath, offer);
   });
+
   const names = offers.map(({ name }) => name);
   checkDistinct(`${path}.offers[].name`, names);
 }
@@ -174,6 +182,7 @@ function checkAnnexes(path: string, annexes: readonly Annex[] = []): void {
     checkLine(`${path}[${index}].title`, title, TITLE);
     ensure(bytes > 0, `${path}[${index}].bytes`, '附件是空文件', 'the annex is an empty file');
   });
+
   const digests = annexes.map(({ sha256 }) => sha256);
   checkDistinct(`${path}[].sha256`, digests);
 }

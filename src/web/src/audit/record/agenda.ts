@@ -1,18 +1,18 @@
 /**
- * What version 2 of `package.json` adds: a choice among offers, amounts, annexes and the extent (protocol.md Part I
+ * The additions in version 2 of `package.json`: multiple options, amounts, attachments and a scope (protocol.md Part I
  * section 3).
  */
 import type { DigestText } from '../json.ts';
 import type { Subject } from '../outcome/law.ts';
 
-/** A file that is part of what is voted on. It lies outside the record. */
+/** An attachment to the agenda. The file itself is not included in the record. */
 export interface Annex {
   readonly title: string;
   readonly sha256: DigestText;
   readonly bytes: number;
 }
 
-/** A building 楼栋, or one stair 单元 of it. */
+/** A building (楼栋) or one of its stairwells (单元). */
 export interface Part {
   readonly building: string;
   readonly stair?: string;
@@ -22,34 +22,36 @@ export interface Offer {
   readonly name: string;
   /** One for each of the item's `columns`. */
   readonly cells: readonly string[];
-  /** In fen. */
+  /** The amount in fen. */
   readonly amount?: number;
   readonly annexes?: readonly Annex[];
 }
 
-/** One of several offers. */
+/** An agenda item that asks voters to choose one of several options. */
 export interface ChoiceItem {
   readonly type: 'choice';
   readonly subject: Subject;
   readonly title: string;
   readonly text: string;
   readonly annexes?: readonly Annex[];
-  /** What the offers are compared by: price, services, term. */
+  /** The criteria for comparing the options, such as price, services and term. */
   readonly columns: readonly string[];
-  /** In the published order. */
+  /** The options in their published order. */
   readonly offers: readonly Offer[];
 }
 
-/** `3栋、5栋2单元`, also where the roll has only `3` and `2`. Certificates have this text, so it must never change. */
+/**
+ * Formats a scope as `3栋、5栋2单元`, adding any missing suffixes. Certificates contain this text, so it must never change.
+ */
 export function labelExtent(extent: readonly Part[]): string {
-  const withWord = (name: string, word: string): string => (/[0-9A-Za-z]$/.test(name) ? name + word : name);
-  return extent.map(({ building, stair = '' }) => withWord(building, '栋') + withWord(stair, '单元')).join('、');
+  const addSuffix = (name: string, suffix: string): string => (/[0-9A-Za-z]$/.test(name) ? name + suffix : name);
+  return extent.map(({ building, stair = '' }) => addSuffix(building, '栋') + addSuffix(stair, '单元')).join('、');
 }
 
-/** The answers that follow the offers, on the ballot and in every total. */
+/** "None of these" and "abstain", which follow the options on the ballot and in the totals. */
 export const NONE_ABSTAIN: readonly string[] = ['都不同意', '弃权'];
 
-/** Whether a unit is among those that decide. An empty extent is the whole estate. */
+/** Whether a unit is in scope. An empty scope covers the whole community. */
 export const covers = (extent: readonly Part[], unit: Part): boolean =>
   extent.length === 0 ||
   extent.some(({ building, stair }) => building === unit.building && (stair === undefined || stair === unit.stair));

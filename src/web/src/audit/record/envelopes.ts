@@ -1,6 +1,6 @@
 /**
- * `envelopes.jsonl`: proxies, guardians, help, and envelopes that were entered afterwards (protocol.md Part I section
- * 19).
+ * Checks `envelopes.jsonl`, which lists paper ballots cast by a proxy or guardian, cast with assistance, or entered
+ * late (protocol.md Part I section 19).
  */
 import type { Reader } from '../../crypto/json.ts';
 import { digestText, wholeNumber, type DigestText } from '../json.ts';
@@ -12,10 +12,10 @@ import { inLine, readLines } from './lines.ts';
 import type { History } from './log.ts';
 import { isPlainName } from './text.ts';
 
-/** How many envelopes came in each unusual way. */
+/** The number of envelopes in each special category. */
 export type EnvelopeCounts = Readonly<Record<'proxy' | 'guardian' | 'help' | 'afterwards', number>>;
 
-const readNames = (reader: Reader): readonly string[] => reader.list((own) => own.text());
+const readNames = (reader: Reader): readonly string[] => reader.list((name) => name.text());
 
 function readAgent(reader: Reader) {
   const { agent, items, scans } = reader.fields(['agent', 'items', 'scans']);
@@ -24,10 +24,9 @@ function readAgent(reader: Reader) {
 
 function readNote(reader: Reader) {
   const fields = reader.fields(['index'], ['afterwards', 'box', 'guardian', 'help', 'proxy']);
-  const [help, afterwards] = [
-    fields.help?.fields(['scans', 'witnesses']),
-    fields.afterwards?.fields(['received', 'tellers']),
-  ];
+  const help = fields.help?.fields(['scans', 'witnesses']);
+  const afterwards = fields.afterwards?.fields(['received', 'tellers']);
+
   return {
     index: wholeNumber(fields.index),
     box: fields.box?.text(),
@@ -38,19 +37,21 @@ function readNote(reader: Reader) {
   };
 }
 
-const areTwo = (names: readonly string[]): boolean =>
+const areTwoDistinctNames = (names: readonly string[]): boolean =>
   names.length === 2 && names[0] !== names[1] && names.every((name) => isPlainName(name, MAX_NAME));
 
-/** The first fault of a note by itself. `logged`: the time of its paper. */
+/** Returns the first error in a single note. `loggedAt` is the time when its paper ballot was logged. */
 function findFault(
   { proxy, guardian, help, afterwards, box }: ReturnType<typeof readNote>,
-  logged: number | undefined,
+  loggedAt: number | undefined,
   items: number,
-  [from, end]: readonly [number, number],
+  { from, end }: { readonly from: number; readonly end: number },
 ): Said | undefined {
-  if (logged === undefined) return said('公开记录的这一条不是纸质选票', 'the log has no paper there');
-  const ways = [proxy, guardian, help].filter(Boolean).length;
-  if (ways > 1 || (ways === 0 && !afterwards)) return said('没有写清是哪一种情况', 'not one way in which it came');
+  if (loggedAt === undefined) return said('公开记录的这一条不是纸质选票', 'the log has no paper there');
+  const methodCount = [proxy, guardian, help].filter(Boolean).length;
+  if (methodCount > 1 || (methodCount === 0 && !afterwards))
+    return said('没有写清是哪一种情况', 'not one way in which it came');
+
   const agent = proxy ?? guardian;
   if (
     agent &&
@@ -60,21 +61,23 @@ function findFault(
   ) {
     return said('代理没有扫描件，或者事项不对', 'an agent without a scan or without items of this poll');
   }
-  if (help && (help.scans.length === 0 || !areTwo(help.witnesses)))
+
+  if (help && (help.scans.length === 0 || !areTwoDistinctNames(help.witnesses)))
     return said('帮扶没有扫描件，或者不是两人见证', 'help without a scan or without two witnesses');
   if (box !== undefined && !(afterwards && isPlainName(box, MAX_NAME)))
     return said('票箱没有名称，或者没有封箱的记录', 'a box without a name or without its sealing');
+
   if (!afterwards) return undefined;
-  if (!areTwo(afterwards.tellers)) return said('不是两名计票人补录的', 'not entered by two tellers');
+  if (!areTwoDistinctNames(afterwards.tellers)) return said('不是两名计票人补录的', 'not entered by two tellers');
   const { received } = afterwards;
-  // A box may be sealed at the very end: all that is in it came before.
+  // A ballot box may be sealed exactly at the deadline, since its ballots arrived earlier.
   const isLate = box === undefined ? received >= end : received > end;
-  return received < from || isLate || received > logged
+  return received < from || isLate || received > loggedAt
     ? said('不是在投票期间、补录以前收到的', 'not received during the voting and before its entry')
     : undefined;
 }
 
-/** Checks the notes against log and rule set, and counts them. Nothing if the record has none. */
+/** Checks the notes against the log and the rules, and counts them. Returns undefined if the record has none. */
 export function checkEnvelopes(
   work: Work,
   { opening, package: announced, rules }: Setup,
@@ -82,11 +85,13 @@ export function checkEnvelopes(
 ): EnvelopeCounts | undefined {
   const notes = work.take('log', ENVELOPES, (bytes) => readLines(bytes, readNote));
   if (!notes?.length) return undefined;
+
   work.trays.examine('log', notes.length);
   if (opening && announced && rules && history) {
-    const voting = [minute(history.opened ?? 0), history.extended ?? opening.closing.at] as const;
+    const voting = { from: minute(history.opened ?? 0), end: history.extended ?? opening.closing.at };
     const times = new Map(history.papers.map(({ index, time }) => [index, time]));
     const principals = new Map<DigestText, number>();
+
     notes.forEach((note, at) => {
       const represented = note.proxy ? (principals.get(note.proxy.agent) ?? 0) + 1 : 0;
       if (note.proxy) principals.set(note.proxy.agent, represented);
@@ -101,6 +106,7 @@ export function checkEnvelopes(
       if (fault) work.fail('log', ENVELOPES, inLine(nth(at), fault));
     });
   }
+
   const count = (way: keyof EnvelopeCounts): number => notes.filter((note) => note[way]).length;
   return { proxy: count('proxy'), guardian: count('guardian'), help: count('help'), afterwards: count('afterwards') };
 }

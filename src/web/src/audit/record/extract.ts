@@ -1,7 +1,6 @@
 /**
- * What the service hands out beside a record: the extract for one household (参加证明), and time stamps of the opening
- * and the certificate. An extract names no entry of the log, so a record confirms who signed it, but not that it is
- * true.
+ * Checks proofs of participation (参加证明) and timestamps against a record. A proof of participation does not identify a
+ * log entry, so the record can confirm its signature but not its claim.
  */
 import { textOf, utf8 } from '../../crypto/bytes.ts';
 import { readSorted } from '../../crypto/json.ts';
@@ -27,23 +26,26 @@ const STATEMENT = said('这一户有一张表决票计入了结果。', 'A ballo
 
 const refuse = (fault: Said): Verdict => ({ holds: false, said: fault });
 
-/** Checks an extract against an audited record. Returns nothing if the bytes do not claim to be one. */
+/** Checks a proof of participation against an audited record. Returns undefined for any other kind of file. */
 export function holdExtract(
   bytes: Uint8Array,
   { opening, digests }: Pick<RecordReport, 'opening' | 'digests'>,
 ): Verdict | undefined {
   const text = noteAsSent(textOf(bytes) ?? '');
   if (!text.startsWith(`${FIRST_LINE}\n`)) return undefined;
+
   const note = attempt(() => Note.parse(utf8(text)));
   if (note.fault) return refuse(note.fault);
+
   const [, origin, certificate = '', voter = '', json = '', statement, ...rest] = note.value.text.split('\n');
   const flats = attempt(() => readSorted(utf8(json))).value;
   const isWellFormed =
     /^[0-9a-f]{64}$/.test(certificate) &&
     /^(?:0|[1-9]\d{0,17})$/.test(voter) &&
     statement === STATEMENT.zh + STATEMENT.en;
-  if (!isWellFormed || rest.length !== 1 || !areTexts(flats))
+  if (!isWellFormed || rest.length !== 1 || !isStringArray(flats))
     return refuse(said('参加证明不完整，或者被改过', 'not the six lines of an extract'));
+
   if (!opening || origin !== opening.origin) return refuse(said('这是另一次表决的参加证明', 'of another poll'));
   const { fault } = attempt(() => note.value.verifyBy(receiptKey(opening)));
   if (fault) return refuse(fault);
@@ -52,7 +54,9 @@ export function holdExtract(
       said('参加证明写的结果证书不在这份档案里', 'the extract names a certificate that the record does not have'),
     );
   }
-  const [zh, en] = [shown(flats.join('、')), shown(flats.join(', '))];
+
+  const zh = shown(flats.join('、'));
+  const en = shown(flats.join(', '));
   return {
     holds: true,
     said: said(
@@ -62,12 +66,11 @@ export function holdExtract(
   };
 }
 
-const areTexts = (value: unknown): value is readonly string[] =>
+const isStringArray = (value: unknown): value is readonly string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string');
 
 /**
- * Checks a time stamp against the opening and the certificate of an audited record. Returns nothing if the bytes are
- * none.
+ * Checks a timestamp against an audited record's opening and certificate. Returns undefined for any other kind of file.
  */
 export function holdStamp(
   bytes: Uint8Array,
@@ -77,8 +80,10 @@ export function holdStamp(
   const stamp = readStamp(bytes);
   if (stamp === 'form') return undefined;
   if (typeof stamp === 'string') return refuse(STAMP_FAULTS[stamp]);
+
   const stamped = [OPENING, CERTIFICATE].find((name) => digests.get(name) === stamp.digest);
   if (!stamped) return refuse(STAMP_FAULTS.other_digest);
+
   const what = stamped === OPENING ? said('投票开始时锁定的内容', 'the opening') : said('结果证书', 'the certificate');
   const time = new Date(stamp.time + 8 * 3_600_000).toISOString().slice(0, 19).replace('T', ' ');
   return {

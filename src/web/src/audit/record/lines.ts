@@ -1,4 +1,4 @@
-/** Files with a line of canonical JSON for each document whose digest the log has. */
+/** Reads JSON Lines files in which each line is a canonical document whose digest was logged. */
 import { hex } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
 import type { Reader } from '../../crypto/json.ts';
@@ -9,24 +9,26 @@ import { nth, said, type Said } from '../said.ts';
 export const inLine = (number: number, { zh, en }: Said): Said =>
   said(`第 ${number} 行：${zh}`, `line ${number}: ${en}`);
 
-/** Reads the documents, each with its SHA-256. The first fault ends it. */
+/** Reads the documents and computes their SHA-256 digests, stopping at the first error. */
 export function readLines<T extends object>(
   bytes: Uint8Array,
   readOne: (reader: Reader) => T,
-  findFault?: (own: T) => Said | undefined,
+  findFault?: (document: T) => Said | undefined,
 ): { readonly value: readonly (T & { readonly digest: DigestText })[] } | { readonly fault: Said } {
   const value = [];
   for (let from = 0; from < bytes.length; ) {
     const number = nth(value.length);
-    const feed = bytes.indexOf(0x0a, from);
-    if (feed < 0) return { fault: inLine(number, said('没有换行结尾', 'no line feed')) };
-    const text = bytes.subarray(from, feed);
+    const lineEnd = bytes.indexOf(0x0a, from);
+    if (lineEnd < 0) return { fault: inLine(number, said('没有换行结尾', 'no line feed')) };
+
+    const text = bytes.subarray(from, lineEnd);
     const read = attempt(() => readCanonical(text, readOne));
     if (read.fault) return { fault: inLine(number, read.fault) };
-    const unfit = findFault?.(read.value);
-    if (unfit) return { fault: inLine(number, unfit) };
+    const fault = findFault?.(read.value);
+    if (fault) return { fault: inLine(number, fault) };
+
     value.push({ ...read.value, digest: hex(digest(text)) });
-    from = feed + 1;
+    from = lineEnd + 1;
   }
   return { value };
 }

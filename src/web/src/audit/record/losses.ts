@@ -1,6 +1,6 @@
 /**
- * What the log lost when the service was restored from a backup (protocol.md Part I section 6). The log says so in a
- * `notice`; the file `losses.json` says what the digest of the notice stands for.
+ * Reads `losses.json`, which describes the log entries lost in a restore from backup (protocol.md Part I section 6).
+ * The log records each loss as a `notice` leaf containing its digest.
  */
 import { hex, utf8 } from '../../crypto/bytes.ts';
 import { digest } from '../../crypto/hash.ts';
@@ -10,9 +10,9 @@ import { readLeaf } from '../../crypto/log/leaf.ts';
 import { attempt } from '../faults.ts';
 
 export interface Loss {
-  /** The `notice`, from 0. */
+  /** The zero-based index of the `notice` leaf. */
   readonly index: number;
-  /** The log has the first `kept` entries of a signed tree of `size`. */
+  /** The number of entries that survived, out of a signed tree of `size` entries. */
   readonly kept: number;
   readonly size: number;
   readonly root: string;
@@ -20,27 +20,27 @@ export interface Loss {
 
 const count = (reader: Reader): number => reader.count(Number.MAX_SAFE_INTEGER);
 
-/** Reads the exact bytes of `losses.json`. */
+/** Parses `losses.json`, which must be canonical. */
 export const readLosses = (bytes: Uint8Array): readonly Loss[] =>
-  reread(bytes, shape, (losses) => writeSorted(losses as unknown as Json));
+  reread(bytes, parseLosses, (losses) => writeSorted(losses as unknown as Json));
 
-const shape = (value: Json): readonly Loss[] =>
+const parseLosses = (value: Json): readonly Loss[] =>
   new Reader(value).list((loss) => {
     const fields = loss.fields(['index', 'kept', 'root', 'size']);
     return { index: count(fields.index), kept: count(fields.kept), root: fields.root.text(), size: count(fields.size) };
   });
 
-/** Whether the bytes of a leaf say that these entries were lost. */
+/** Whether the given leaf declares this loss. */
 export function says(bytes: Uint8Array, { index, kept, root, size }: Loss): boolean {
   const leaf = attempt(() => readLeaf(bytes)).value;
   const stated = hex(digest(utf8(`yepiao/loss/v1|${kept}|${size}|${root}`)));
   return leaf?.type === 'notice' && leaf.index === index && kept < size && kept <= index && leaf.sha256 === stated;
 }
 
-/** Whether a loss explains that the log does not have the entry of a receipt. */
+/** Whether the entry at `index` is among the lost entries. */
 export const explainsEntry = ({ kept, size }: Loss, index: number): boolean => kept <= index && index < size;
 
-/** Whether it explains that the log is another one than when a head was signed. */
+/** Whether the loss explains why the log differs from a signed checkpoint. */
 export const explainsHead = (loss: Loss, { size, root }: Checkpoint): boolean =>
   (loss.kept < size && size < loss.size) || (size === loss.size && hex(root) === loss.root);
 

@@ -14,17 +14,17 @@ import { LOST_RECEIPTS } from './files.ts';
 import { counting, type History } from './log.ts';
 import { receiptKey } from './opening.ts';
 
-/** What the receipts of lost ballots prove. */
+/** A summary of the ballots that receipts prove were lost. */
 export interface LostVotes {
   readonly receipts: number;
-  /** Their voters of whom no ballot and no paper counts. */
+  /** The affected voters who have no counted ballot, either electronic or paper. */
   readonly uncounted: Weight;
 }
 
 const readTexts = (bytes: Uint8Array): readonly string[] =>
-  reread(bytes, (value) => new Reader(value).list((own) => own.text()), writeSorted);
+  reread(bytes, (value) => new Reader(value).list((item) => item.text()), writeSorted);
 
-/** Returns what the receipts prove; nothing without the file, or if it has a fault. */
+/** Summarises the lost ballots. Returns undefined if the file is missing or invalid. */
 export function checkLostReceipts(
   work: Work,
   { opening }: Setup,
@@ -33,8 +33,10 @@ export function checkLostReceipts(
 ): LostVotes | undefined {
   const texts = work.parse('log', LOST_RECEIPTS, readTexts);
   if (!texts || !opening || !history?.opening) return undefined;
+
   const { phi } = history.opening;
   work.trays.examine('log', texts.length);
+
   let lastNotice = 0;
   const voters = new Set<PointText>();
   for (const [at, text] of texts.entries()) {
@@ -52,9 +54,11 @@ export function checkLostReceipts(
       );
       return undefined;
     }
+
     lastNotice = notice;
     voters.add(receipt.leaf.credential);
   }
+
   for (const { credential } of [...counting(history), ...history.papers]) voters.delete(credential);
   const uncounted = sumOf([...voters].flatMap((voter) => weightOf(area.facts.credentials, voter) ?? []));
   return uncounted && { receipts: texts.length, uncounted };

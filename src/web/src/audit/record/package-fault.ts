@@ -1,11 +1,12 @@
-/** The checks that all parts of a package share. Each throws the first fault, with its place. */
+/** Validation shared by all parts of a package. Each check throws on the first error and reports its path. */
 import { nth, said, type Said } from '../said.ts';
 import { lineFault, textFault } from './text.ts';
 
-/** Characters of a title and of a name. */
-export const [TITLE, NAME] = [200, 60];
+/** The maximum lengths of a title and a name, in characters. */
+export const TITLE = 200;
+export const NAME = 60;
 
-/** A value that is not allowed, and where. */
+/** An invalid value and its path in the package. */
 export class PackageFault extends Error {
   readonly said: Said;
 
@@ -15,36 +16,36 @@ export class PackageFault extends Error {
   }
 }
 
-export function ensure(holds: boolean, path: string, zh: string, en: string): void {
-  if (!holds) throw new PackageFault(path, zh, en);
+export function ensure(condition: boolean, path: string, zh: string, en: string): void {
+  if (!condition) throw new PackageFault(path, zh, en);
 }
 
-export function checkLine(path: string, value: string, most: number): void {
-  const fault = lineFault(value, most);
+export function checkLine(path: string, value: string, max: number): void {
+  const fault = lineFault(value, max);
   if (fault) throw new PackageFault(path, fault.zh, fault.en);
 }
 
-export function checkText(path: string, value: string, most: number): void {
-  const fault = textFault(value, most);
+export function checkText(path: string, value: string, max: number): void {
+  const fault = textFault(value, max);
   if (fault) throw new PackageFault(path, fault.zh, fault.en);
 }
 
-export function checkCount(path: string, count: number, most: number, least = 1): void {
+export function checkCount(path: string, count: number, max: number, min = 1): void {
   ensure(
-    count >= least && count <= most,
+    count >= min && count <= max,
     path,
-    `有 ${count} 个，应是 1 到 ${most} 个`,
-    `${count} entries, 1 to ${most} are allowed`,
+    `有 ${count} 个，应是 1 到 ${max} 个`,
+    `${count} entries, 1 to ${max} are allowed`,
   );
 }
 
-/** Refuses the text at `index` if an earlier one is the same: the totals of one could be mistaken for another's. */
+/** Rejects the text at `index` if it duplicates an earlier one, since their totals could be confused. */
 export function checkNew(path: string, texts: readonly string[], index: number): void {
   const first = texts.indexOf(texts[index] ?? '');
   ensure(first === index, path, `与第 ${nth(first)} 个相同`, `the same as entry ${first}`);
 }
 
-/** `path` has `[]` where the position goes. */
+/** Rejects duplicates. In error messages, `[]` in `path` is replaced with the index. */
 export function checkDistinct(path: string, texts: readonly string[]): void {
   for (const index of texts.keys()) checkNew(path.replace('[]', `[${index}]`), texts, index);
 }

@@ -1,12 +1,12 @@
-/** Opening a record: nothing in it is checked but that it is a zip with a manifest. */
+/** Opens a record, checking only that it is a zip with a manifest. */
 import type { Source } from '../input.ts';
 import { Container, findStored, NotAZip } from '../zip/container.ts';
 import { limitOf, MANIFEST } from './files.ts';
 
-/** Why a file is no record at all. Everything else is a fault of a record. */
+/** The reason a file is not recognised as a record. Any other problem is reported as a failed check. */
 export type NotARecord = 'no-zip' | 'no-manifest';
 
-/** The container of a record, or why there is none. */
+/** Opens a record's container, or returns the reason why the file is not a record. */
 export function openContainer(source: Source): Container | NotARecord {
   try {
     const container = Container.open(source, limitOf);
@@ -17,11 +17,11 @@ export function openContainer(source: Source): Container | NotARecord {
   }
 }
 
-/** The `record.zip` in a filing bundle. Nothing for a zip that is a record itself. */
+/** Finds `record.zip` in a filing bundle. Returns undefined if the source is already a record. */
 export const findFiledRecord = (source: Source): Source | undefined =>
   typeof openContainer(source) === 'string' ? findStored(source, 'record.zip') : undefined;
 
-/** Bytes of all files of a record together, by their headers. 0 if it is none. */
+/** Returns the total size in bytes declared by a record's file headers, or 0 if the source is not a record. */
 export function recordSize(source: Source): number {
   const container = openContainer(source);
   if (typeof container === 'string') return 0;

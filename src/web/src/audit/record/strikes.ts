@@ -1,6 +1,6 @@
 /**
- * Candidates who were struck off after the announcement, `strikes.jsonl`. They stay on the ballot and get no seat: the
- * next by rank follow. The log has the digest of each strike before the sheet of the paper ballots.
+ * Checks `strikes.jsonl`, which lists candidates removed after the announcement. They stay on the ballot, but their
+ * seats go to the next candidates by rank. Each removal must be logged before the paper tally sheet.
  */
 import type { Reader } from '../../crypto/json.ts';
 import { oneOf, wholeNumber, type DigestText } from '../json.ts';
@@ -13,8 +13,9 @@ import { labelsOf } from './package.ts';
 import { lineFault } from './text.ts';
 
 const FORMAT = 'yepiao/strike/v1';
-/** Characters of a reason, and of who decided. */
-const [REASON, AUTHORITY] = [200, 100];
+/** The maximum lengths of the reason and the deciding authority's name, in characters. */
+const MAX_REASON_LENGTH = 200;
+const MAX_AUTHORITY_LENGTH = 100;
 
 export interface Strike {
   /** Position of the election among the announced items. */
@@ -30,7 +31,7 @@ export interface Strike {
   readonly digest: DigestText;
 }
 
-function strike(reader: Reader): Omit<Strike, 'digest'> {
+function readStrike(reader: Reader): Omit<Strike, 'digest'> {
   const fields = reader.fields(['authority', 'candidate', 'cause', 'format', 'item', 'name', 'uuid'], ['reason']);
   if (fields.format.text() !== FORMAT) fields.format.refuse(FORMAT);
   return {
@@ -44,8 +45,8 @@ function strike(reader: Reader): Omit<Strike, 'digest'> {
   };
 }
 
-const findUnfitText = ({ reason, authority }: Omit<Strike, 'digest'>): Said | undefined =>
-  (reason !== undefined && lineFault(reason, REASON)) || lineFault(authority, AUTHORITY);
+const findInvalidText = ({ reason, authority }: Omit<Strike, 'digest'>): Said | undefined =>
+  (reason !== undefined && lineFault(reason, MAX_REASON_LENGTH)) || lineFault(authority, MAX_AUTHORITY_LENGTH);
 
 /** Checks the strikes of the record against what was announced and logged, and returns them. */
 export function checkStrikes(
@@ -53,27 +54,30 @@ export function checkStrikes(
   { opening, package: announced }: Setup,
   history: History | undefined,
 ): readonly Strike[] {
-  const strikes = work.take('log', STRIKES, (bytes) => readLines(bytes, strike, findUnfitText));
+  const strikes = work.take('log', STRIKES, (bytes) => readLines(bytes, readStrike, findInvalidText));
   if (!strikes) return [];
+
   work.trays.examine('log', strikes.length);
   if (!opening || !announced || !history) return strikes;
   if (strikes.length === 0) work.fail('log', STRIKES, said('没有人退出或被除名', '.: nobody was struck off'));
+
   const until = history.sheet?.size ?? history.leafHashes.length;
-  strikes.forEach((own, at) => {
-    const item = announced.items[own.item];
-    const label = item?.type === 'committee' ? labelsOf(item)[own.candidate] : undefined;
-    const index = history.notices.get(own.digest);
+  strikes.forEach((strike, at) => {
+    const item = announced.items[strike.item];
+    const label = item?.type === 'committee' ? labelsOf(item)[strike.candidate] : undefined;
+    const index = history.notices.get(strike.digest);
     const fault =
-      own.uuid !== opening.uuid
+      strike.uuid !== opening.uuid
         ? said('是另一次表决的', 'another poll')
-        : label !== own.name
+        : label !== strike.name
           ? said('公告的候选人里，这个位置不是这个人', 'not the candidate announced at this place')
-          : strikes.slice(0, at).some((other) => other.item === own.item && other.candidate === own.candidate)
+          : strikes.slice(0, at).some((other) => other.item === strike.item && other.candidate === strike.candidate)
             ? said('前面已经写过', 'struck off before')
             : index === undefined || index >= until
               ? said('公开记录里没有，或在计票单以后', 'not in the log before the sheet of the paper ballots')
               : undefined;
     if (fault) work.fail('log', STRIKES, inLine(nth(at), fault));
   });
+
   return strikes;
 }

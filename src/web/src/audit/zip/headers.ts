@@ -1,4 +1,4 @@
-/** Reads an entry's headers, and checks that they can be read in only one way. */
+/** Reads a zip entry's headers and checks that they are unambiguous. */
 import { same } from '../../crypto/bytes.ts';
 import type { Source } from '../input.ts';
 import { said, type Said } from '../said.ts';
@@ -9,11 +9,11 @@ export const LOCAL_LENGTH = 30;
 const CENTRAL_LENGTH = 46;
 const DESCRIPTOR_LENGTH = 16;
 /** The highest version that stored or deflated files need. */
-const NEEDED = 20;
+const MAX_VERSION_NEEDED = 20;
 export const STORED = 0;
 export const DEFLATED = 8;
 
-/** The flags for how hard the compressor tried, and for a name in UTF-8. */
+/** The flags for the compression level and UTF-8 names. */
 const HARMLESS_FLAGS = 0x0806;
 /** The flag that says that the checksum and the sizes follow the data. */
 const HAS_DESCRIPTOR = 0x0008;
@@ -30,7 +30,7 @@ interface ExtraFields {
   readonly unicodePath: Uint8Array | undefined;
 }
 
-/** An entry of the directory. */
+/** A central directory entry. */
 export interface Central {
   readonly needed: number;
   readonly flags: number;
@@ -41,7 +41,7 @@ export interface Central {
   readonly name: Uint8Array;
   /** The length of the extra fields. */
   readonly extra: number;
-  /** Missing if they are not allowed. */
+  /** Undefined if the extra fields are malformed or not allowed. */
   readonly fields: ExtraFields | undefined;
   readonly comment: number;
   readonly disk: number;
@@ -70,7 +70,7 @@ function parseUnicodePath(data: Uint8Array, name: Uint8Array): Uint8Array | unde
   return data.length >= 5 && data[0] === 1 && view(data).getUint32(1, true) === crc.sum ? data.slice(5) : undefined;
 }
 
-/** Returns nothing if a field is malformed, or could change what a reader unpacks. */
+/** Returns undefined if a field is malformed or could change what a reader unpacks. */
 function parseExtraFields(bytes: Uint8Array, name: Uint8Array): ExtraFields | undefined {
   let unicodePath: Uint8Array | undefined;
   let rest = bytes;
@@ -122,7 +122,7 @@ export function readCentral(bytes: Uint8Array): { readonly entry: Central; reado
   return { entry, length };
 }
 
-/** Returns nothing if the local header or the data descriptor contradicts the directory. */
+/** Returns undefined if the local header or the data descriptor contradicts the central directory. */
 export function readLocal(source: Source, central: Central): Local | undefined {
   const { offset, name, crc, packed, size } = central;
   const bytes = source.read(offset, LOCAL_LENGTH + name.length);
@@ -131,8 +131,8 @@ export function readLocal(source: Source, central: Central): Local | undefined {
   const header = view(bytes);
   const hasDescriptor = (central.flags & HAS_DESCRIPTOR) !== 0;
   const isRepeated = (listed: number, index: number): boolean => {
-    const own = header.getUint32(14 + 4 * index, true);
-    return own === listed || (hasDescriptor && own === 0);
+    const local = header.getUint32(14 + 4 * index, true);
+    return local === listed || (hasDescriptor && local === 0);
   };
   const agrees =
     header.getUint32(0, true) === 0x04034b50 &&
@@ -173,7 +173,7 @@ export function listHeaderFaults(central: Central, role: Role): Said[] {
 
   const checks: readonly (readonly [boolean, Said])[] = [
     // The upper byte names an operating system.
-    [(needed & 0xff) <= NEEDED, refuseField('格式版本', 'Version')],
+    [(needed & 0xff) <= MAX_VERSION_NEEDED, refuseField('格式版本', 'Version')],
     [(flags & ~allowedFlags) === 0, refuseField('标志（加密等）', 'Flags')],
     [method === STORED || method === DEFLATED, refuseField('压缩方法', 'Method')],
     [fields !== undefined, EXTRA_FAULT],

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * An evidence file that was checked: the verdict with the reader's own line, then the result. It says what the printed
- * report says.
+ * Shows the verdict on an evidence file, the user's own response and the result. The content matches the printed
+ * report.
  */
 import { CircleHelp, Clock, FileText, Hash, ListChecks } from 'lucide';
 import { computed } from 'vue';
@@ -25,7 +25,7 @@ import FingerprintCard from './FingerprintCard.vue';
 import VerdictBand from './VerdictBand.vue';
 import { E } from './words.ts';
 
-/** `evidence` is missing if a check failed. `fetched` is the file, unless the reader opened it and so has it. */
+/** `evidence` is undefined if a check failed. `fetched` is set if the page downloaded the file. */
 const { sheet, evidence } = defineProps<{
   sheet: Sheet;
   evidence: Evidence | undefined;
@@ -36,7 +36,9 @@ defineEmits<{ files: [files: File[]]; entered: [text: string] }>();
 
 const TEXT = said('签名的正文', 'The signed text');
 const text = computed(() => evidence?.list?.wording?.text ?? evidence?.board?.entry?.text);
-/** An entry has no receipts, and what was kept is not asked for twice. */
+/**
+ * The prompt for a saved receipt, or for a printed notice if the file covers a post. It changes once one has matched.
+ */
 const keep = computed(() => {
   const first = evidence?.list
     ? { title: E.keep, hint: E.keepHint, choose: E.keepChoose, paste: E.paste }

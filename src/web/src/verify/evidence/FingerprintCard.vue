@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Anybody can sign with a key of their own, so the reader is asked to compare this one with the stair's poster. */
+/**
+ * Asks the user to compare the key's fingerprint with the stairwell poster, since a forger could sign with another key.
+ */
 import { say } from '../../base/lang.ts';
 import { E } from './words.ts';
 

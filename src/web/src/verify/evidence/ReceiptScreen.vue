@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A receipt of a list that has no public evidence file, mostly because it still runs: its signature, and what the
- * service says of its line.
+ * Shows a receipt's signature check and its status according to the server. Used when there is no public evidence file,
+ * usually because the consultation is still open.
  */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';

@@ -1,4 +1,4 @@
-/** What the screen and the printed report say of an evidence file. */
+/** Builds the description of an evidence file for the screen and the printed report. */
 import type { BoardEvidence, Evidence, ListEvidence } from '../../audit/evidence/audit.ts';
 import type { EvidenceFault } from '../../audit/evidence/fault.ts';
 import { weighOutcomes, type Judged } from '../../audit/evidence/kept.ts';
@@ -59,7 +59,8 @@ const DEPENDS_ON_STAFF = said(
 const toPassedRow = (label: Said, text: Said): Row => ({ label, text, tone: 'passed' });
 
 function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
-  const [when, files] = [moment(leaf.at), attachments.length];
+  const when = moment(leaf.at);
+  const files = attachments.length;
   const text = joinSentences([
     said(
       `第 ${leaf.number} 号公告 ${when.zh} 发布，系统签过名。`,
@@ -73,7 +74,7 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
   return [toPassedRow(said('公告', 'Post'), text)];
 }
 
-function listListChecks({ hashes, lines, statuses, disclosure, end: { totals } }: ListEvidence): Row[] {
+function listConsultationChecks({ hashes, lines, statuses, disclosure, end: { totals } }: ListEvidence): Row[] {
   const all = hashes.length;
   const seen = lines
     ? said(
@@ -92,6 +93,7 @@ function listListChecks({ hashes, lines, statuses, disclosure, end: { totals } }
     totals?.verdict !== undefined &&
       said('结论符合民法典第二百七十八条。', 'The outcome follows article 278 of the Civil Code.'),
   ]);
+
   return [
     toPassedRow(said('记录', 'Responses'), seen),
     ...(totals ? [toPassedRow(said('合计', 'Totals'), counted)] : []),
@@ -110,6 +112,7 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
     );
     return { label: E.stamps, text, tone: 'open' };
   });
+
   return [
     toPassedRow(
       said('文件', 'Files'),
@@ -119,7 +122,7 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
       ),
     ),
     ...(board ? listBoardChecks(board) : []),
-    ...(list ? listListChecks(list) : []),
+    ...(list ? listConsultationChecks(list) : []),
     ...stamped,
   ];
 }
@@ -148,6 +151,7 @@ function listFigures({ opening: { subject }, wording, hasRoll, end: { totals } }
       ...others.map((part, index) => ({ name: index === 0 ? W.against : W.abstain, part, whole: answered })),
     ];
   }
+
   const options = questions.flatMap(({ options: parts }, question) =>
     parts.map((part, option) => {
       const asked = wording?.questions[question];
@@ -159,11 +163,12 @@ function listFigures({ opening: { subject }, wording, hasRoll, end: { totals } }
       };
     }),
   );
-  // A petition without a roll knows only its signers, who would seem to be 100% of the owners.
+
+  // Without a roll, only the signers are known, so a percentage would always be 100%.
   return [{ name: said('参加', 'Took part'), part: answered, whole: hasRoll ? entitled : undefined }, ...options];
 }
 
-function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[] {
+function listConsultationNotes({ opening, wording, end }: ListEvidence): (Said | false)[] {
   const proved = moment(end.provedFrom);
   return [
     end.totals !== undefined && SHARE_NOTES[opening.purpose],
@@ -183,16 +188,16 @@ function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[
 }
 
 const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
-  leaves.map((own) => {
-    if (own.type === 'entry') return false;
-    const { zh, en } = moment(own.at);
-    if (own.type === 'restore')
+  leaves.map((event) => {
+    if (event.type === 'entry') return false;
+    const { zh, en } = moment(event.at);
+    if (event.type === 'restore')
       return said(
         `系统自称 ${zh} 从备份恢复过公告栏，备份以后发的公告丢了。`,
         `The service claims a restore of the board on ${en}. Posts since the backup were lost.`,
       );
     return (
-      leaf.number < own.next &&
+      leaf.number < event.next &&
       said(
         `这条公告是系统升级以前发的，只能证明 ${zh} 以后没有改过。`,
         `This post predates signing, so changes before ${en} cannot be detected.`,
@@ -206,7 +211,7 @@ function quoteEntry({ entry }: BoardEvidence): Said | false {
   return said(`公告正文：“${text}”`, `The post says: “${text}”`);
 }
 
-/** What could still have been made anew, beside what was kept and found. */
+/** Explains which parts could have been rewritten without the saved receipts and checkpoints revealing it. */
 function describeUncompared({ list }: Evidence, kept: readonly Judged[]): Row {
   const isFound = (wanted: Judged['kind']): boolean =>
     kept.some(({ kind, outcome }) => kind === wanted && outcome === 'included');
@@ -221,6 +226,7 @@ function describeUncompared({ list }: Evidence, kept: readonly Judged[]): Row {
         kept.length === 0 && said('本次没有核对。', 'None was checked here.'),
       ]),
     };
+
   return {
     label: said('其余的是否改过', 'Other responses'),
     text: joinSentences([
@@ -240,20 +246,22 @@ function describeUncompared({ list }: Evidence, kept: readonly Judged[]): Row {
 
 function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
   const { list, form } = evidence;
-  const anew = describeUncompared(evidence, kept);
+  const rewriteLimit = describeUncompared(evidence, kept);
   const key = {
     label: said('是不是本小区签的', 'Who signed it'),
     text: said('须把小区印记与楼道里张贴的比对。', 'Compare the fingerprint with the poster in the stairwell.'),
   };
+
   if (!list)
     return [
       {
         label: said('内容是否属实', 'Whether it is true'),
         text: said('公告写的事，须查原始材料。', 'Check the documents that the post is based on.'),
       },
-      anew,
+      rewriteLimit,
       key,
     ];
+
   const sums = {
     label: said('合计是否加对', 'The totals'),
     text: said(
@@ -270,7 +278,7 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
       ),
     },
     ...(form === 'public' && list.end.totals ? [sums] : []),
-    anew,
+    rewriteLimit,
     key,
     { label: S.rollLimit, text: S.rollRemedy },
   ];
@@ -294,13 +302,14 @@ function listCodes({ key, board, list }: Evidence): Code[] {
   return codes.filter(({ code }) => code !== '');
 }
 
-/** What the file is about, and how it ended. */
+/** Summarises the file's subject and outcome. */
 function summarizeEvidence({ board, list }: Evidence): Said {
   if (!list)
     return said(
       `第 ${board?.leaf.number ?? 0} 号公告与系统签过名的一致`,
       `Post ${board?.leaf.number ?? 0} matches the signed board`,
     );
+
   const { totals } = list.end;
   const people = Number(totals?.answered.people);
   const ending = totals
@@ -339,23 +348,24 @@ function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | '
   };
 }
 
-const findEstate = (key: string): string => /([^/+]*)\+/.exec(key)?.[1] ?? '';
+const findCommunityId = (key: string): string => /([^/+]*)\+/.exec(key)?.[1] ?? '';
 
 export function findOwnPage({ key, list }: Evidence): string | undefined {
-  return list && `/e/${encodeURIComponent(findEstate(key))}#/lists/${encodeURIComponent(list.end.list)}/own`;
+  return list && `/e/${encodeURIComponent(findCommunityId(key))}#/lists/${encodeURIComponent(list.end.list)}/own`;
 }
 
 function findQuery({ key, list }: Evidence): string | undefined {
   if (!list || list.opening.purpose === 'petition') return undefined;
-  return `?${new URLSearchParams({ estate: findEstate(key), list: list.end.list }).toString()}`;
+  return `?${new URLSearchParams({ estate: findCommunityId(key), list: list.end.list }).toString()}`;
 }
 
-/** `query` is that of the page, if it fetched the file. */
+/** `query` is the page's query string, if the page downloaded the file. */
 export function describeEvidence({ report, digest }: AuditedEvidence, kept: readonly Judged[], query: string): Sheet {
   const hint = said('每次下载不同，请保存核验过的这一份', 'changes with each download, so keep this file');
   const fileCodes = digest === undefined ? [] : [{ label: S.fileCode, code: groupDigits(digest, 64), hint }];
   const file = 'evidence.zip';
   if (report.fault) return { ...describeRefusal(report.fault), codes: fileCodes, file, query };
+
   const { evidence } = report;
   const { board, list } = evidence;
   const tone = ({ valid: 'passed', invalid: 'failed', incomplete: 'open' } as const)[weighOutcomes(kept)];
@@ -363,14 +373,16 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
   const passed = list?.statuses
     ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees')
     : W.good;
-  // The file is valid, but a green tick would say more than that.
+  // Avoid a green tick if staff changes decided the result, even though the file is valid.
   const dependsOnStaff = tone === 'passed' && list !== undefined && listOtherVerdicts(list).length > 0;
+
   const ended = list && moment(list.end.endedAt);
-  // A list has figures of its own, which the entry's text repeats.
+  // A consultation's post only repeats its figures, so it is not quoted.
   const notes = [
-    ...(list ? listListNotes(list) : [board && quoteEntry(board)]),
+    ...(list ? listConsultationNotes(list) : [board && quoteEntry(board)]),
     ...(board ? listBoardNotes(board) : []),
   ];
+
   return {
     subject: shown(
       [list?.end.estate ?? board?.entry?.signature, list?.wording?.title ?? board?.entry?.title]
@@ -388,7 +400,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     warnings: list ? listWarnings(list) : [],
     caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that what it says is true.'),
     checked: listChecks(evidence),
-    kept: kept.map((own) => describeKept(own, list?.wording, evidence.form === 'public')),
+    kept: kept.map((note) => describeKept(note, list?.wording, evidence.form === 'public')),
     result: list?.end.totals && {
       title: list.statuses
         ? S.recounted

@@ -1,6 +1,4 @@
-/**
- * What the service that the page came from says of a receipt. It is needed only until there is a public evidence file.
- */
+/** Asks the server for a receipt's status. This is only needed until a public evidence file exists. */
 import { findSignatureFault, judgeReceipt, type KeptNote, type KeptOutcome } from '../../audit/evidence/kept.ts';
 import { formatFingerprint } from '../../audit/evidence/notes.ts';
 import type { Schema } from '../../base/asked.ts';
@@ -11,12 +9,12 @@ import { isSingleFile } from '../work/start.ts';
 
 export interface ReceiptStatus {
   readonly receipt: KeptNote;
-  /** `gone`: the service knows nothing of the list. `erased`: its retention has ended. */
+  /** `gone` means that the server has no such consultation, and `erased` that its retention period has ended. */
   readonly outcome: KeptOutcome | 'gone' | 'erased';
   readonly fingerprint: string;
   readonly title?: string;
   readonly isRunning?: boolean;
-  /** Whether another response of the same owner stands in its place. */
+  /** Whether another response from the same owner counts instead. */
   readonly isReplaced?: boolean;
 }
 
@@ -25,18 +23,22 @@ async function askService(
 ): Promise<ReceiptStatus | EvidenceAddress | undefined> {
   const estate = /^— \S*\/(\w[\w-]*) /m.exec(receipt.note)?.[1];
   if (estate === undefined) return undefined;
+
   const get = (path: string, headers: HeadersInit = {}): Promise<Response> =>
     fetch(toEstatePath(estate) + path, { credentials: 'omit', redirect: 'error', headers });
-  const head = await get('/board/checkpoint');
-  if (!head.ok) return undefined;
-  const { key } = (await head.json()) as Schema<'BoardCheckpoint'>;
+  const checkpoint = await get('/board/checkpoint');
+  if (!checkpoint.ok) return undefined;
+
+  const { key } = (await checkpoint.json()) as Schema<'BoardCheckpoint'>;
   const known = { receipt, fingerprint: formatFingerprint(key) };
   const fault = findSignatureFault(receipt, key);
   if (fault) return { ...known, outcome: fault };
+
   const response = await get('/receipt-status', { 'Yepiao-Secret': base64url(utf8(receipt.note)) });
   if (response.status === 404 || response.status === 410)
     return { ...known, outcome: response.status === 404 ? 'gone' : 'erased' };
   if (!response.ok) return undefined;
+
   const {
     title,
     state,
@@ -47,6 +49,7 @@ async function askService(
     restores,
   } = (await response.json()) as Schema<'ListReceiptStatus'>;
   if (hasFile) return { estate, list: receipt.list };
+
   return {
     ...known,
     title,
@@ -57,9 +60,10 @@ async function askService(
 }
 
 /**
- * Returns the file to check a receipt against, or its state while there is none; nothing if the service cannot tell.
+ * Returns the address of the evidence file, or the receipt's status if there is no file. Returns undefined if the
+ * request fails.
  */
 export async function fetchReceiptStatus(kept: KeptNote): Promise<ReceiptStatus | EvidenceAddress | undefined> {
-  // From the disk, or without a network, nobody can be asked.
+  // There is no server to ask when the page is opened from disk or is offline.
   return kept.kind === 'receipt' && !isSingleFile ? await askService(kept).catch(() => undefined) : undefined;
 }

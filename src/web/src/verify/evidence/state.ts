@@ -1,6 +1,6 @@
 /**
- * An evidence file and the notes that are held against it. They stand apart from the session, which the trustees' page
- * uses without them.
+ * State for an evidence file and the saved notes checked against it. It is separate from the session because the
+ * trustee page does not need it.
  */
 import { computed, shallowRef } from 'vue';
 import { judgeKeptNote, readKeptNote, type KeptNote } from '../../audit/evidence/kept.ts';
@@ -14,15 +14,16 @@ import { fetchReceiptStatus, type ReceiptStatus } from './service.ts';
 export type EvidenceState = ReturnType<typeof useEvidence>;
 
 export function useEvidence() {
-  /** `query` fetches the file again, if it was fetched. That gives other bytes, so `file` is kept to be saved. */
+  /** `query` is set if the page downloaded the file. Every download differs, so `file` retains this one for saving. */
   const audited = shallowRef<AuditedEvidence & { readonly query: string; readonly file: Blob }>();
-  /** Receipts of lists and checkpoints of a board. They may come before their file. */
+  /** Response receipts and board checkpoints. The user may open these before the evidence file. */
   const notes = shallowRef<readonly KeptNote[]>([]);
   const receiptStatus = shallowRef<ReceiptStatus>();
   const ownLine = takeOwnLine();
+
   const judged = computed(() => {
-    const passed = audited.value?.report.evidence;
-    return passed ? notes.value.map((kept) => addOwnLine(judgeKeptNote(kept, passed), kept, ownLine)) : [];
+    const evidence = audited.value?.report.evidence;
+    return evidence ? notes.value.map((kept) => addOwnLine(judgeKeptNote(kept, evidence), kept, ownLine)) : [];
   });
 
   return {
@@ -30,25 +31,30 @@ export function useEvidence() {
     notes,
     receiptStatus,
     sheet: computed(() => audited.value && describeEvidence(audited.value, judged.value, audited.value.query)),
-    /** Where an owner gets his line, if the file came from this service and the report has none. */
+    /**
+     * A link to the owner's response, shown if the file came from this server and the report does not include one yet.
+     */
     ownPage: computed(() => {
-      const passed = audited.value?.query ? audited.value.report.evidence : undefined;
-      return passed && !judged.value.some(({ line }) => line !== undefined) ? findOwnPage(passed) : undefined;
+      const evidence = audited.value?.query ? audited.value.report.evidence : undefined;
+      return evidence && !judged.value.some(({ line }) => line !== undefined) ? findOwnPage(evidence) : undefined;
     }),
     readNote: readKeptNote,
     readPictureCode,
-    /** Without a file the service is asked about the note. Returns the file to fetch, if it names one. */
+    /** Adds a note, looking it up on the server if no file is open. Returns the evidence file to fetch, if any. */
     async addNote(kept: KeptNote): Promise<EvidenceAddress | undefined> {
       notes.value = [...notes.value.filter(({ note }) => note !== kept.note), kept];
       const found = audited.value ? undefined : await fetchReceiptStatus(kept);
-      // A file from the disk cannot be opened by an address.
+
+      // Leave the URL alone for a local file, since a URL cannot reopen it.
       if (found || audited.value?.query) putNoteInAddress(kept.note, audited.value?.query ?? '');
       if (found && 'estate' in found) return found;
+
       receiptStatus.value = found;
       return undefined;
     },
     closeFile(): void {
-      [audited.value, receiptStatus.value] = [undefined, undefined];
+      audited.value = undefined;
+      receiptStatus.value = undefined;
     },
   };
 }

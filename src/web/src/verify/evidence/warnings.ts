@@ -1,4 +1,4 @@
-/** The facts of a valid evidence file that could change what a reader concludes from its result. */
+/** Warnings about a valid evidence file that could change how its result is interpreted. */
 import type { ListEvidence } from '../../audit/evidence/audit.ts';
 import type { Line } from '../../audit/evidence/list.ts';
 import type { MatterVerdict } from '../../audit/outcome/matter.ts';

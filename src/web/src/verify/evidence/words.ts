@@ -1,4 +1,4 @@
-/** What the page says of an evidence file's faults, and of receipts and checkpoints that somebody kept. */
+/** Messages for evidence file errors and for checks of saved receipts and checkpoints. */
 import type { LineStatus } from '../../audit/evidence/count.ts';
 import type { EvidenceCheck, EvidenceFault } from '../../audit/evidence/fault.ts';
 import type { Judged, KeptOutcome } from '../../audit/evidence/kept.ts';
@@ -182,13 +182,13 @@ const STATUSES: Readonly<Record<LineStatus, Said>> = {
   ),
 };
 
-/** Only the full form shows which line of a home counts. */
+/** Only the full evidence file shows which of a household's responses was counted. */
 const MAYBE_REPLACED = said(
   '这里看不出它是否计入：后来改过或撤回的，这一条就不算，请到这次表决或征集的页面点“查我家的记录”，用最新的回执再查。',
   'This does not show whether the response counts. If you later changed or withdrew it, get your latest receipt from the consultation page and check that instead.',
 );
 
-const SAID_TO_STAND = said(
+const REPORTED_AS_CURRENT = said(
   '系统说它没有被别的记录取代；这一点，公开的文件不能证实。',
   'The service says that no other response replaced it. The public file cannot confirm that.',
 );
@@ -219,6 +219,7 @@ export function describeKept(
   const receipt = isUncounted
     ? said(`回执：第 ${number} 条（没有计入）`, `Receipt: response ${number} (not counted)`)
     : said(`回执：第 ${number} 条`, `Receipt: response ${number}`);
+
   return {
     tone: isUncounted ? 'open' : findTone(outcome),
     label: isReceipt ? receipt : said(`防改码：第 ${number} 号及以前的公告`, `Checkpoint: up to post ${number}`),
@@ -230,7 +231,7 @@ export function describeKept(
       line && describeLine(line, wording),
       status && STATUSES[status],
       isPublic && line?.isWithdrawal === true && STATUSES.withdrawal,
-      isPublic && line !== undefined && SAID_TO_STAND,
+      isPublic && line !== undefined && REPORTED_AS_CURRENT,
       isReceipt && outcome === 'included' && !line && MAYBE_REPLACED,
     ]),
   };

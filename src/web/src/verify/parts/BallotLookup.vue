@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 查我的票 in the record that was just checked. The reader's own ballot is looked up automatically. */
+/** Looks up a ballot in the verified record. The user's own ballot is looked up automatically. */
 import { CircleCheck, CircleX, TriangleAlert } from 'lucide';
 import { computed, ref } from 'vue';
 import { say } from '../../base/lang.ts';

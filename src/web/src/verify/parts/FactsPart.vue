@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Which vote the file is of. */
+/** Shows the details that identify the file's poll. */
 import { FileText } from 'lucide';
 import { computed } from 'vue';
 import { said, shown, type Said } from '../../audit/said.ts';
@@ -11,7 +11,7 @@ import type { Audited } from '../work/messages.ts';
 
 const { opened, file } = defineProps<{ opened: Audited; file: string }>();
 
-/** How many, and who, as far as they gave a name. */
+/** Formats the number of trustees, followed by any names they provided. */
 function nameTrustees(names: readonly (string | undefined)[]): string {
   const all = say(said(`${names.length} 位`, String(names.length)));
   if (names.every((name) => name === undefined)) return all;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The sentences of the law, and every total behind them. */
+/** Shows the formal result statements and the totals they are based on. */
 import { Scale, Table } from 'lucide';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';

@@ -4,7 +4,7 @@ import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { isFolder, readChosenFolder, readDroppedFolder, type Folder } from '../folder.ts';
 
-/** The folder is missing if it is unreadable or too large. */
+/** Emits `undefined` if the folder is unreadable or too large. */
 const emit = defineEmits<{ folder: [folder: Folder | undefined] }>();
 
 const CHOOSE = said('已经解压了？选择文件夹', 'Already unpacked? Choose the folder');

@@ -1,5 +1,7 @@
 <script setup lang="ts">
-/** Takes a link or a text that was copied elsewhere. A note has several lines, which a field of one line would join. */
+/**
+ * A form for pasting a link or a signed note. It uses a textarea because an input would drop the note's line breaks.
+ */
 import { ref, useId } from 'vue';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';

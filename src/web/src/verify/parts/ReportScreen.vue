@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** What an audit found: the verdict, whatever failed, the reader's own ballot and the result. The rest is folded. */
+/** Shows an audit's verdict, any failures, the user's ballot and the result. Other details are collapsed. */
 import { Eye, ListChecks } from 'lucide';
 import { computed } from 'vue';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
@@ -37,7 +37,7 @@ const { opened, file, held, tracker, damaged, conclusion } = defineProps<{
   held: readonly (Held & { readonly name: string })[];
   /** The tracker of the receipt that the reader opened last. */
   tracker: string | undefined;
-  /** Nothing is wrong, neither in the file nor in what was held against it. */
+  /** Whether the file is valid and matches everything that was compared with it. */
   holds: boolean;
   /** The record is valid, but something that was saved could not be compared with it. */
   isUndecided: boolean;
@@ -53,8 +53,9 @@ const record = computed(() => (opened.kind === 'record' && !damaged ? opened.rep
 const sheet = computed(() => (opened.kind === 'record' ? describePoll(opened, held, damaged, conclusion) : undefined));
 const poll = computed(() => record.value?.archives[0].election?.parameters.uuid ?? '');
 const warnings = computed(() => (record.value ? warningsOf(record.value) : []));
-/** A reader who came for their own ballot sees it on the first screen, and the warnings right below it. */
+/** If the user's ballot is known, it is shown above the warnings so that it fits on the first screen. */
 const hasOwnBallot = computed(() => Boolean(tracker ?? ownTracker(poll.value)));
+
 const checks = computed(() => sortChecks(opened, damaged));
 const failing = computed(() =>
   damaged
@@ -68,6 +69,7 @@ const passed = computed(() => {
   const count = checks.value.others.flatMap((group) => group.checks).filter(({ status }) => status === 'passed').length;
   return said(`${count} 项通过`, `${count} passed`);
 });
+
 function save(): void {
   const limits = (opened.kind === 'record' ? RECORD_LIMITS : ARCHIVE_LIMITS).map(({ code, what }) => ({
     code,

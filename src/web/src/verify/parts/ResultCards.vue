@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The result as the audit recomputed it: each candidate, each offer and each matter once. */
+/** Shows the recomputed result for each candidate, option and proposal. */
 import { Check } from 'lucide';
 import { computed } from 'vue';
 import type { ItemResult } from '../../audit/record/decide.ts';
@@ -16,13 +16,14 @@ const contests = computed(() =>
   items.flatMap((item, index) => {
     if (item.type === 'matter') return [];
     const isSpecial = item.type === 'choice' && item.majority === 'special';
-    const own =
+    const content =
       item.type === 'choice'
-        ? { rows: listOffers(item), hint: offersSaid(isSpecial), tag: tagOf(outcomeOf(item)) }
-        : { rows: rankCandidates(item), hint: seatsSaid(item.committee.seats), tag: undefined };
-    return [{ item, number: index + 1, needed: isSpecial ? 3 / 4 : 1 / 2, ...own }];
+        ? { rows: listOffers(item), hint: describeMajority(isSpecial), tag: tagOf(outcomeOf(item)) }
+        : { rows: rankCandidates(item), hint: describeSeats(item.committee.seats), tag: undefined };
+    return [{ item, number: index + 1, needed: isSpecial ? 3 / 4 : 1 / 2, ...content }];
   }),
 );
+
 const matters = computed(() =>
   items.flatMap((item, index) =>
     item.type === 'matter'
@@ -30,12 +31,13 @@ const matters = computed(() =>
       : [],
   ),
 );
-const seatsSaid = (seats: number): Said =>
+
+const describeSeats = (seats: number): Said =>
   said(
     `应选 ${seats} 人，人数和面积都要过半（竖线）`,
     `${seats} seats; each needs more than half by people and by area (marked by the line)`,
   );
-const offersSaid = (isSpecial: boolean): Said =>
+const describeMajority = (isSpecial: boolean): Said =>
   isSpecial
     ? said('人数和面积都要达到四分之三（竖线）', 'Needs three quarters by people and by area (marked by the line)')
     : said('人数和面积都要过半（竖线）', 'Needs more than half by people and by area (marked by the line)');

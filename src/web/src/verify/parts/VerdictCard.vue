@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Whether the file holds; if so what was decided and how many took part, else which checks failed. */
+/** Shows the outcome and turnout for a valid file, or the failed checks for an invalid one. */
 import { Check, CircleHelp, X } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -18,6 +18,7 @@ const { opened } = defineProps<{
   verdict: Said;
   failing: readonly Said[];
 }>();
+
 const poll = computed(
   () => (opened.kind === 'record' ? opened.report.archives[0] : opened.report).election?.parameters,
 );
@@ -28,10 +29,11 @@ const summary = computed(() => summarize(opened));
 const turnout = computed(() => (opened.kind === 'record' ? opened.report.participation : undefined));
 const extent = computed(() => (opened.kind === 'record' ? opened.report.extent : ''));
 
-// The verdict is read aloud, and the keyboard goes on from there.
+// Focus the verdict so that screen readers announce it and keyboard navigation starts there.
 const card = useTemplateRef<HTMLElement>('card');
 onMounted(() => card.value?.focus({ preventScroll: true }));
-const extentSaid = (label: string): Said =>
+
+const describeScope = (label: string): Said =>
   said(`表决范围：${label}，只算这里的业主。`, `Only the owners of ${label} decide.`);
 const COMMA = said('、', ', ');
 </script>
@@ -49,7 +51,7 @@ const COMMA = said('、', ', ');
     <h2>{{ say(verdict) }}</h2>
     <template v-if="holds">
       <p><b>{{ say(summary[0]) }}</b></p>
-      <p v-if="extent">{{ say(extentSaid(extent)) }}</p>
+      <p v-if="extent">{{ say(describeScope(extent)) }}</p>
       <p v-if="summary[1]" class="hint">{{ say(summary[1]) }}</p>
       <MajorityBars
         v-if="turnout"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Names the version that checks. */
+/** Shows the verifier's version. */
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import { VERSION } from '../version.ts';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Digests, each with what to compare it with. */
+/** Lists digests, with hints on where to find the values to compare them with. */
 import { say } from '../../base/lang.ts';
 import type { Code } from './sheet.ts';
 

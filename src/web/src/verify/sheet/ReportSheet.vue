@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The printed report: one page of A4. Its print gets smaller until all fits. */
+/** The printed report. Its font shrinks until the content fits on one A4 page. */
 import { CircleCheck, CircleHelp, CircleX } from 'lucide';
 import { computed, onMounted, useTemplateRef } from 'vue';
 import { squareMetres } from '../../audit/outcome/weight.ts';
@@ -59,21 +59,24 @@ const titles = computed(() => [
   S.codes,
   T.again,
 ]);
+
 function numberTitle(title: Said): string {
   const index = titles.value.indexOf(title);
   return say(said(`${NUMERALS.zh.charAt(index)}、`, `${NUMERALS.en.charAt(index)}. `)) + say(title);
 }
+
 const formatShare = (part: bigint, whole: bigint | undefined): string =>
   whole ? ` (${shortPercent(Number(part), Number(whole))})` : '';
 
-/** In points. Below the last, a second page is the lesser evil. */
-const SIZES = [10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5];
+/** The font sizes to try, in points. Anything smaller is hard to read, so the report then uses a second page. */
+const FONT_SIZES = [10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5];
 const A4_HEIGHT_BY_WIDTH = 297 / 210;
 const paper = useTemplateRef<HTMLElement>('paper');
 onMounted(() => {
   const element = paper.value;
   if (!element) return;
-  for (const size of SIZES) {
+
+  for (const size of FONT_SIZES) {
     element.style.fontSize = `${size}pt`;
     if (element.offsetHeight <= element.offsetWidth * A4_HEIGHT_BY_WIDTH) break;
   }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Labels with a sentence each, on the screen and on the printed report. */
+/** A list of labelled sentences, used on screen and in the printed report. */
 import { langOf, say } from '../../base/lang.ts';
 import { TONE_SIGNS, type Row } from './sheet.ts';
 

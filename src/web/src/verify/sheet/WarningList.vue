@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The facts that could change a reader's conclusion, on the screen and on the printed report. */
+/** Lists warnings about the result, on screen and in the printed report. */
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 

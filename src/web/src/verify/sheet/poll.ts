@@ -30,7 +30,7 @@ const FILE_CHECKS: readonly RecordCheck[] = ['container', 'files', 'manifest'];
 const OPENING_CHECKS: readonly RecordCheck[] = ['rules', 'roll', 'package', 'opening', 'threshold'];
 const COUNT_CHECKS: readonly RecordCheck[] = ['closing', 'strong', 'outcome', 'certificate'];
 
-/** `Date` throws beyond this, and a record may name any time. */
+/** The latest time that `Date` supports. An untrusted record may contain a later one. */
 const LAST_DATE = 8.64e15;
 
 /** After a proposal's title, a bare "in favour" would read as the outcome. */
@@ -53,6 +53,7 @@ function listPassed(report: RecordView): Row[] {
     text,
     tone: 'passed',
   });
+
   const rows = [
     toRow(
       said('文件', 'Files'),
@@ -76,6 +77,7 @@ function listPassed(report: RecordView): Row[] {
       ),
     ),
   ];
+
   const counted = said(
     '解密证明和签名有效；人数、面积按民法典第二百七十八条重算。',
     'Proofs and signatures are valid; people and area were recounted under article 278.',
@@ -83,7 +85,7 @@ function listPassed(report: RecordView): Row[] {
   return report.stage === 'counted' ? [...rows, toRow(said('计票', 'Count'), counting, counted)] : rows;
 }
 
-/** A matter's votes in favour, the elected, or the offers. */
+/** Returns an agenda item's table rows, which show its votes in favour or its winners. */
 function listItemFigures(item: ItemResult, index: number): Figure[] {
   const whole = item.readings.byRule.tookPart;
   const label = (name: Said): Said =>
@@ -91,12 +93,13 @@ function listItemFigures(item: ItemResult, index: number): Figure[] {
   const verdict = tagOf(outcomeOf(item)).word;
   if (item.type === 'matter')
     return item.options.slice(0, 1).map(({ both }) => ({ name: label(VOTES_IN_FAVOUR), part: both, whole, verdict }));
+
   const all =
     item.type === 'choice'
       ? listOffers(item).sort((one, other) => Number(other.votes.people - one.votes.people))
       : rankCandidates(item);
   const elected = all.filter(({ isElected }) => isElected);
-  // Where nobody won, the one who leads stands for the item.
+  // If there is no winner, show the leading candidate or option.
   return (elected.length > 0 ? elected : all.slice(0, 1)).map(({ name, votes, isElected, standing }, rank) => ({
     name: rank === 0 ? label(quote(shown(name))) : quote(`\u3000\u3000${shown(name)}`),
     part: votes,
@@ -107,6 +110,7 @@ function listItemFigures(item: ItemResult, index: number): Figure[] {
 
 function describeResult({ participation: turnout, items, extent }: RecordView): Sheet['result'] {
   if (!turnout || !items) return undefined;
+
   const { tookPart, entitled } = turnout;
   const quorum = {
     name: S.quorum,
@@ -141,6 +145,7 @@ function listNotes(report: RecordView): Said[] {
     `规则里有 ${assumed} 项没有法律出处，是假定的。`,
     `Rule settings with no legal source: ${assumed}.`,
   );
+
   return [
     ...(report.items ? [majorities] : []),
     ...levels(report),
@@ -218,9 +223,11 @@ function listCodes({ report, digests }: AuditedRecord): Code[] {
 function describePeriod(opened: AuditedRecord): Said {
   const { stage, remarks } = opened.report;
   if (stage !== 'counted' || !remarks.window) return stageOf(opened);
+
   const toDay = (time: number): Said => day(new Date(Math.min(time, LAST_DATE)).toISOString());
-  // The end itself is too late, and is often midnight.
-  const [first, last] = [toDay(remarks.window.from), toDay(Math.max(remarks.window.from, remarks.window.until - 1))];
+  // The end time is exclusive and often falls on midnight, so use the preceding millisecond.
+  const first = toDay(remarks.window.from);
+  const last = toDay(Math.max(remarks.window.from, remarks.window.until - 1));
   return said(`${first.zh}至${last.zh}投票`, `Voting from ${first.en} to ${last.en}`);
 }
 
@@ -228,9 +235,11 @@ const isUncompared = ({ needs, isOtherPoll }: Held): boolean => needs !== undefi
 
 function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
   const all = listAllChecks(opened.report);
-  const [passed, wrong] = [countPassed(all), all.filter(isWrong).length];
+  const passed = countPassed(all);
+  const failed = all.filter(isWrong).length;
+
   if (!opened.valid)
-    return said(`${wrong} 项检查没有通过，数字不能采信`, `${wrong} checks failed: do not rely on the figures`);
+    return said(`${failed} 项检查没有通过，数字不能采信`, `${failed} checks failed: do not rely on the figures`);
   if (!holds)
     return said(
       '档案自身的检查通过，留存的文件没有得到确认',
@@ -241,7 +250,7 @@ function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
   return said(`${passed} 项检查全部通过，重算结果与档案一致`, `All ${passed} checks passed, and the recount agrees`);
 }
 
-/** `conclusion` is what the page says of the record together with what was held against it. */
+/** Builds the printed report. `conclusion` covers both the record and any saved files compared with it. */
 export function describePoll(
   opened: AuditedRecord,
   held: readonly Held[],
@@ -249,22 +258,23 @@ export function describePoll(
   conclusion: Said,
 ): Sheet {
   const { report, valid } = opened;
-  const holds = valid && held.every((own) => own.holds);
+  const holds = valid && held.every((saved) => saved.holds);
   const parameters = report.archives[0].election?.parameters;
   const failed = nameChecks(sortChecks(opened, isDamaged).failed);
   const names = said(failed.map(({ zh }) => zh).join('、'), failed.map(({ en }) => en).join(', '));
+
   return {
     subject: shown(parameters?.name ?? ''),
     period: valid ? describePeriod(opened) : undefined,
-    tone: holds ? 'passed' : valid && held.every((own) => own.holds || isUncompared(own)) ? 'open' : 'failed',
+    tone: holds ? 'passed' : valid && held.every((saved) => saved.holds || isUncompared(saved)) ? 'open' : 'failed',
     headline: writeHeadline(opened, holds),
     caveat: holds ? writeCaveat(report) : conclusion,
     checked: valid ? listPassed(report) : [{ label: W.failures, text: names, tone: 'failed' }],
     warnings: valid ? warningsOf(report) : [],
-    kept: held.map((own) => ({
-      label: W[own.what],
-      text: own.said,
-      tone: own.holds ? 'passed' : isUncompared(own) ? 'open' : 'failed',
+    kept: held.map((saved) => ({
+      label: W[saved.what],
+      text: saved.said,
+      tone: saved.holds ? 'passed' : isUncompared(saved) ? 'open' : 'failed',
     })),
     result: valid ? describeResult(report) : undefined,
     notes: valid ? listNotes(report) : [],

@@ -1,9 +1,9 @@
-/** What the printed report (核验报告) says. A poll and an evidence file each fill it in their own way. */
+/** The content of the printed verification report (核验报告), shared by polls and evidence files. */
 import type { Weight } from '../../audit/outcome/weight.ts';
 import { said, shown, type Said } from '../../audit/said.ts';
 import { area, count } from '../figures.ts';
 
-/** `open`: no check failed, but a receipt is unconfirmed, or the result depends on what the staff changed. */
+/** `open` means that no check failed, but a receipt is unconfirmed or the result depends on staff changes. */
 export type Tone = 'passed' | 'failed' | 'open';
 
 export interface Row {
@@ -15,9 +15,9 @@ export interface Row {
 export interface Figure {
   readonly name: Said;
   readonly part: Weight;
-  /** What the percentages refer to, if that is known. */
+  /** The total that percentages are based on, if known. */
   readonly whole: Weight | undefined;
-  /** The share that the law demands, from 0 to 1. */
+  /** The legally required fraction, from 0 to 1. */
   readonly needed?: number;
   readonly verdict?: Said | undefined;
 }
@@ -25,7 +25,7 @@ export interface Figure {
 export interface Code {
   readonly label: Said;
   readonly code: string;
-  /** What to compare it with. */
+  /** Tells the user where to find the value to compare with. */
   readonly hint?: Said;
 }
 
@@ -36,12 +36,12 @@ export interface Sheet {
   readonly headline: Said;
   /** The outcome in a few words, for the screen. */
   readonly summary?: Said | undefined;
-  /** What the verdict does not prove. It stands beside it. */
+  /** A note on the limits of the verdict, shown next to it. */
   readonly caveat: Said;
-  /** Facts that could change a reader's conclusion. They stand beside the verdict too. */
+  /** Warnings that could change the user's conclusion, shown next to the verdict. */
   readonly warnings: readonly Said[];
   readonly checked: readonly Row[];
-  /** What the reader kept, and what became of it. */
+  /** The results for the user's saved receipts and checkpoints. */
   readonly kept: readonly Row[];
   readonly result: { readonly title: Said; readonly electorate: Said; readonly figures: readonly Figure[] } | undefined;
   readonly notes: readonly Said[];
@@ -49,9 +49,9 @@ export interface Sheet {
   readonly codes: readonly Code[];
   /** The usual name of the file. */
   readonly file: string;
-  /** The query of `/verify` that fetches the file again. */
+  /** The query string for `/verify` that downloads the file again. */
   readonly query: string;
-  /** Says when that query stops working. */
+  /** A note on when the download expires. */
   readonly expiry?: Said;
 }
 
@@ -80,7 +80,7 @@ export const S = {
   ),
 } satisfies Readonly<Record<string, Said>>;
 
-/** What somebody typed, which is the same in both languages. */
+/** Wraps user-entered text, which is the same in both languages. */
 export const quote = (text: string): Said => said(text, text);
 
 export const joinSentences = (parts: readonly (Said | undefined | false)[]): Said => {
@@ -88,7 +88,7 @@ export const joinSentences = (parts: readonly (Said | undefined | false)[]): Sai
   return said(given.map(({ zh }) => zh).join(''), given.map(({ en }) => en).join(' '));
 };
 
-/** A sentence about how often something happened, unless it never did. */
+/** Returns a sentence that reports a count, or an empty array if the count is zero. */
 export const describeCount = (times: number, { zh, en }: Said): Said[] =>
   times > 0 ? [said(`有 ${times} ${zh}`, `${en}: ${times}.`)] : [];
 
@@ -103,6 +103,6 @@ export function describeElectorate(scope: Said, entitled: Weight): Said {
   );
 }
 
-/** In groups of eight and in small letters, as notices print the first 32 digits. */
+/** Formats the start of a digest in groups of eight digits, as printed on notices. */
 export const groupDigits = (digest: string, digits = 32): string =>
   digest.slice(0, digits).replace(/.{8}(?=.)/g, '$& ');

@@ -37,26 +37,26 @@ use yepiao::election::trustees::Trustees;
 use yepiao::election::weight::Weight;
 
 use crate::bundles::world::{AREAS, END, World, key, rng};
-use crate::keep::keep;
+use crate::keep::keep_record;
 
-/// How far the record goes.
+/// The last stage included in the record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Until {
     /// Cancelled during voting.
     Cancelled,
     Closed,
     Signed,
-    /// Enough shares, no result yet.
+    /// Enough trustees have decrypted, but the result is not published yet.
     Decrypting,
     Counted,
 }
 
-/// Changes a share of the people's tally, given both tallies.
+/// Forges a partial decryption, given the encrypted tally by people.
 pub(crate) type Forge<'f> = Box<dyn Fn(&[Vec<Ciphertext>]) -> PartialDecryption + 'f>;
 
-pub(crate) struct Story<'w> {
+pub(crate) struct Scenario<'w> {
     pub(crate) world: &'w World,
-    /// Everything that is logged, with its time.
+    /// The log entries and their timestamps.
     pub(crate) entries: Vec<(u64, Entry)>,
     /// Every ballot of the log.
     pub(crate) cast: Vec<Vec<u8>>,
@@ -67,12 +67,12 @@ pub(crate) struct Story<'w> {
     pub(crate) lines: Vec<Line>,
     /// Removed candidates. Their log entries are in `entries`.
     pub(crate) strikes: Vec<Strike>,
-    /// In place of trustee 1's share of the people's tally.
+    /// Replaces trustee 1's partial decryption of the tally by people.
     pub(crate) forge: Option<Forge<'w>>,
     pub(crate) until: Until,
 }
 
-impl<'w> Story<'w> {
+impl<'w> Scenario<'w> {
     /// Stops the poll at this stage, removing the count from the log if necessary.
     pub(crate) fn until(mut self, until: Until) -> Self {
         if until < Until::Counted {
@@ -82,13 +82,15 @@ impl<'w> Story<'w> {
         Self { until, ..self }
     }
 
-    /// Voters 0 to 4 vote; 5's ballot is voided and cast again; 6 votes on paper; 7 stays at home.
+    /// Builds a valid poll. Voters 0 to 4 vote online, voter 5 votes again after a voided ballot,
+    /// voter 6 votes on paper and voter 7 does not vote.
     pub(crate) fn honest(world: &'w World) -> Self {
         let choices = [(0, 0), (1, 0), (2, 1), (3, 0), (4, 2), (5, 1), (5, 0)];
         let cast: Vec<Vec<u8>> = (1..)
             .zip(choices)
             .map(|(seed, (voter, choice))| world.ballot(voter, choice, seed))
             .collect();
+
         let opening = world.opening.digest().unwrap();
         let mut entries =
             vec![(END - 1_000_000, Entry::Open { opening, phi: world.election.phi().into() })];
@@ -104,12 +106,14 @@ impl<'w> Story<'w> {
                 Entry::Ballot { credential: world.credential(*voter), sha256: Digest::of(ballot) };
             entries.push((END - 900_000 + at * 100_000, entry));
         }
+
         entries.push((END - 100_000, Entry::Paper { credential: world.credential(6) }));
         entries.push((END, Entry::Close));
         entries.push((END + 1_000, Entry::State { state: State::Closed, reason: None }));
         entries.push((END + 2_000_000, Entry::Sheet { sha256: Digest::of(b"") }));
         entries.push((END + 3_000_000, Entry::State { state: State::Counted, reason: None }));
-        let mut story = Self {
+
+        let mut scenario = Self {
             world,
             entries,
             cast,
@@ -121,11 +125,11 @@ impl<'w> Story<'w> {
             forge: None,
             until: Until::Counted,
         };
-        story.lines = story.annex();
-        story
+        scenario.lines = scenario.annex();
+        scenario
     }
 
-    /// A line for each ballot and paper, as they are logged.
+    /// Builds the annex, which has one line for each logged online or paper ballot.
     pub(crate) fn annex(&self) -> Vec<Line> {
         let line = |(index, (time, entry)): (u64, &(u64, Entry))| {
             let (credential, channel) = match entry {
@@ -173,10 +177,11 @@ impl<'w> Story<'w> {
     }
 
     /// Builds the record.
-    pub(crate) fn tell(&self) -> Bundle {
+    pub(crate) fn build(&self) -> Bundle {
         let world = self.world;
         let history = self.history();
         let time = history.timestamp().unwrap_or(Timestamp::new(END / 1000).unwrap());
+
         let mut files: BTreeMap<String, Vec<u8>> = BTreeMap::new();
         let mut put = |name: &str, bytes: Vec<u8>| drop(files.insert(name.to_owned(), bytes));
         put(files::README_ZH, README_ZH.into());
@@ -185,12 +190,13 @@ impl<'w> Story<'w> {
         put(files::RULES, world.rules_text.clone().into());
         put(files::PACKAGE, world.package.to_bytes().unwrap());
         put(files::ROLL, to_jcs(&world.roll).unwrap());
-        put(files::LOG, lined(&self.leaves()));
-        put(files::CAST, lined(&self.cast));
+        put(files::LOG, join_lines(&self.leaves()));
+        put(files::CAST, join_lines(&self.cast));
         put(files::ANNEX, line::to_bytes(&self.lines).unwrap());
         if history.sheet.is_some() || history.cancelled.is_none() {
             put(files::PAPER, self.sheet.sign(&key(4)).unwrap());
         }
+
         let (credentials, _) = CredentialList::parse(&world.area_list);
         let participation = Participation::of(&history, &self.lines, &credentials);
         if let Ok(participation) = &participation {
@@ -212,6 +218,7 @@ impl<'w> Story<'w> {
             put(files::AREA, Archive::open(world, &self.area_list, time, &ballots(1)).into_inner());
             return Bundle { files, certificate: None };
         }
+
         let mut people = Archive::new(world, &world.people_list, time, &ballots(0));
         let mut area = Archive::new(world, &self.area_list, time, &ballots(1));
         let mut certificate = None;
@@ -244,9 +251,10 @@ impl<'w> Story<'w> {
                 });
                 // If the forged data yields no certificate, use the honest poll's.
                 certificate =
-                    certificate.or_else(|| Story::honest(&World::new()).tell().certificate);
+                    certificate.or_else(|| Scenario::honest(&World::new()).build().certificate);
             }
         }
+
         put(files::PEOPLE, people.writer.into_inner());
         put(files::AREA, area.writer.into_inner());
         let mut bundle = Bundle { files, certificate };
@@ -254,11 +262,11 @@ impl<'w> Story<'w> {
         bundle
     }
 
-    /// Every trustee's shares and strong proof.
+    /// Adds each trustee's partial decryptions to the archives and returns the strong proofs.
     fn decrypt(&self, people: &mut Archive, area: &mut Archive) -> Vec<(usize, Vec<u8>)> {
         let phi = self.world.election.phi();
         let mut proofs = Vec::new();
-        for (owner, x) in &self.world.deciders {
+        for (owner, x) in &self.world.trustee_keys {
             let mut rng = rng(&format!("share {owner}"));
             let honest = make_share(phi, x, &people.tally, &mut rng);
             let second = make_share(phi, x, &area.tally, &mut rng);
@@ -270,6 +278,7 @@ impl<'w> Story<'w> {
                 area: Side { event: area.event, tally: &area.tally, share: &second },
             };
             proofs.push((*owner, to_canonical(&decryption.prove(x, &mut rng).unwrap()).unwrap()));
+
             let first = self
                 .forge
                 .as_ref()
@@ -282,7 +291,7 @@ impl<'w> Story<'w> {
     }
 }
 
-/// One archive being made.
+/// An archive under construction.
 pub(crate) struct Archive {
     writer: Writer<Vec<u8>>,
     tally: Vec<Vec<Ciphertext>>,
@@ -306,6 +315,7 @@ impl Archive {
 
     fn new(world: &World, list: &[u8], time: Timestamp, ballots: &[&[u8]]) -> Self {
         let mut writer = Self::open(world, list, time, ballots);
+
         let (credentials, _) = CredentialList::parse(list);
         let mut ballot_box = BallotBox::new(&world.election, credentials.entries().len());
         for ballot in ballots {
@@ -315,6 +325,7 @@ impl Archive {
                 ballot_box.count(position, credential.weight, ballot);
             }
         }
+
         let tally = ballot_box.tally(&world.election);
         let (voters, weight) = ballot_box.counted();
         writer.end_ballots().unwrap();
@@ -328,6 +339,7 @@ impl Archive {
         self.writer
             .partial_decryption(&to_canonical(share).unwrap(), owner.try_into().unwrap())
             .unwrap();
+
         let (trustees, _) = Trustees::parse(&world.trustees_json);
         let key = trustees.owner(owner).unwrap().key.unwrap();
         if let Ok(factors) = check_share(world.election.phi(), &key, &self.tally, share) {
@@ -354,6 +366,7 @@ fn sheet(world: &World) -> Sheet {
         question.options[0] = weight;
         question.valid = weight;
     }
+
     sheet.serials = Serials {
         printed: 10,
         issued: 3,
@@ -364,6 +377,7 @@ fn sheet(world: &World) -> Sheet {
         void: 0,
         duplicate: 0,
     };
+
     let teller = |name: &str| Teller { name: name.into(), entered: END + 1_500_000 };
     sheet.counting =
         Some(Counting { tellers: [teller("甲"), teller("乙")], scan: Digest::of(b"scan") });
@@ -377,7 +391,7 @@ pub(crate) fn closing(world: &World, statement: &Statement) -> Closing {
         ))));
         statement.sign((*owner).try_into().unwrap(), x, &w)
     };
-    Closing::new(statement, world.deciders.iter().map(sign).collect())
+    Closing::new(statement, world.trustee_keys.iter().map(sign).collect())
 }
 
 /// The signed checkpoint for these leaves.
@@ -389,11 +403,11 @@ pub(crate) fn checkpoint(world: &World, leaf_hashes: &[Digest]) -> Vec<u8> {
 }
 
 /// Joins the lines, ending each with a newline.
-pub(crate) fn lined(lines: &[Vec<u8>]) -> Vec<u8> {
+pub(crate) fn join_lines(lines: &[Vec<u8>]) -> Vec<u8> {
     lines.iter().flat_map(|line| line.iter().copied().chain([b'\n'])).collect()
 }
 
-/// The files of a record without its manifest, which is always made to fit.
+/// A record's files, except for the manifest, which is generated when they are zipped.
 #[derive(Clone)]
 pub(crate) struct Bundle {
     pub(crate) files: BTreeMap<String, Vec<u8>>,
@@ -410,21 +424,21 @@ impl Bundle {
         self.files.insert(files::CERTIFICATE.into(), certificate.sign(&key(3)).unwrap());
     }
 
-    /// Exchanges a file, and signs the certificate again.
+    /// Modifies a file and re-signs the certificate.
     pub(crate) fn with(mut self, name: &str, change: impl FnOnce(&mut Vec<u8>)) -> Self {
         change(self.files.get_mut(name).unwrap());
         self.certify();
         self
     }
 
-    /// Takes a file out, and signs the certificate again.
+    /// Removes a file and re-signs the certificate.
     pub(crate) fn without(mut self, name: &str) -> Self {
         self.files.remove(name).unwrap();
         self.certify();
         self
     }
 
-    /// Takes the certificate out.
+    /// Removes the certificate.
     pub(crate) fn without_certificate(mut self) -> Self {
         self.files.remove(files::CERTIFICATE).unwrap();
         self
@@ -441,37 +455,38 @@ impl Bundle {
     }
 
     /// The names of the failed checks. Archive checks have a prefix, as in `people.bel: shares`.
-    pub(crate) fn refused(&self) -> Vec<String> {
-        refused(&self.audit())
+    pub(crate) fn failed_checks(&self) -> Vec<String> {
+        failed_checks(&self.audit())
     }
 }
 
 pub(crate) fn audit_zip(zip: &[u8]) -> AuditedRecord {
-    // The saved file is named after the test's thread. The web tests load some of these files by
-    // name, so search for a test's name before changing it.
-    let thread = std::thread::current();
-    keep(&thread.name().unwrap_or("record").replace("::", "-"), "zip", zip);
+    keep_record(zip);
     audit(&Record::open(Cursor::new(zip)).unwrap(), &mut |_| {})
 }
 
-pub(crate) fn refused(audited: &AuditedRecord) -> Vec<String> {
+pub(crate) fn failed_checks(audited: &AuditedRecord) -> Vec<String> {
     let report = &audited.report;
-    let wrong = |status: Status| matches!(status, Status::Failed | Status::Impossible);
-    let own =
-        report.checks.iter().filter(|ran| wrong(ran.status)).map(|ran| ran.check.code().to_owned());
+    let has_failed = |status: Status| matches!(status, Status::Failed | Status::Impossible);
+    let record_checks = report
+        .checks
+        .iter()
+        .filter(|ran| has_failed(ran.status))
+        .map(|ran| ran.check.code().to_owned());
     let archives =
         ["people.bel", "area.bel"].into_iter().zip(&report.archives).flat_map(|(name, archive)| {
             archive
                 .checks
                 .iter()
-                .filter(|ran| wrong(ran.status))
+                .filter(|ran| has_failed(ran.status))
                 .map(move |ran| format!("{name}: {}", ran.check.code()))
         });
-    let refused: Vec<String> = own.chain(archives).collect();
-    assert_eq!(refused.is_empty(), report.is_valid());
+
+    let failed_checks: Vec<String> = record_checks.chain(archives).collect();
+    assert_eq!(failed_checks.is_empty(), report.is_valid());
     assert!(
         report.is_valid() || audited.decryption.is_none(),
         "nobody may decrypt what is not valid"
     );
-    refused
+    failed_checks
 }
