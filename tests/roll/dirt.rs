@@ -310,7 +310,7 @@ fn recognises_synonyms_and_two_line_headings() {
         );
         xlsx(&lines)
     };
-    let variants: [&[&[&str]]; 5] = [
+    let variants: [&[&[&str]]; 6] = [
         &[&["楼号*", "单元号", "室号*", "建筑面积（㎡）*", "产权人", "身份证号码", "联系电话"]],
         &[&["幢号", "梯", "房间号", "产权面积", "业主姓名", "公民身份号码", "联系方式"]],
         &[&["Building", "Stair", "Room no.", "Area (m2)", "Owner", "ID number", "Mobile"]],
