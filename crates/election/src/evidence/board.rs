@@ -16,8 +16,8 @@ use crate::log::tree;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum BoardLeaf {
-    /// Leaf 0. The board is proved from `at` on; entries below the number `next` were posted
-    /// before.
+    /// The first leaf. The log covers the board from time `at` onwards, and entries numbered below
+    /// `next` were posted earlier.
     Start {
         at: i64,
         next: i64,
@@ -73,7 +73,7 @@ pub struct BoardHead {
 }
 
 impl BoardHead {
-    /// The head over exactly these leaves. `origin` is the name of the community's key.
+    /// Computes the checkpoint for these leaves. `origin` is the name of the community's key.
     pub fn from_leaves(origin: &str, leaves: &[BoardLeaf]) -> Result<Self, WriteFault> {
         let last_time = leaves.last().ok_or(WriteFault::EmptyBoard)?.time();
         let hashes = leaves.iter().map(BoardLeaf::hash).collect::<Result<Vec<_>, _>>()?;
@@ -82,7 +82,8 @@ impl BoardHead {
         Ok(Self { tree, last_number: find_last_number(leaves), last_time })
     }
 
-    /// The head that the board had when it had `size` leaves. `None` if it has fewer.
+    /// Computes the checkpoint for the first `size` leaves, or returns `None` if there are not
+    /// enough.
     pub(super) fn find_earlier(origin: &str, leaves: &[BoardLeaf], size: u64) -> Option<Self> {
         Self::from_leaves(origin, leaves.get(..usize::try_from(size).ok()?)?).ok()
     }
@@ -96,7 +97,7 @@ impl BoardHead {
         Digest::of(self.to_string().as_bytes())
     }
 
-    /// Reads a note's text. It checks no signature.
+    /// Parses a note's text without verifying its signature.
     pub fn parse(text: &str) -> Option<Self> {
         let [origin, size, root, last] = split_lines(text)?;
         let size = u64::try_from(parse_number(size)?).ok().filter(|size| *size > 0)?;

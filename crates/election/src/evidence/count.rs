@@ -19,12 +19,12 @@ pub enum Way {
     Door,
     /// The owner signed a sheet.
     Paper,
-    /// Somebody signed with the owner's written mandate.
+    /// A proxy signed with the owner's written authorisation.
     Mandate,
 }
 
 impl Way {
-    /// Its name in a table.
+    /// The Chinese label used in tables.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Phone => "手机",
@@ -70,22 +70,22 @@ impl Answer {
 pub enum Signer<'l> {
     /// The voter at this position of the roll.
     Voter(usize),
-    /// Somebody who is no longer on it, with the key that they had.
+    /// Someone who is no longer on the roll, identified by their former key.
     Gone(&'l str),
 }
 
-/// Who sent a line.
+/// The origin of a response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Source<'l> {
     /// The response reached the service as soon as it was made: from an owner's phone, or in a
     /// petition.
     Direct {
-        /// Stands for the phone number, where that is known.
+        /// An opaque identifier for the phone number, if it is known.
         phone: Option<&'l str>,
         /// Whether the staff gave the voter this number after the list was published.
         is_number_changed: bool,
     },
-    /// The staff entered it, and said when it was signed.
+    /// Staff entered the response and the time at which it was signed.
     Entered {
         way: Way,
         /// Whether it arrived after the deadline.
@@ -107,7 +107,7 @@ impl Source<'_> {
 #[derive(Debug, Clone, Copy)]
 pub struct Line<'l> {
     pub signer: Signer<'l>,
-    /// When the owner signed, which can be long before the line arrived.
+    /// When the owner signed, which can be long before the response was entered.
     pub signed_at: i64,
     /// The order of arrival, which breaks ties between responses signed at the same time.
     pub number: i64,
@@ -124,14 +124,14 @@ impl Line<'_> {
     }
 }
 
-/// What became of a line.
+/// Whether a response counts, and if not, why.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
     Counts,
     /// Superseded by another response from the same voter.
     Replaced,
-    /// It is the voter's last line, and takes the others back.
+    /// The voter's latest response, which withdraws their earlier ones.
     Withdrawal,
     /// It would count, but the signer is no longer a voter.
     Lapsed,
@@ -142,12 +142,12 @@ pub enum Status {
 pub struct Totals {
     pub entitled: Weight,
     pub answered: Weight,
-    /// Those without a line that counts.
+    /// The voters with no counted response.
     pub silent: Weight,
     /// How many signers are no longer voters.
     pub lapsed: u64,
     pub questions: Vec<QuestionTotals>,
-    /// Only a signed vote that is closed has one.
+    /// The verdict. Only a closed recorded vote has one.
     pub verdict: Option<MatterVerdict>,
 }
 
@@ -156,24 +156,25 @@ pub struct Totals {
 pub struct QuestionTotals {
     /// An owner who chose several options counts fully in each.
     pub options: Vec<Weight>,
-    /// Those who answered the list, but not this question.
+    /// The respondents who skipped this question.
     pub skipped: Weight,
 }
 
-/// The lines of one signer.
+/// One signer's responses.
 pub struct SignerLines<'l> {
     /// The effective response, with its position among all responses.
     pub last: Option<(usize, Line<'l>)>,
     /// The eligible responses, including `last`.
     pub admitted: Vec<Line<'l>>,
-    /// Whether a line from a changed number was kept from replacing one from another number.
+    /// Whether a response from a changed phone number was ignored because the voter had already
+    /// responded from another number.
     pub has_held_back: bool,
     /// When `last` was signed.
     latest: i64,
 }
 
 impl<'l> SignerLines<'l> {
-    /// Lines have to be added in the order of their arrival.
+    /// Adds a response. Responses must be added in order of arrival.
     fn add(&mut self, position: usize, line: Line<'l>) {
         if let Source::Direct { phone, is_number_changed: true } = line.source
             && self.admitted.iter().any(|earlier| {
@@ -186,8 +187,9 @@ impl<'l> SignerLines<'l> {
             self.has_held_back = true;
             return;
         }
-        // A direct line was made after all that arrived before it, whatever the clocks of two
-        // instances say.
+
+        // A direct response is always newer than those received before it, even if the servers'
+        // clocks disagree.
         if line.source.is_direct() || line.signed_at >= self.latest {
             self.last = Some((position, line));
             self.latest = self.latest.max(line.signed_at);
@@ -200,6 +202,7 @@ impl<'l> SignerLines<'l> {
 pub fn group_by_signer<'l>(lines: &[Line<'l>]) -> BTreeMap<Signer<'l>, SignerLines<'l>> {
     let mut by_arrival: Vec<(usize, Line<'l>)> = lines.iter().copied().enumerate().collect();
     by_arrival.sort_by_key(|(_, line)| line.number);
+
     let mut groups = BTreeMap::new();
     for (position, line) in by_arrival {
         let empty = || SignerLines {
@@ -213,15 +216,16 @@ pub fn group_by_signer<'l>(lines: &[Line<'l>]) -> BTreeMap<Signer<'l>, SignerLin
     groups
 }
 
-/// The status of each line, in the same order. A voter's last line counts.
+/// Returns the status of each response, in input order. Each voter's latest response counts.
 pub fn rank(lines: &[Line<'_>]) -> Vec<Status> {
-    let standing: BTreeSet<usize> = group_by_signer(lines)
+    let effective: BTreeSet<usize> = group_by_signer(lines)
         .values()
         .filter_map(|group| group.last)
         .map(|(position, _)| position)
         .collect();
+
     let find_status = |(position, line): (usize, &Line<'_>)| match (line.answers, line.signer) {
-        _ if !standing.contains(&position) => Status::Replaced,
+        _ if !effective.contains(&position) => Status::Replaced,
         (None, _) => Status::Withdrawal,
         (Some(_), Signer::Gone(_)) => Status::Lapsed,
         (Some(_), Signer::Voter(_)) => Status::Counts,
@@ -229,8 +233,7 @@ pub fn rank(lines: &[Line<'_>]) -> Vec<Status> {
     lines.iter().enumerate().map(find_status).collect()
 }
 
-/// Adds up the lines that count. `option_counts` has the number of options of each question, and
-/// `areas` the area of each voter.
+/// Totals the counted responses, given each question's number of options and each voter's area.
 pub fn add_up(
     option_counts: impl Iterator<Item = usize>,
     areas: &[u64],
@@ -269,6 +272,7 @@ pub fn add_up(
             add(&mut totals.silent)?;
             continue;
         };
+
         add(&mut totals.answered)?;
         for (index, QuestionTotals { options, skipped }) in totals.questions.iter_mut().enumerate()
         {
@@ -286,20 +290,22 @@ pub fn add_up(
     Ok(totals)
 }
 
-/// The verdict of a signed vote, whose one question has the options 同意, 反对 and 弃权.
+/// Decides a recorded vote, whose only question has the options for, against and abstain.
 pub fn decide(subject: Subject, totals: &Totals) -> Result<MatterVerdict, OutcomeFault> {
     let Some(&[favour, against, abstain]) =
         totals.questions.first().map(|question| question.options.as_slice())
     else {
         return Err(OutcomeFault::OptionsDiffer);
     };
+
     // All voters in scope may have left the roll, and zero out of zero must not count as two
     // thirds.
     if totals.answered == Weight::ZERO {
         return Ok(MatterVerdict::TooFewTookPart);
     }
-    // A line without an answer is refused, so there is nothing blank, and both readings of blank
-    // ballots agree.
+
+    // Blank responses are rejected on submission, so the rule for blank ballots makes no
+    // difference.
     let turnout = Turnout {
         total: totals.entitled,
         valid: totals.answered,

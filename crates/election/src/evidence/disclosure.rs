@@ -15,7 +15,7 @@ use crate::language::Text;
 use crate::outcome::MatterVerdict;
 use crate::weight::Weight;
 
-/// With fewer answers, the count of a cancelled vote would show what single neighbours chose.
+/// Below this number of responses, a cancelled vote's totals would reveal individual choices.
 pub(super) const MIN_ANSWERS_SHOWN: u64 = 5;
 
 /// Roll changes made this many days before publication are disclosed too, because the staff choose
@@ -28,39 +28,41 @@ pub const DAYS_BEFORE_PUBLICATION: i64 = 30;
 pub enum Ending {
     /// The staff closed it before the deadline.
     Early,
-    /// The staff closed it after the deadline, while lines could still be entered.
+    /// Staff closed it after the deadline, but before the late entry period ended.
     DuringLateEntry,
     /// It closed when late entry ended.
     ByItself,
     Cancelled,
 }
 
-/// How the voters at the end differ from those at the publication. A voter with other flats or
-/// another area is both removed and added, so `published - removed + added` is the electorate at
-/// the end.
+/// How the electorate changed between publication and the end.
+///
+/// A voter whose flats or area changed counts as both removed and added, so the final electorate is
+/// `published - removed + added`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ElectorateChanges {
     pub published: Weight,
     pub removed: Weight,
     pub added: Weight,
-    /// Voters who stayed, with other names or co-owners.
+    /// Voters who remained on the roll but whose names or co-owners changed.
     pub renamed: usize,
     /// Voters for whom the staff changed or added a phone number.
     pub numbers_changed: usize,
-    /// The versions of the roll that were made meanwhile. It shows a change that was undone before
-    /// the end.
+    /// The number of roll versions created during the consultation. It reveals changes that were
+    /// later undone.
     pub roll_versions: u64,
 }
 
-/// What the staff changed in the [`DAYS_BEFORE_PUBLICATION`].
+/// The changes that staff made during the [`DAYS_BEFORE_PUBLICATION`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EarlierChanges {
-    /// Counted as in [`ElectorateChanges`], by people.
+    /// The number of voters removed, counted as in [`ElectorateChanges`].
     pub removed: u64,
     pub added: u64,
     /// Voters whose phone number was changed or added.
     pub numbers: usize,
-    /// Whether the roll of that time was erased, so that `removed` and `added` say nothing.
+    /// Whether the earlier roll has been erased, in which case `removed` and `added` are
+    /// meaningless.
     #[serde(default)]
     pub is_roll_erased: bool,
 }
@@ -74,7 +76,7 @@ pub struct Disclosure {
     pub lines: LineCounts,
     /// The verdict under the roll at publication, if it differs.
     pub verdict_as_published: Option<MatterVerdict>,
-    /// The verdict by [`super::marks::prefer_own_lines`], if it differs.
+    /// The verdict after applying [`super::marks::prefer_own_lines`], if it differs.
     pub verdict_by_own_lines: Option<MatterVerdict>,
 }
 
@@ -85,13 +87,13 @@ pub struct Remark {
     pub is_warning: bool,
 }
 
-/// How many had answered a signed vote when it was cancelled. It has no areas, because they would
-/// show who chose what.
+/// The head count of a recorded vote when it was cancelled. Areas are omitted because they would
+/// reveal individual choices.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HeadCount {
     pub entitled: u64,
     pub answered: u64,
-    /// The people for each option. `None` if too few had answered.
+    /// The number of people who chose each option, or `None` if too few had responded.
     pub options: Option<Vec<u64>>,
 }
 
@@ -124,7 +126,8 @@ impl HeadCount {
 }
 
 impl Disclosure {
-    /// The sentences for the board, the pages and the sheets, warnings first.
+    /// Returns the sentences shown on the board, in the web app and on printouts, with warnings
+    /// first.
     pub fn describe(&self) -> Vec<Remark> {
         let as_published = self.verdict_as_published.map(name_verdict).map(|[zh, en]| {
             [
@@ -136,6 +139,7 @@ impl Disclosure {
                 ),
             ]
         });
+
         let by_own_lines = self.verdict_by_own_lines.map(name_verdict).map(|[zh, en]| {
             [
                 format!(
@@ -146,6 +150,7 @@ impl Disclosure {
                 ),
             ]
         });
+
         let warnings = as_published
             .into_iter()
             .chain(by_own_lines)
@@ -189,6 +194,7 @@ impl Disclosure {
                 "People and area did not change while it ran.".to_owned(),
             ]
         };
+
         let counted = [
             (
                 renamed,
@@ -205,7 +211,11 @@ impl Disclosure {
                 ],
             ),
         ];
-        [roll].into_iter().chain(counted.into_iter().filter_map(describe_count)).collect()
+
+        [roll]
+            .into_iter()
+            .chain(counted.into_iter().filter_map(|(count, label)| describe_count(count, label)))
+            .collect()
     }
 
     fn describe_earlier_changes(&self) -> Option<Text<String>> {
@@ -220,6 +230,7 @@ impl Disclosure {
                 ),
             ]);
         }
+
         (removed > 0 || added > 0 || numbers > 0).then(|| {
             [
                 format!(
@@ -234,7 +245,7 @@ impl Disclosure {
 
     fn describe_lines(&self) -> Vec<Text<String>> {
         let LineCounts { phone, door, paper, mandate, .. } = self.lines;
-        let ways = [
+        let methods = [
             format!(
                 "答复的方式：手机 {phone} 户；由工作人员登记的，上门 {door} 户、纸质 {paper} 户、委托 {mandate} 户。"
             ),
@@ -242,6 +253,7 @@ impl Disclosure {
                 "Answers by phone: {phone}. Entered by the staff: {door} at the door, {paper} on paper, {mandate} by mandate."
             ),
         ];
+
         let counted = [
             (
                 self.lines.own_replaced,
@@ -283,7 +295,11 @@ impl Disclosure {
                 ],
             ),
         ];
-        [ways].into_iter().chain(counted.into_iter().filter_map(describe_count)).collect()
+
+        [methods]
+            .into_iter()
+            .chain(counted.into_iter().filter_map(|(count, label)| describe_count(count, label)))
+            .collect()
     }
 
     fn describe_ending(&self) -> Option<Text<String>> {
@@ -304,6 +320,7 @@ impl Disclosure {
     }
 }
 
-fn describe_count((count, [zh, en]): (usize, Text)) -> Option<Text<String>> {
+fn describe_count(count: usize, label: Text) -> Option<Text<String>> {
+    let [zh, en] = label;
     (count > 0).then(|| [format!("有 {count} {zh}"), format!("{en}: {count}.")])
 }

@@ -1,4 +1,4 @@
-//! `evidence.zip`: which files it has, and how it is packed.
+//! Defines the contents of `evidence.zip` and writes it.
 
 use std::collections::BTreeMap;
 use std::io::Cursor;
@@ -16,7 +16,7 @@ use crate::record::container::{PackError, Writer};
 
 pub(super) const FORMAT: &str = "yepiao/evidence/v1";
 
-/// A zip that lists this file is evidence.
+/// The manifest, whose presence identifies a zip as an evidence file.
 pub const MANIFEST: &str = "evidence.json";
 pub(super) const MANIFEST_NOTE: &str = "evidence.txt";
 pub(super) const README: &str = "README.txt";
@@ -57,7 +57,7 @@ pub(super) fn is_attachment(name: &str) -> bool {
     })
 }
 
-/// The number of leaves of the checkpoint that a file of this name stamps.
+/// Extracts the checkpoint size from a timestamp's file name.
 pub(super) fn parse_stamped_size(name: &str) -> Option<u64> {
     u64::try_from(parse_number(name.strip_prefix("stamps/board-")?.strip_suffix(".tsr")?)?).ok()
 }
@@ -65,9 +65,9 @@ pub(super) fn parse_stamped_size(name: &str) -> Option<u64> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Form {
-    /// For everybody: hashes, but no lines.
+    /// The public version, which has the responses' hashes but not their contents.
     Public,
-    /// With names and answers, or with minutes.
+    /// The full version, which includes names and answers, or meeting minutes.
     Full,
 }
 
@@ -88,8 +88,8 @@ pub(super) fn write_manifest_text(manifest: Digest) -> String {
     format!("{FORMAT}\n{manifest}\n")
 }
 
-/// What goes into a file: an entry of the board, a list that has ended, or both. Its form is full
-/// if it has anything that is not public.
+/// The contents of an evidence file: a board entry, a finished consultation, or both. Including any
+/// private data makes it a full version.
 #[derive(Default)]
 pub struct Contents {
     pub board: Option<BoardFiles>,
@@ -97,22 +97,22 @@ pub struct Contents {
 }
 
 pub struct BoardFiles {
-    /// All leaves, from the start on.
+    /// All leaves, beginning with the start leaf.
     pub leaves: Vec<BoardLeaf>,
     /// The number of the entry that the file is about.
     pub number: i64,
     /// The entry's JSON as it was hashed. `None` if it was taken down.
     pub entry: Option<String>,
-    /// Files that the entry names and that are not public, each with a name of `a-z 0-9 . -`. They
-    /// need the entry.
+    /// Private files that the entry refers to. Names may contain only `a-z 0-9 . -`. They can be
+    /// included only if `entry` is present.
     pub attachments: Vec<(String, Vec<u8>)>,
-    /// Time stamps, each with the number of leaves of its checkpoint.
+    /// Timestamps, each with the size of the checkpoint that it covers.
     pub stamps: Vec<(u64, Vec<u8>)>,
 }
 
 pub struct ListFiles {
     pub opening: Opening,
-    /// `None` if any of it was taken down.
+    /// The published wording, or `None` if any of it was taken down.
     pub wording: Option<Wording>,
     pub hashes: LineHashes,
     /// The whole signed note.
@@ -121,7 +121,7 @@ pub struct ListFiles {
     pub full: Option<FullListFiles>,
 }
 
-/// What only the full form has. A cancelled list has neither voters nor table.
+/// The files found only in the full version. A cancelled consultation has no voter list or table.
 pub struct FullListFiles {
     /// Sorted by number.
     pub lines: Vec<LineLeaf>,
@@ -171,6 +171,7 @@ impl ListFiles {
             }
             None => (None, None, None),
         };
+
         let optional_files = [
             (OPENING, Some(to_jcs(&self.opening)?)),
             (HASHES, Some(hashes.concat().into_bytes())),

@@ -1,4 +1,4 @@
-//! Compares a file that passed its audit with a receipt or a checkpoint that somebody kept.
+//! Compares an audited evidence file with a saved receipt or checkpoint.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -16,19 +16,19 @@ use crate::log::note::{Note, NoteFault};
 /// have committed yet.
 const POSTING_MS: i64 = 60_000;
 
-/// What a kept note claims.
+/// The contents of a saved note.
 pub enum Claim {
     Receipt(LineReceipt),
     Checkpoint(BoardHead),
 }
 
-/// A note that somebody kept. Its signature is not checked yet.
+/// A saved receipt or checkpoint whose signature has not been verified yet.
 pub struct Kept {
     note: Note,
     pub claim: Claim,
 }
 
-/// How a kept note relates to a file. The names are those of the specification.
+/// The result of comparing a saved note with a file, named as in the specification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
@@ -50,7 +50,7 @@ pub enum Outcome {
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
     Valid,
-    /// Nothing is wrong, but something kept could not be confirmed.
+    /// No fault was found, but a saved note could not be confirmed.
     Incomplete,
     Invalid,
 }
@@ -73,8 +73,8 @@ pub fn decode_link(link: &str) -> Option<String> {
     let (_, fragment) = link.split_once('#')?;
     let value =
         fragment.split(['?', '&']).find_map(|parameter| parameter.strip_prefix(LINK_PARAMETER))?;
-    let is_foreign = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_');
-    let encoded = value.trim_start().split(is_foreign).next()?;
+    let is_not_base64 = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_');
+    let encoded = value.trim_start().split(is_not_base64).next()?;
 
     String::from_utf8(URL_SAFE_NO_PAD.decode(encoded).ok()?).ok()
 }
@@ -111,6 +111,7 @@ impl Kept {
             Err(NoteFault::Unsigned { .. }) => return Outcome::OtherKey,
             Err(_) => return Outcome::FalseNote,
         }
+
         match (&self.claim, &evidence.list, &evidence.board) {
             (Claim::Receipt(receipt), Some(list), _) if receipt.list == list.end.list => {
                 compare_receipt(receipt, list)
@@ -140,9 +141,11 @@ fn compare_receipt(receipt: &LineReceipt, list: &CheckedList) -> Outcome {
 }
 
 fn could_have_lost(restore: Restore, receipt: &LineReceipt, list: &CheckedList) -> bool {
-    // Only a backup without lines can have had the list as a draft, which is then published again.
+    // The opening can differ only if the backup held a draft with no responses, which was then
+    // published again.
     let has_possible_opening = receipt.opening == list.end.opening || restore.kept == 0;
-    // Whatever follows the backup's lines was recorded after the restore, and so after a lost line.
+    // Responses that are not in the backup were recorded after the restore, so they must be newer
+    // than any lost response.
     let mut later_lines = list.lines.iter().filter(|line| line.number > restore.kept);
 
     receipt.number > restore.kept
@@ -151,14 +154,14 @@ fn could_have_lost(restore: Restore, receipt: &LineReceipt, list: &CheckedList) 
         && later_lines.all(|line| line.recorded_at > receipt.recorded_at)
 }
 
-/// Whether this is the receipt's list under another id.
+/// Whether this is the receipt's consultation with its ID changed.
 fn is_renamed(receipt: &LineReceipt, list: &CheckedList) -> bool {
     if list.hashes.values().any(|hash| *hash == receipt.hash) {
         return true;
     }
 
-    // Signed votes open at midnight, so two honest ones can differ in nothing but their ids. Other
-    // lists open at the millisecond of their publication.
+    // Recorded votes open at midnight, so two genuine ones can be identical apart from their IDs.
+    // Other consultations open at the exact millisecond of publication.
     let is_same_moment = list.opening.purpose != Purpose::SignedVote
         || find_line(&list.lines, receipt.number)
             .is_some_and(|line| line.recorded_at == receipt.recorded_at);
@@ -166,7 +169,7 @@ fn is_renamed(receipt: &LineReceipt, list: &CheckedList) -> bool {
     is_same_moment && original.hash().ok() == Some(receipt.opening)
 }
 
-/// Whether the file can have been packed before this checkpoint was signed.
+/// Whether the file could have been created before this checkpoint was signed.
 fn is_packed_before(head: &BoardHead, board: &CheckedBoard, evidence: &Evidence) -> bool {
     let stamp_times = evidence.stamps.values().map(|stamp| stamp.time);
     let mut times = board.leaves.last().map(BoardLeaf::time).into_iter().chain(stamp_times);
@@ -185,12 +188,12 @@ fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, evidence: &Evidenc
             head.last_number < next
                 && find_last_number(leaves.get(..position).unwrap_or_default()) < head.last_number
         };
-        // A real restore skips the numbers that it lost. So none can be declared in front of an
-        // entry that was rewritten.
+        // A genuine restore skips the lost entry numbers. Checking this stops a fake restore from
+        // hiding a rewritten entry.
         let is_number_reused = || {
             leaves.iter().skip(position).any(|later| later.entry_number() == Some(head.last_number))
         };
-        // A backup from before the log began has no start, so that even leaf 0 is a new one.
+        // A backup that predates the log has no start leaf, so restoring it replaces even leaf 0.
         (position < size || at == board.proved_from)
             && (head.last_time < at || is_skipped())
             && !is_number_reused()

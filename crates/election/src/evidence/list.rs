@@ -1,5 +1,5 @@
-//! A named list as a tree: its opening, its lines, the receipt for a line, and the signed end.
-//! Times are in milliseconds.
+//! The Merkle tree of a consultation (list), with its opening, responses (lines), receipts and
+//! signed tally. Times are in milliseconds.
 //!
 //! These types are separate from those that the service stores, so that a storage change cannot
 //! alter a hash.
@@ -31,17 +31,17 @@ const MAX_SIZE: i64 = 1_000_000;
 /// positions in the tree.
 pub(super) const MISSING_LINE: Digest = Digest([0; 32]);
 
-/// What a list is for.
+/// The type of consultation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Purpose {
-    /// 意见调查: has totals, and decides nothing.
+    /// A survey (意见调查), which has totals but makes no decision.
     Opinion,
     /// 草案意见: comments on the paragraphs of a draft.
     Comments,
-    /// 联名: owners sign a demand.
+    /// A petition (联名) that owners sign.
     Petition,
-    /// 记名表决: decides a matter by the majorities of 民法典 278.
+    /// A recorded vote (记名表决), decided by the majorities in article 278 of the Civil Code.
     SignedVote,
 }
 
@@ -59,7 +59,7 @@ pub struct Opening {
     pub text: Digest,
 }
 
-/// A question without its words.
+/// A question's structure, without its text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuestionShape {
     /// The number of options.
@@ -73,7 +73,7 @@ impl Opening {
     }
 }
 
-/// The words of a list as it was published.
+/// The text of a consultation as it was published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Wording {
     pub title: String,
@@ -94,7 +94,8 @@ impl Wording {
     }
 }
 
-/// One line, with all that the count needs. Keys and `phone` are keyed digests.
+/// One response, with everything needed to count it. Voter keys, holder keys and phone numbers are
+/// stored as keyed digests.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct LineLeaf {
     pub number: i64,
@@ -128,7 +129,7 @@ pub struct LineComment {
     pub text: String,
 }
 
-/// The right holder who sent a line from a phone.
+/// The right holder who responded by phone.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct LineSender {
     pub holder: String,
@@ -137,7 +138,7 @@ pub struct LineSender {
     pub is_number_changed: bool,
 }
 
-/// What was typed for a line of a petition.
+/// The details entered with a petition signature.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct LinePetition {
     pub unit: UnitAddress,
@@ -152,7 +153,7 @@ impl LineLeaf {
     }
 }
 
-/// The hash of each line, by its number.
+/// Response hashes, keyed by response number.
 pub type LineHashes = BTreeMap<i64, Digest>;
 
 /// The size and the root of a list's tree. `opening` is the hash of leaf 0.
@@ -162,7 +163,8 @@ pub fn build_tree(opening: Digest, hashes: &LineHashes) -> (i64, Digest) {
     (last.saturating_add(1), tree::root(&[opening].into_iter().chain(lines).collect::<Vec<_>>()))
 }
 
-/// The receipt 回执 for a line. It shows no answer and no flat. [`fmt::Display`] writes its text.
+/// The receipt (回执) for a response. It reveals neither the answer nor the flat. [`fmt::Display`]
+/// writes its text.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LineReceipt {
     pub list: String,
@@ -178,7 +180,7 @@ impl LineReceipt {
         sign_text(self.to_string(), signer)
     }
 
-    /// Reads a note's text. It checks no signature.
+    /// Parses a note's text without verifying its signature.
     pub fn parse(text: &str) -> Option<Self> {
         let [RECEIPT_FORMAT, list, opening, number, hash, recorded_at] = split_lines(text)? else {
             return None;
@@ -209,14 +211,14 @@ pub enum EndState {
     Cancelled,
 }
 
-/// The service was restored at `at` from a backup that had a list's lines up to the number `kept`.
+/// A restore at time `at`, from a backup that contained the responses up to number `kept`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Restore {
     pub at: i64,
     pub kept: i64,
 }
 
-/// The signed tally with which a list ends.
+/// A consultation's final signed tally.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct End {
     pub list: String,
@@ -245,7 +247,7 @@ impl End {
         sign_text(format!("{END_FORMAT}\n{}\n", String::from_utf8_lossy(&to_jcs(self)?)), signer)
     }
 
-    /// Reads a note's text. It checks no signature.
+    /// Parses a note's text without verifying its signature.
     pub fn parse(text: &str) -> Option<Self> {
         let [END_FORMAT, json] = split_lines(text)? else { return None };
         let end: Self = parse_json(json.as_bytes())?;
@@ -255,12 +257,13 @@ impl End {
     }
 }
 
-/// The electorate by which a list was counted.
+/// The electorate used to count a consultation.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Voters {
     pub salt: String,
     pub voters: Vec<Voter>,
-    /// Voters without a line who are not listed, because the reader may not learn the roll.
+    /// The combined weight of non-respondents who are omitted because the reader may not see the
+    /// roll.
     pub others: Weight,
     pub has_roll: bool,
     /// The normalised spelling of each name, here or in a line, where it differs from the original.
@@ -277,7 +280,7 @@ pub struct Voter {
 }
 
 impl Voter {
-    /// Whether the line's copy of the roll is still what the electorate says about this voter.
+    /// Whether the units, names and area stored in the response still match this voter.
     pub(super) fn matches_line(&self, line: &LineLeaf) -> bool {
         self.units == line.units && self.names == line.names && self.area == line.area
     }

@@ -7,18 +7,18 @@ use serde::{Deserialize, Serialize};
 use super::count::{Line, Signer, SignerLines, Source, Status, Way, group_by_signer, rank};
 use super::list::Purpose;
 
-/// What a reader has to know about a line.
+/// A flag on a response that readers should know about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LineMark {
-    /// It came from a number that the staff gave the voter after the list was published, or shortly
+    /// The response came from a phone number that staff assigned after publication, or shortly
     /// before a petition.
     ChangedNumber,
-    /// It stands although another line came from a changed number.
+    /// The response still counts, although a later one came from a changed number.
     KeptOverChangedNumber,
-    /// The staff entered it in place of a line from the owner's phone.
+    /// Staff entered the response, replacing one from the owner's phone.
     ReplacesOwnLine,
-    /// The staff entered it in place of another entered line, which says something else.
+    /// Staff entered the response, replacing a different one that they had entered earlier.
     ReplacesEnteredLine,
     /// The staff entered it after the deadline.
     EnteredLate,
@@ -29,7 +29,7 @@ pub enum LineMark {
 }
 
 impl LineMark {
-    /// Its name in a table.
+    /// The Chinese label used in tables.
     pub const fn name(self) -> &'static str {
         match self {
             Self::ChangedNumber => "号码改过",
@@ -43,7 +43,7 @@ impl LineMark {
     }
 }
 
-/// The marks of each line, in the same order.
+/// Returns the marks for each response, in input order.
 pub fn mark(lines: &[Line<'_>]) -> Vec<Vec<LineMark>> {
     let own_marks = |line: &Line<'_>| match line.source {
         Source::Direct { is_number_changed: true, .. } => vec![LineMark::ChangedNumber],
@@ -58,6 +58,7 @@ pub fn mark(lines: &[Line<'_>]) -> Vec<Vec<LineMark>> {
         if group.has_held_back {
             line_marks.push(LineMark::KeptOverChangedNumber);
         }
+
         if last.source.is_direct() {
             continue;
         }
@@ -81,8 +82,8 @@ pub struct LineCounts {
     pub entered_late: usize,
     pub own_replaced: usize,
     pub entered_replaced: usize,
-    /// Those of `entered_replaced` that the staff declared to be corrections of a typing mistake.
-    /// Nothing proves that.
+    /// How many of `entered_replaced` were data entry corrections, according to staff. This cannot
+    /// be verified.
     #[serde(default)]
     pub entered_corrected: usize,
     pub from_changed_numbers: usize,
@@ -90,7 +91,7 @@ pub struct LineCounts {
 }
 
 impl LineCounts {
-    /// The counts that a result discloses. A comment replaces nothing.
+    /// Computes the counts that a result discloses. Comments never replace each other.
     pub fn for_purpose(purpose: Purpose, lines: &[Line<'_>]) -> Self {
         let counts = Self::new(lines);
         if purpose == Purpose::Comments {
@@ -104,25 +105,25 @@ impl LineCounts {
         let statuses = rank(lines);
         let marks = mark(lines);
 
-        let find_way = |line: &Line<'_>| match line.source {
+        let method_of = |line: &Line<'_>| match line.source {
             Source::Direct { .. } => Way::Phone,
             Source::Entered { way, .. } => way,
         };
-        let count_way = |way: Way| {
+        let count_method = |way: Way| {
             lines
                 .iter()
                 .zip(&statuses)
-                .filter(|(line, status)| **status == Status::Counts && find_way(line) == way)
+                .filter(|(line, status)| **status == Status::Counts && method_of(line) == way)
                 .count()
         };
 
         // Withdrawals are included, because they too can take an owner's answer away.
         let count_mark = |wanted: LineMark| {
-            let standing = marks
+            let effective = marks
                 .iter()
                 .zip(&statuses)
                 .filter(|(_, status)| matches!(status, Status::Counts | Status::Withdrawal));
-            standing.filter(|(marks, _)| marks.contains(&wanted)).count()
+            effective.filter(|(marks, _)| marks.contains(&wanted)).count()
         };
 
         // This mark also counts on a lapsed line, so that changing the roll afterwards cannot hide
@@ -130,7 +131,8 @@ impl LineCounts {
         let own_replaced =
             marks.iter().filter(|marks| marks.contains(&LineMark::ReplacesOwnLine)).count();
 
-        // One differing line that was not declared mistyped keeps the voter out of this count.
+        // A voter counts as corrected only if every conflicting response was declared a data entry
+        // mistake.
         let is_corrected = |group: &&SignerLines<'_>| {
             group.last.is_some_and(|(position, last)| {
                 matches!(last.signer, Signer::Voter(_))
@@ -145,10 +147,10 @@ impl LineCounts {
         };
 
         Self {
-            phone: count_way(Way::Phone),
-            door: count_way(Way::Door),
-            paper: count_way(Way::Paper),
-            mandate: count_way(Way::Mandate),
+            phone: count_method(Way::Phone),
+            door: count_method(Way::Door),
+            paper: count_method(Way::Paper),
+            mandate: count_method(Way::Mandate),
             entered_late: count_mark(LineMark::EnteredLate),
             own_replaced,
             entered_replaced: count_mark(LineMark::ReplacesEnteredLine),
@@ -159,8 +161,8 @@ impl LineCounts {
     }
 }
 
-/// The lines without those from changed numbers, and without those that the staff entered for
-/// owners who answered themselves.
+/// Removes responses from changed phone numbers, and those that staff entered for owners who
+/// responded themselves.
 pub fn prefer_own_lines<'l>(lines: &[Line<'l>]) -> Vec<Line<'l>> {
     let is_own = |line: &Line<'l>| line.source.is_direct() && !line.source.is_number_changed();
     let with_own_line: BTreeSet<Signer<'l>> =

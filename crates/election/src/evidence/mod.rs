@@ -85,8 +85,8 @@ fn parse_base64_digest(text: &str) -> Option<Digest> {
     STANDARD.decode(text).ok()?.try_into().ok().map(Digest)
 }
 
-/// Reads canonical JSON without negative numbers. The types are signed, because the service's times
-/// and numbers are.
+/// Parses canonical JSON and rejects negative numbers. The fields are signed integers only to match
+/// the service's types.
 fn parse_json<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Option<T> {
     let mut is_in_string = false;
     let mut is_escaped = false;

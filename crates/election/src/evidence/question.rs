@@ -1,4 +1,4 @@
-//! A question of a list.
+//! A question in a consultation.
 
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +21,7 @@ impl Question {
         format!("{}{}", self.text, if self.allows_several { "（可多选）" } else { "" })
     }
 
-    /// The chosen options in words. `None` if the question was skipped.
+    /// Joins the labels of the chosen options. Returns `None` if the question was skipped.
     pub fn name_choices(&self, answer: &Answer) -> Option<String> {
         let names: Vec<&str> = answer
             .options()
@@ -33,7 +33,7 @@ impl Question {
     }
 }
 
-/// Adds up the lines that count. `areas` has the area of each voter of the roll.
+/// Totals the counted responses. `areas` has the area of each voter on the roll.
 pub fn count(
     questions: &[Question],
     areas: &[u64],

@@ -1,4 +1,4 @@
-//! Counts the lines of a full form again.
+//! Recounts the responses in a full evidence file.
 
 use std::collections::{BTreeMap, HashSet};
 use std::slice;
@@ -9,17 +9,17 @@ use super::marks::{LineCounts, LineMark, mark, prefer_own_lines};
 use super::signers::{People, VoterIndex};
 use crate::outcome::MatterVerdict;
 
-/// What the lines show about how a result came about.
+/// Statistics on how the responses were collected and how that affected the result.
 #[derive(Debug, Clone, Copy)]
 pub struct Conduct {
     pub lines: LineCounts,
-    /// The verdict by [`prefer_own_lines`], if it differs.
+    /// The verdict after applying [`prefer_own_lines`], if it differs.
     pub verdict_by_own_lines: Option<MatterVerdict>,
-    /// How many voters were counted with other flats, names or another area than their line has.
+    /// The number of counted voters whose flats, names or area differ from those in their response.
     pub changed_voters: usize,
 }
 
-/// A voter and the line that counts for them.
+/// A voter and their counted response.
 pub(super) struct CountedLine<'l> {
     pub(super) voter: &'l Voter,
     pub(super) line: &'l LineLeaf,
@@ -27,16 +27,16 @@ pub(super) struct CountedLine<'l> {
 }
 
 pub(super) struct Recount<'l> {
-    /// These have no verdict.
+    /// The totals, without a verdict.
     pub(super) totals: Totals,
     /// The status of each line, by its number.
     pub(super) statuses: BTreeMap<i64, Status>,
-    /// In the order of the electorate.
+    /// The counted responses, in electorate order.
     pub(super) counted: Vec<CountedLine<'l>>,
     pub(super) conduct: Conduct,
 }
 
-/// Counts lines that are numbered from 1. Returns `None` if the areas are too large to add.
+/// Recounts responses, which must be numbered from 1. Returns `None` if the areas overflow.
 pub(super) fn recount<'l>(
     opening: &Opening,
     electorate: &'l Voters,
@@ -50,6 +50,7 @@ pub(super) fn recount<'l>(
     let mistyped_numbers: HashSet<i64> = leaves.iter().filter_map(|leaf| leaf.corrects).collect();
     let answers: Vec<Vec<Answer>> =
         leaves.iter().map(|leaf| leaf.answers.iter().cloned().map(Answer::new).collect()).collect();
+
     let mut lines = Vec::new();
     for (leaf, answers) in leaves.iter().zip(&answers) {
         let line = Line {
@@ -63,6 +64,7 @@ pub(super) fn recount<'l>(
             answers: (!leaf.is_withdrawal).then_some(answers.as_slice()),
             source: find_source(opening, leaf),
         };
+
         let positions = index.find_signers(&leaf.voter, &leaf.units, |position| {
             has_signer(electorate, position, leaf)
         });
@@ -88,7 +90,7 @@ pub(super) fn recount<'l>(
     Some(Recount { totals, statuses: list_statuses(opening.purpose, &lines), counted, conduct })
 }
 
-/// Finds a line among lines that are numbered from 1.
+/// Finds a response by its number, starting at 1.
 pub(super) fn find_line(leaves: &[LineLeaf], number: i64) -> Option<&LineLeaf> {
     leaves.get(usize::try_from(number).ok()?.checked_sub(1)?)
 }
@@ -104,13 +106,13 @@ fn list_counted<'l>(
         let (Status::Counts, Signer::Voter(position)) = (status, line.signer) else { continue };
         let leaf = find_line(leaves, line.number)?;
 
-        // A comment replaces nothing.
+        // Comments never replace each other.
         if purpose == Purpose::Comments {
             marks.retain(|mark| matches!(mark, LineMark::ChangedNumber | LineMark::EnteredLate));
         }
-        if let Some(typed) = &leaf.petition {
-            marks.extend(typed.is_from_changed_number.then_some(LineMark::ChangedNumber));
-            marks.extend(typed.is_entered_again.then_some(LineMark::EnteredAgain));
+        if let Some(petition) = &leaf.petition {
+            marks.extend(petition.is_from_changed_number.then_some(LineMark::ChangedNumber));
+            marks.extend(petition.is_entered_again.then_some(LineMark::EnteredAgain));
         }
 
         by_voter.insert(position, CountedLine { voter: voters.get(position)?, line: leaf, marks });
@@ -138,8 +140,8 @@ fn find_source<'l>(opening: &Opening, leaf: &'l LineLeaf) -> Source<'l> {
     }
 }
 
-/// Whether the voter at this position is among those who may have signed: the sender if that is
-/// known, or all right holders.
+/// Whether the voter at this position includes the response's sender. If the sender is unknown, any
+/// of the response's right holders matches.
 fn has_signer(electorate: &Voters, position: usize, leaf: &LineLeaf) -> bool {
     let signers = match &leaf.sender {
         Some(sender) => People {
@@ -148,6 +150,7 @@ fn has_signer(electorate: &Voters, position: usize, leaf: &LineLeaf) -> bool {
         },
         None => People { holders: &leaf.holders, names: &leaf.names },
     };
+
     let spell = |name: &str| electorate.spellings.get(name).map_or(name, String::as_str).to_owned();
     let voter = electorate.voters.get(position);
     voter.is_some_and(|voter| {
@@ -159,7 +162,7 @@ fn list_statuses(purpose: Purpose, lines: &[Line<'_>]) -> BTreeMap<i64, Status> 
     let mut statuses = BTreeMap::new();
     for (line, status) in lines.iter().zip(rank(lines)) {
         let status = match (purpose, line.signer) {
-            // A comment replaces nothing.
+            // Comments never replace each other.
             (Purpose::Comments, Signer::Voter(_)) => Status::Counts,
             (Purpose::Comments, Signer::Gone(_)) => Status::Lapsed,
             _ => status,

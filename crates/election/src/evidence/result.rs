@@ -1,5 +1,5 @@
-//! The words in which the result of a list is posted. They have totals and no names.
-//! Verifiers compare them with the signed tally, so the Chinese must not be reworded.
+//! Writes a consultation's posted result, which has totals but no names. Verifiers compare it with
+//! the signed tally, so the Chinese must not be reworded.
 
 use super::count::Totals;
 use super::disclosure::{Disclosure, HeadCount};
@@ -35,9 +35,9 @@ pub fn write_result(
     };
     let extent =
         if topic.extent.is_empty() { "全小区".to_owned() } else { shorten_label(topic.extent) };
-    let entitled = spell_chinese(totals.entitled);
-    let answered = spell_chinese(totals.answered);
-    let silent = spell_chinese(totals.silent);
+    let entitled = format_chinese(totals.entitled);
+    let answered = format_chinese(totals.answered);
+    let silent = format_chinese(totals.silent);
     let mut lines = vec![format!(
         "这次{name}已经结束。{extent}共有业主 {entitled}；答复的 {answered}；没有答复的 {silent}。"
     )];
@@ -47,9 +47,9 @@ pub fn write_result(
             .options
             .iter()
             .zip(&sums.options)
-            .map(|(option, sum)| format!("“{option}” {}", spell_chinese(*sum)));
+            .map(|(option, sum)| format!("“{option}” {}", format_chinese(*sum)));
         let skipped =
-            (sums.skipped.people > 0).then(|| format!("没有选的 {}", spell_chinese(sums.skipped)));
+            (sums.skipped.people > 0).then(|| format!("没有选的 {}", format_chinese(sums.skipped)));
         lines.push(format!("“{}”：", question.label()));
         lines.extend(options.chain(skipped));
     }
@@ -79,7 +79,8 @@ pub fn write_result(
     (format!("{name}结果：{}", topic.title), lines.join("\n"))
 }
 
-/// The title and the text of the entry for a signed vote that was cancelled after owners had voted.
+/// Writes the title and text of the board entry for a recorded vote that was cancelled after owners
+/// had voted.
 pub fn write_cancellation(
     title: &str,
     head_count: &HeadCount,
@@ -97,14 +98,14 @@ pub fn write_disclosure(disclosure: &Disclosure) -> Vec<String> {
     disclosure.describe().into_iter().map(|remark| remark.text).map(|[zh, _]| zh).collect()
 }
 
-fn spell_chinese(weight: Weight) -> String {
+fn format_chinese(weight: Weight) -> String {
     format!("{} 人、{} 平方米", weight.people, SquareMetres(weight.area))
 }
 
 pub(super) fn spell(weight: Weight) -> Text<String> {
     let noun = if weight.people == 1 { "owner" } else { "owners" };
     [
-        spell_chinese(weight),
+        format_chinese(weight),
         format!("{} {noun} with {} m²", weight.people, SquareMetres(weight.area)),
     ]
 }

@@ -1,12 +1,12 @@
-//! How titles name the buildings and stairwells that are asked. Signed tables and results have
-//! these texts, so they must not change.
+//! Formats a poll's scope for use in titles. Signed tables and results contain this text, so it
+//! must not change.
 
 use crate::package::{Part, extent_label};
 
 /// The maximum number of buildings or stairwells named in a title or salutation.
 const MAX_NAMED: usize = 3;
 
-/// `3栋、5栋2单元`, or the first parts and how many there are.
+/// Returns a label such as `3栋、5栋2单元`. A long list is cut to its first few parts and a total.
 pub fn shorten_label(extent: &[Part]) -> String {
     match extent.get(..MAX_NAMED).filter(|named| named.len() < extent.len()) {
         Some(named) => format!("{}等 {} 处", extent_label(named), extent.len()),
@@ -14,7 +14,7 @@ pub fn shorten_label(extent: &[Part]) -> String {
     }
 }
 
-/// A poll's title with its extent, if it has one: `屋顶维修（限3栋业主）`.
+/// Appends the scope to a title if it is limited, as in `屋顶维修（限3栋业主）`.
 pub fn add_to_title(title: &str, extent: &[Part]) -> String {
     if extent.is_empty() {
         title.to_owned()

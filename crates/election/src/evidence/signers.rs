@@ -12,8 +12,8 @@ pub struct People<'p> {
 }
 
 impl People<'_> {
-    /// Whether one of `others` is among these. A lookup key changes when an ID number is added or
-    /// corrected, so a name of the same plain spelling matches too.
+    /// Whether the two groups have a person in common. A lookup key changes when an ID number is
+    /// added or corrected, so normalised names are compared too.
     pub fn includes_any(self, others: People<'_>, spell: impl Fn(&str) -> String) -> bool {
         others.holders.iter().any(|holder| self.holders.contains(holder))
             || others
@@ -31,7 +31,7 @@ pub struct VoterIndex {
 }
 
 impl VoterIndex {
-    /// `voters` gives the key and the flats of each.
+    /// Builds the index from each voter's key and flats.
     pub fn new<'v>(
         has_roll: bool,
         voters: impl Iterator<Item = (&'v str, &'v [UnitAddress])>,
@@ -53,10 +53,12 @@ impl VoterIndex {
         self.position_by_unit.get(unit).copied()
     }
 
-    /// Finds the voters for whom a line counts: the one with its key, and each who has one of its
-    /// flats and, by `has_signer`, one of its signers. There are two if a co-owner was added to one
-    /// of the signer's two flats. Without a roll only the key matches, because anybody could enter
-    /// a neighbour's flat and name.
+    /// Finds the voters that a response counts for.
+    ///
+    /// A voter matches if they have its key, or if they own one of its flats and `has_signer`
+    /// accepts them. Two voters match if a co-owner was added to one of the signer's two flats.
+    /// Without a roll, only the key is used, because anyone could enter a neighbour's flat and
+    /// name.
     pub fn find_signers(
         &self,
         key: &str,

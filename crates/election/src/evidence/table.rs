@@ -1,5 +1,5 @@
-//! The table that is handed in, and the file whose digest is published. Verifiers compare the
-//! file with the lines, so its format must not change.
+//! Writes the table of responses for submission, as a CSV file whose digest is published. Verifiers
+//! compare it with the responses, so its format must not change.
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -13,7 +13,7 @@ use crate::weight::SquareMetres;
 
 pub(super) const SALT_LABEL: &str = "随机数（使别人不能从校验码猜出内容）";
 
-/// A voter whose line counts.
+/// A voter with a counted response.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct TableRow {
     pub units: Vec<UnitAddress>,
@@ -29,7 +29,7 @@ pub struct TableRow {
 }
 
 impl TableRow {
-    /// `手机`, or with marks `手机（号码改过）`.
+    /// Describes the submission method and any marks, such as `手机` or `手机（号码改过）`.
     pub fn describe_way(&self) -> String {
         let marks: Vec<&str> = self.marks.iter().copied().map(LineMark::name).collect();
         if marks.is_empty() {
@@ -40,7 +40,7 @@ impl TableRow {
     }
 }
 
-/// `3栋1单元101`.
+/// Formats an address, such as `3栋1单元101`.
 pub fn label_unit(unit: &UnitAddress) -> String {
     format!(
         "{}{}",
@@ -49,8 +49,8 @@ pub fn label_unit(unit: &UnitAddress) -> String {
     )
 }
 
-/// Writes the table as CSV that Excel opens. Each row comes with its local date. Without `salt`,
-/// the neighbours of a small stair could try all answers against the published digest.
+/// Writes the table as CSV for Excel. Each row comes with its local date. Without `salt`,
+/// neighbours in a small stairwell could brute-force the answers from the published digest.
 pub fn write_csv(
     title: &str,
     questions: &[Question],

@@ -7,9 +7,9 @@
 //! CsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=
 //! ```
 //!
-//! The log's key and, by cosignature/v1, its cosigners' sign this text as a [`Note`]. Stricter than
-//! the specification: no extension lines (nobody can audit them), and the log's key must bear the
-//! name of the origin.
+//! The log signs this text as a [`Note`], and cosigners add cosignature/v1 signatures. We are
+//! stricter than the specification in two ways: extension lines are rejected because they cannot be
+//! audited, and the name of the log's key must equal the origin.
 
 use std::fmt;
 
@@ -24,7 +24,7 @@ use crate::count::Count;
 /// The head of a log: its size and root. [`fmt::Display`] writes the three lines.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Checkpoint {
-    /// Which log: `<host>/<uuid>`.
+    /// The log's name, `<host>/<uuid>`.
     pub origin: String,
     /// Number of leaves.
     pub size: u64,
@@ -35,29 +35,29 @@ pub struct Checkpoint {
 /// Why a checkpoint is refused, or proves that a log was changed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CheckpointFault {
-    /// Not a note, or not signed as it must be.
+    /// The note is malformed or its signature is invalid.
     #[error("{0}")]
     Note(#[from] NoteFault),
     /// The text is not three lines: origin, size, root.
     #[error("not the three lines of a checkpoint: origin, size, root")]
     Form,
-    /// Of another log.
+    /// The checkpoint belongs to another log.
     #[error("of the log {0}")]
     Origin(String),
     /// The log is shorter than when the checkpoint was signed: entries were removed, or this is an
     /// earlier copy.
     #[error("the checkpoint counts {size} entries, the log has only {length}")]
     Shortened {
-        /// Entries by the checkpoint.
+        /// The number of entries that the checkpoint covers.
         size: u64,
         /// Entries in the log.
         length: u64,
     },
-    /// The log has other entries than when the checkpoint was signed. If the log's key signed both
-    /// heads, they prove it.
+    /// The log's entries have changed since the checkpoint was signed. If the log's key signed both
+    /// versions, the two checkpoints prove the fork.
     #[error("the first {size} entries of the log are not those that the checkpoint was signed for")]
     Forked {
-        /// Entries by the checkpoint.
+        /// The number of entries that the checkpoint covers.
         size: u64,
     },
 }
@@ -77,6 +77,7 @@ impl Checkpoint {
         else {
             return Err(CheckpointFault::Form);
         };
+
         // Plain decimal without leading zeros, below 2^63.
         let Count(size) = size.parse().map_err(|_| CheckpointFault::Form)?;
         let root = STANDARD.decode(root).ok().and_then(|bytes| bytes.try_into().ok()).map(Digest);
@@ -86,11 +87,12 @@ impl Checkpoint {
         }
     }
 
-    /// The checkpoint signed by the log, to be published and cosigned.
+    /// Signs the checkpoint with the log's key, so that it can be published and cosigned.
     pub fn sign(&self, log: &NoteSigner) -> Result<Note, CheckpointFault> {
         if log.key().name() != self.origin {
             return Err(CheckpointFault::Origin(self.origin.clone()));
         }
+
         let mut note = Note::new(self.to_string())?;
         note.sign(log, 0);
         Ok(note)
@@ -110,8 +112,8 @@ impl Checkpoint {
         Ok((checkpoint, note.verify(cosigners)?))
     }
 
-    /// Checks that a log with these leaf hashes once had this head. Otherwise it was shortened or
-    /// changed since.
+    /// Checks that the checkpoint matches a prefix of these leaf hashes. If it does not, the log
+    /// has been truncated or altered.
     pub fn agrees_with(&self, leaf_hashes: &[Digest]) -> Result<(), CheckpointFault> {
         let known = usize::try_from(self.size).ok().and_then(|size| leaf_hashes.get(..size));
         match known {

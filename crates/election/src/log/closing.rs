@@ -7,9 +7,10 @@
 //! `{"signatures":[{"challenge","owner","response"}],"statement":C}`, signatures by ascending
 //! owner.
 //!
-//! Why: decrypting a second tally that differs in one ballot or one weight would reveal that ballot
-//! by subtraction. No trustee decrypts before enough have signed the same statement C. More than
-//! half of each joint key must sign, so a second C needs a member who signs twice.
+//! Decrypting a second tally that differs by one ballot or weight would reveal that ballot by
+//! subtraction. So no trustee decrypts until a quorum has signed the same statement C. A quorum is
+//! more than half of a joint key's members, so a second statement would require someone to sign
+//! twice.
 
 use std::fmt;
 use std::str::FromStr;
@@ -32,15 +33,15 @@ const TAG: &str = "yepiao/close/v1";
 /// Statement C. [`fmt::Display`] and [`FromStr`] use its canonical form.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Statement {
-    /// φ of the election.
+    /// The election fingerprint φ.
     pub phi: String,
-    /// Leaves up to the paper sheet, that one included.
+    /// The number of leaves up to and including the paper tally sheet.
     pub size: u64,
-    /// Root of the tree over them.
+    /// The Merkle root of those leaves.
     pub root: Digest,
-    /// hP: SHA-256 of the event EncryptedTally in the archive by people.
+    /// hP, the SHA-256 of the `EncryptedTally` event in the people archive.
     pub people: Digest,
-    /// hA: the same in the archive by area.
+    /// hA, the SHA-256 of the `EncryptedTally` event in the area archive.
     pub area: Digest,
 }
 
@@ -68,8 +69,8 @@ impl FromStr for Statement {
 }
 
 impl Statement {
-    /// The statement for a log that ends with `sheet` and for the events EncryptedTally of the two
-    /// archives, people first.
+    /// Builds the statement for a log that ends with `sheet`, given the digests of both archives'
+    /// `EncryptedTally` events.
     pub fn new(phi: &str, sheet: &LoggedSheet, [people, area]: [Digest; 2]) -> Self {
         Self { phi: phi.to_owned(), size: sheet.size, root: sheet.root, people, area }
     }
@@ -94,7 +95,7 @@ impl Statement {
         ClosingSignature { challenge, owner, response }
     }
 
-    /// Checks that `signature` was made by the trustee whose number it has.
+    /// Checks that `signature` was made by the trustee that it names.
     pub fn verify(
         &self,
         trustees: &Trustees,
@@ -118,11 +119,11 @@ impl Statement {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClosingSignature {
-    /// c.
+    /// The challenge c.
     pub challenge: Scalar,
     /// The trustee: 1-based position in the list of all verification keys.
     pub owner: u32,
-    /// t.
+    /// The response t.
     pub response: Scalar,
 }
 
@@ -130,9 +131,9 @@ pub struct ClosingSignature {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Closing {
-    /// By ascending owner, each once.
+    /// The signatures, sorted by trustee number, with no duplicates.
     pub signatures: Vec<ClosingSignature>,
-    /// C.
+    /// The closing statement C.
     pub statement: String,
 }
 
@@ -145,19 +146,19 @@ pub enum ClosingFault {
     /// The statement is malformed.
     #[error("the statement is not of the form {TAG}|φ|size|root|people|area")]
     Statement,
-    /// A statement about other tallies or another log.
+    /// The statement refers to different tallies or a different log.
     #[error("the trustees signed another statement")]
     OtherStatement,
     /// The signatures are not in strictly ascending order of owner.
     #[error("the signatures are not by ascending owner, each once")]
     Order,
-    /// There is no trustee with this number, or not with a proper key.
+    /// The trustee does not exist or has no valid key.
     #[error("there is no trustee {owner}")]
     NoSuchTrustee {
         /// The number.
         owner: usize,
     },
-    /// A signature does not hold.
+    /// A signature is invalid.
     #[error("trustee {owner}: the signature of the statement is false")]
     Signature {
         /// The trustee's number.
@@ -179,8 +180,8 @@ pub enum ClosingFault {
         /// The threshold.
         needed: usize,
     },
-    /// Half of a joint key's members or fewer can decrypt, so that two statements could be signed
-    /// without anybody signing twice.
+    /// A joint key's threshold is not a majority, so two separate groups could sign different
+    /// statements.
     #[error("joint key {item}: the threshold must be more than half of its members")]
     Threshold {
         /// The item's position in the list of trustees, from 1.
@@ -189,7 +190,7 @@ pub enum ClosingFault {
 }
 
 impl Closing {
-    /// The signatures put in order.
+    /// Combines a statement with its signatures, sorted by trustee number.
     pub fn new(statement: &Statement, mut signatures: Vec<ClosingSignature>) -> Self {
         signatures.sort_by_key(|signature| signature.owner);
         Self { signatures, statement: statement.to_string() }
@@ -205,9 +206,10 @@ impl Closing {
         to_jcs(self)
     }
 
-    /// Checks that these trustees may decrypt the tallies in `expected`, which the verifier
-    /// computed: all signatures are valid, every Single trustee signed, and of each joint key
-    /// `threshold` members, which are more than half. Returns every fault.
+    /// Checks that the trustees may decrypt the tallies in `expected`, and returns every fault.
+    ///
+    /// The verifier computes `expected` itself. All signatures must be valid, every Single trustee
+    /// must have signed, and each joint key must reach its threshold, which must be a majority.
     pub fn faults(&self, trustees: &Trustees, expected: &Statement) -> Vec<ClosingFault> {
         match self.statement.parse::<Statement>() {
             Err(fault) => return vec![fault],

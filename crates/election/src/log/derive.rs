@@ -1,9 +1,8 @@
-//! Makes both archives from opening, log and ballots. Everybody who does it gets the same bytes
-//! (protocol.md Part I, 5).
+//! Derives both archives deterministically from the opening, the log and the ballots (protocol.md
+//! Part I, 5).
 //!
-//! Why the archives are made after the close and not while people vote: a ballot can be voided
-//! until then, and an archive has no way to remove one. Only ballots that count are written, in the
-//! order of the log.
+//! The archives are written only after voting closes, because a ballot can be voided until then and
+//! cannot be removed from an archive. They contain only the ballots that count, in log order.
 
 use std::io::Write;
 
@@ -35,25 +34,25 @@ pub enum DeriveFault {
     /// An electronic or paper ballot has an unlisted credential.
     #[error("entry {index}: the credential is not listed")]
     NotListed {
-        /// The leaf.
+        /// The leaf index.
         index: u64,
     },
-    /// The ballot of a leaf is not there.
+    /// A logged ballot is missing.
     #[error("entry {index}: its ballot is missing")]
     Missing {
-        /// The leaf.
+        /// The leaf index.
         index: u64,
     },
-    /// The bytes given for a leaf are of another ballot.
+    /// The supplied ballot does not match its leaf.
     #[error("entry {index}: the ballot is not the one that was logged")]
     OtherBallot {
-        /// The leaf.
+        /// The leaf index.
         index: u64,
     },
     /// The logged ballot is invalid.
     #[error("entry {index}: {fault}")]
     Ballot {
-        /// The leaf.
+        /// The leaf index.
         index: u64,
         /// The fault.
         fault: BallotFault,

@@ -9,27 +9,28 @@ use super::replay::LogFault;
 use super::stage::Stage;
 use crate::archive::Timestamp;
 
-/// Whether a ballot counts in the end, and otherwise the leaf that decided it.
+/// A ballot's final status. If it does not count, this holds the index of the leaf that excluded
+/// it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Fate {
     /// It counts.
     Counts,
-    /// It was taken out, by this `void`.
+    /// The ballot was voided by the leaf at this index.
     Void(u64),
-    /// The same voter voted again, by this `ballot`.
+    /// The voter cast a later ballot, logged at this index.
     Replaced(u64),
-    /// The same voter voted on paper, by this `paper`.
+    /// The voter also cast a paper ballot, logged at this index.
     Paper(u64),
 }
 
 /// A ballot in the log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LoggedBallot {
-    /// Its leaf.
+    /// The leaf index.
     pub index: u64,
     /// The leaf's time, Unix milliseconds UTC.
     pub time: u64,
-    /// Whose.
+    /// The voter's public credential.
     pub credential: Encoding,
     /// SHA-256 of its bytes.
     pub sha256: Digest,
@@ -37,52 +38,52 @@ pub struct LoggedBallot {
     pub fate: Fate,
 }
 
-/// A voter's paper in the log.
+/// A paper ballot in the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LoggedPaper {
-    /// Its leaf.
+    /// The leaf index.
     pub index: u64,
     /// The leaf's time, Unix milliseconds UTC.
     pub time: u64,
-    /// Whose.
+    /// The voter's public credential.
     pub credential: Encoding,
 }
 
-/// A decision by which a ballot was taken out.
+/// A decision to void a ballot.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LoggedVoid {
-    /// Its leaf.
+    /// The leaf index.
     pub index: u64,
     /// The leaf's time, Unix milliseconds UTC.
     pub time: u64,
-    /// The leaf of the ballot.
+    /// The leaf index of the voided ballot.
     pub ballot: u64,
-    /// Why.
+    /// The reason for voiding the ballot.
     pub reason: String,
     /// Who decided it.
     pub authority: String,
 }
 
-/// The decision by which a poll was cancelled.
+/// A decision to cancel a poll.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cancellation {
-    /// Its leaf.
+    /// The leaf index.
     pub index: u64,
     /// The leaf's time, Unix milliseconds UTC.
     pub time: u64,
-    /// Why.
+    /// The reason for the cancellation.
     pub reason: String,
 }
 
-/// The sheet of the paper ballots, and the tree that ends with it. The closing statement names
+/// The paper tally sheet, and the tree that ends with its leaf. The closing statement commits to
 /// both.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LoggedSheet {
     /// SHA-256 of `paper.json`.
     pub sha256: Digest,
-    /// Leaves up to this one, included.
+    /// The number of leaves up to and including the sheet's.
     pub size: u64,
-    /// Root of the tree over them.
+    /// The Merkle root of those leaves.
     pub root: Digest,
 }
 
@@ -95,30 +96,30 @@ pub struct History {
     pub opening: Option<(Digest, String)>,
     /// Time of `open`, Unix milliseconds UTC.
     pub opened: Option<u64>,
-    /// The end of the voting after an extension, Unix milliseconds UTC.
+    /// The extended voting deadline, if any, in Unix milliseconds.
     pub extended: Option<u64>,
     /// All ballots in the order of the log.
     pub ballots: Vec<LoggedBallot>,
-    /// All paper in the order of the log.
+    /// All paper ballots, in log order.
     pub papers: Vec<LoggedPaper>,
-    /// All decisions by which a ballot was taken out, in the order of the log.
+    /// All decisions to void a ballot, in log order.
     pub voids: Vec<LoggedVoid>,
     /// Time of `close`, Unix milliseconds UTC.
     pub closed: Option<u64>,
-    /// The sheet.
+    /// The paper tally sheet.
     pub sheet: Option<LoggedSheet>,
-    /// The states that the poll came to, with their leaves.
+    /// The poll's state changes, each with its leaf index.
     pub states: Vec<(u64, State)>,
-    /// The poll was cancelled.
+    /// The cancellation, if there was one.
     pub cancelled: Option<Cancellation>,
-    /// How far the log has got; `None` if no log was read.
+    /// The state after the last leaf, or `None` if no log was read.
     pub stage: Option<Stage>,
     /// All faults, by index.
     pub faults: Vec<LogFault>,
 }
 
 impl LoggedBallot {
-    /// Whether it counts: not void, not replaced, not removed by paper.
+    /// Whether the ballot counts, meaning that it was not voided, replaced or superseded by paper.
     pub fn counts(&self) -> bool {
         self.fate == Fate::Counts
     }
@@ -130,7 +131,7 @@ impl History {
         self.ballots.iter().filter(|ballot| ballot.counts())
     }
 
-    /// The ballot of a leaf.
+    /// Finds the ballot with this leaf index.
     pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
         self.ballots
             .binary_search_by_key(&index, |ballot| ballot.index)
@@ -138,9 +139,8 @@ impl History {
             .and_then(|at| self.ballots.get(at))
     }
 
-    /// The time that both archives carry, in whole seconds: that of `close`, or where the poll was
-    /// cancelled before it, that of the cancellation. `None` while people vote, or beyond the
-    /// year 2242.
+    /// The timestamp of both archives, in whole seconds. This is the time of `close`, or of the
+    /// cancellation if the poll never closed. Returns `None` during voting or after the year 2242.
     pub fn timestamp(&self) -> Option<Timestamp> {
         let cancelled = self.cancelled.as_ref().map(|cancelled| cancelled.time);
         Timestamp::new(self.closed.or(cancelled)? / 1000)

@@ -18,7 +18,7 @@ use crate::json::JsonFault;
 /// One leaf.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Leaf {
-    /// Its place in the log, from 0.
+    /// The zero-based position in the log.
     pub index: u64,
     /// 16 random bytes.
     pub nonce: Nonce,
@@ -37,7 +37,7 @@ pub enum Entry {
     Open {
         /// SHA-256 of `opening.json`.
         opening: Digest,
-        /// φ of the election.
+        /// The election fingerprint φ.
         phi: String,
     },
     /// A ballot was accepted.
@@ -54,7 +54,8 @@ pub enum Entry {
     },
     /// A ballot was voided.
     Void {
-        /// The leaf of the ballot. Written `ballot`, because `index` is the place of this leaf.
+        /// The leaf index of the voided ballot. Its JSON name is `ballot`, because `index` is
+        /// already taken.
         #[serde(rename = "ballot")]
         voided: u64,
         /// Why the ballot was voided.
@@ -94,7 +95,7 @@ pub enum Entry {
     },
 }
 
-/// The states that a poll can come to once it is open.
+/// The states that a poll can enter after it opens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum State {
@@ -104,9 +105,9 @@ pub enum State {
     Counted,
     /// 结果公示: the result is published, objections are possible.
     Published,
-    /// 生效: the result stands.
+    /// 生效: the result has taken effect.
     Final,
-    /// 备案: the authority has the record.
+    /// 备案: the record has been filed with the authorities.
     Filed,
     /// 取消: the poll ends without a result.
     Cancelled,
@@ -158,7 +159,7 @@ impl<'de> Deserialize<'de> for Nonce {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = std::borrow::Cow::<'de, str>::deserialize(deserializer)?;
         let mut bytes = [0; 16];
-        // Upper case is refused with everything else that is not canonical.
+        // Upper-case digits are rejected later, by the canonical JSON check.
         hex::decode_to_slice(text.as_bytes(), &mut bytes)
             .map_err(|_| de::Error::custom("not 32 hexadecimal digits"))?;
         Ok(Self(bytes))

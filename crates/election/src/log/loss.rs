@@ -1,10 +1,9 @@
-//! What a log lost (protocol.md Part I, 6): the service was restored from a backup that lacks the
-//! newest entries, and nobody has them any more.
+//! Declares log entries that were permanently lost when the service was restored from an older
+//! backup (protocol.md Part I, 6).
 //!
-//! The service had signed a longer tree. So that its signature is no contradiction that somebody
-//! has to discover, the log says so itself: with a `notice` whose digest is that of the signed tree
-//! and of the number of entries kept of it. The file `losses.json` of the record says in plain
-//! figures what the digest stands for.
+//! The service has already signed a larger tree, which would look like tampering if left
+//! unexplained. So it logs a `notice` whose digest covers that tree and the number of surviving
+//! entries. The record's `losses.json` lists the values behind the digest.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -15,12 +14,12 @@ use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
 use crate::weight::Weight;
 
-/// What the receipts of lost ballots in a record prove.
+/// A summary of the record's receipts for lost ballots.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct LostVotes {
     /// Number of receipts.
     pub receipts: usize,
-    /// Their voters of whom no ballot and no paper counts.
+    /// The weight of the affected voters who have no counted electronic or paper ballot.
     pub uncounted: Weight,
 }
 
@@ -28,37 +27,36 @@ pub struct LostVotes {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Loss {
-    /// The `notice` that says so, from 0.
+    /// The leaf index of the `notice` that declares the loss.
     pub index: u64,
-    /// The log has the first `kept` entries of the signed tree.
+    /// The number of entries that survived from the signed tree.
     pub kept: u64,
     /// Root of the signed tree.
     pub root: Digest,
-    /// Number of its entries.
+    /// The number of entries in the signed tree.
     pub size: u64,
 }
 
 impl Loss {
-    /// The digest that the `notice` has.
+    /// The digest logged in the `notice`.
     pub fn digest(&self) -> Digest {
         let Self { index: _, kept, root, size } = self;
         Digest::of(format!("yepiao/loss/v1|{kept}|{size}|{root}").as_bytes())
     }
 
-    /// Whether this explains that the log does not have the entry of a receipt.
+    /// Whether this loss explains why a receipt's entry is missing from the log.
     pub fn explains_receipt(&self, receipt: &Receipt) -> bool {
         (self.kept..self.size).contains(&receipt.leaf.index)
     }
 
-    /// Whether this explains that the log is another one than when a checkpoint was signed. Of a
-    /// smaller one than that of the notice only the size can be compared.
+    /// Whether this loss explains why a checkpoint does not match the log. If the checkpoint is
+    /// smaller than the lost tree, only its size can be checked.
     pub fn explains_checkpoint(&self, checkpoint: &Checkpoint) -> bool {
         let within = self.kept < checkpoint.size && checkpoint.size < self.size;
         within || (checkpoint.size, checkpoint.root) == (self.size, self.root)
     }
 
-    /// Whether the figures are possible: something is lost, and what was kept stands before the
-    /// notice.
+    /// Whether at least one entry was lost, and the notice comes after all surviving entries.
     pub const fn is_possible(&self) -> bool {
         self.kept < self.size && self.kept <= self.index
     }
@@ -90,7 +88,8 @@ mod tests {
             Digest::of(format!("yepiao/loss/v1|10|15|{}", loss.root).as_bytes())
         );
         assert!(loss.is_possible());
-        // The same for both languages.
+
+        // The Rust and TypeScript tests share this vector.
         let vector: serde_json::Value =
             serde_json::from_str(include_str!("../../../../tests/vectors/losses-v1.json")).unwrap();
         let bytes = |name: &str| vector[name].as_str().unwrap().as_bytes().to_vec();
@@ -103,6 +102,7 @@ mod tests {
         assert!(
             !Loss { size: 10, ..loss }.is_possible() && !Loss { kept: 13, ..loss }.is_possible()
         );
+
         let explains =
             |size, root| loss.explains_checkpoint(&Checkpoint { origin: "o".into(), size, root });
         let other = Digest::of(b"another");

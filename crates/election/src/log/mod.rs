@@ -1,16 +1,14 @@
 //! The log: an append-only list of everything that happens after the opening of a poll, in one
 //! Merkle tree.
 //!
-//! Why a log beside the archives: an archive alone cannot show that a ballot was left out. Every
-//! accepted ballot gets its index in the log before the voter is told so ([`receipt`]), the tree's
-//! head is published and cosigned while people vote ([`checkpoint`]), and after the close the
-//! record holds the whole log, from which both archives follow byte by byte ([`mod@derive`]). The
-//! poll begins with a statement of who may vote with what weight and under which keys
-//! ([`opening`]). It is decrypted only after the trustees have signed which tallies they decrypt
-//! ([`closing`]).
+//! An archive alone cannot show that a ballot was left out, which is why the log exists. Every
+//! accepted ballot is logged before the voter gets a [`receipt`]. A [`checkpoint`] is published and
+//! cosigned during voting. After the close, the record contains the whole log, from which anyone
+//! can [`mod@derive`] both archives byte for byte. The [`opening`] fixes the voters, weights and
+//! keys, and nothing is decrypted until the trustees have signed the [`closing`] statement.
 //!
-//! Why the formats of C2SP: logs, witnesses and tools for them exist, and others watch them. The
-//! entries and their meaning are our own: [`leaf`], and [`replay`] under [`rules`].
+//! The log uses the C2SP formats so that existing witnesses and tools can monitor it. Only the
+//! entries ([`leaf`]) and their meaning ([`replay`], [`rules`]) are specific to Yepiao.
 
 pub mod checkpoint;
 pub mod closing;

@@ -26,12 +26,12 @@ pub const MAX_NOTE: usize = 1 << 20;
 /// The maximum number of signatures to parse. The specification requires support for at least 16.
 pub const MAX_SIGNATURES: usize = 100;
 
-/// The kind of a key: which text it signs.
+/// The key type, which determines what a signature covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum KeyKind {
-    /// The text.
+    /// Signs only the text.
     Note,
-    /// A time and the text: a cosigner's.
+    /// Signs a timestamp and the text. Cosigners use this type.
     Cosignature,
 }
 
@@ -50,10 +50,10 @@ pub enum NoteKeyFault {
     /// A name that is empty or has a space, a plus or a control character.
     #[error("the name of a key may not be empty or have spaces, control characters or `+`")]
     Name,
-    /// Not `<name>+<id>+<base64>`, or of a kind that is not known here.
+    /// The key is not in the form `<name>+<id>+<base64>`, or has an unknown type.
     #[error("not a key of the form <name>+<8 lower-case hexadecimal digits>+<base64>")]
     Form,
-    /// The id does not belong to name and key.
+    /// The key ID does not match the name and key.
     #[error("the id does not belong to this name and key")]
     Id,
     /// Not a public key.
@@ -71,7 +71,7 @@ pub struct NoteKey {
 }
 
 impl NoteKey {
-    /// Names a key.
+    /// Associates a key with a name.
     pub fn new(name: &str, kind: KeyKind, key: VerifyingKey) -> Result<Self, NoteKeyFault> {
         if !is_name(name) {
             return Err(NoteKeyFault::Name);
@@ -91,7 +91,7 @@ impl NoteKey {
         self.kind
     }
 
-    /// Whether `line` says it is by this key.
+    /// Whether `line` has this key's name and ID.
     fn is_named_by(&self, line: &SignatureLine) -> bool {
         self.name == line.name && self.id == line.id
     }
@@ -105,22 +105,22 @@ impl NoteKey {
                 let (time, signature) = bytes.split_first_chunk()?;
                 let time = u64::from_be_bytes(*time);
                 // "MUST NOT exceed 2^63 - 1".
-                let holds = i64::try_from(time).is_ok()
-                    && self.key.verify(cosigned(time, text).as_bytes(), signature);
-                holds.then_some(Some(time))
+                let is_valid = i64::try_from(time).is_ok()
+                    && self.key.verify(cosigned_text(time, text).as_bytes(), signature);
+                is_valid.then_some(Some(time))
             }
         }
     }
 }
 
-/// The specification's words: not empty, no Unicode spaces, no plus; control characters have no
-/// place in a note anyway.
+/// The specification requires a non-empty name without Unicode spaces or plus signs. Control
+/// characters are not allowed anywhere in a note.
 fn is_name(name: &str) -> bool {
     !name.is_empty() && !name.chars().any(|c| c.is_whitespace() || c == '+' || u32::from(c) < 0x20)
 }
 
 /// The text that a cosignature signs.
-fn cosigned(time: u64, text: &str) -> String {
+fn cosigned_text(time: u64, text: &str) -> String {
     format!("cosignature/v1\ntime {time}\n{text}")
 }
 
@@ -136,7 +136,7 @@ impl FromStr for NoteKey {
     type Err = NoteKeyFault;
 
     fn from_str(text: &str) -> Result<Self, NoteKeyFault> {
-        // base64 may have a plus itself, name and id cannot.
+        // Only the base64 part can contain a plus sign.
         let mut parts = text.splitn(3, '+');
         let (Some(name), Some(id), Some(key)) = (parts.next(), parts.next(), parts.next()) else {
             return Err(NoteKeyFault::Form);
@@ -163,7 +163,7 @@ pub struct NoteSigner {
 }
 
 impl NoteSigner {
-    /// Names a key.
+    /// Associates a key with a name.
     pub fn new(name: &str, kind: KeyKind, secret: SigningKey) -> Result<Self, NoteKeyFault> {
         let public = NoteKey::new(name, kind, secret.verifying_key())?;
         Ok(Self { secret, public })
@@ -180,7 +180,7 @@ impl NoteSigner {
         let bytes = match kind {
             KeyKind::Note => self.secret.sign(text.as_bytes()).to_vec(),
             KeyKind::Cosignature => {
-                [&time.to_be_bytes()[..], &self.secret.sign(cosigned(time, text).as_bytes())]
+                [&time.to_be_bytes()[..], &self.secret.sign(cosigned_text(time, text).as_bytes())]
                     .concat()
             }
         };
@@ -216,7 +216,7 @@ impl fmt::Display for SignatureLine {
     }
 }
 
-/// Why bytes are not a note, or not signed by the right key.
+/// Why a note could not be parsed or verified.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NoteFault {
     /// Longer than [`MAX_NOTE`].
@@ -225,25 +225,25 @@ pub enum NoteFault {
     /// Not UTF-8, or with control characters other than line feeds.
     #[error("not plain text")]
     NotText,
-    /// No text that ends in a line feed, an empty line and signature lines.
+    /// The note does not consist of text, a blank line and signature lines.
     #[error("not a text, an empty line and signature lines")]
     Form,
     /// A signature line is malformed.
     #[error("signature {number}: not of the form — <name> <base64>")]
     Signature {
-        /// Its place among the signature lines, from 1.
+        /// The signature's position, starting at 1.
         number: usize,
     },
     /// More than [`MAX_SIGNATURES`].
     #[error("more than {MAX_SIGNATURES} signatures")]
     TooMany,
-    /// A signature that names a known key is false.
+    /// A signature from a known key is invalid.
     #[error("the signature by {name} is false")]
     False {
         /// The key's name.
         name: String,
     },
-    /// The key that had to sign did not.
+    /// A required signature is missing.
     #[error("not signed by {name}")]
     Unsigned {
         /// The name of the key.
@@ -258,14 +258,14 @@ pub struct Note {
     signatures: Vec<SignatureLine>,
 }
 
-// Released under this name.
+// This alias keeps the previously released name working.
 #[doc(hidden)]
 pub use NoteSignature as Signed;
 
 /// A verified signature of a note by a known key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NoteSignature<'a> {
-    /// With which of the known keys.
+    /// The key that made the signature.
     pub key: &'a NoteKey,
     /// The time that the cosigner claims, in Unix seconds. `None` for a plain key.
     pub time: Option<u64>,
@@ -293,7 +293,7 @@ impl Note {
             .filter(|text| is_plain(text))
             .ok_or(NoteFault::NotText)?;
 
-        // The last empty line ends the text; the text may have others.
+        // Split at the last blank line, because the text itself may contain blank lines.
         let at = whole.rfind("\n\n").ok_or(NoteFault::Form)?;
         let (text, rest) = whole.split_at_checked(at.saturating_add(1)).ok_or(NoteFault::Form)?;
         let lines = rest
@@ -316,7 +316,7 @@ impl Note {
     /// is safe because the signature must still match the original text.
     #[doc(hidden)]
     pub fn parse_copy(copy: &str) -> Result<Self, NoteFault> {
-        let is_padding = |sign: char| sign.is_whitespace() || is_hidden(sign);
+        let is_padding = |character: char| character.is_whitespace() || is_hidden(character);
         let lines = copy
             .split(['\n', '\r'])
             .map(|line| line.trim_matches(is_padding))
@@ -353,9 +353,10 @@ impl Note {
         self.signatures.push(signer.sign(&self.text, time));
     }
 
-    /// Verifies the signatures by known keys and returns each of these keys once, in the order of
-    /// the lines. Signatures by unknown keys are ignored, also under a known name or id (but not
-    /// both). One false signature that names a known key makes the whole note invalid.
+    /// Verifies the signatures from known keys and returns one per key, in order.
+    ///
+    /// A signature is ignored unless both its name and its ID match a known key. One invalid
+    /// signature from a known key invalidates the whole note.
     pub fn verify<'a>(&self, known: &'a [NoteKey]) -> Result<Vec<NoteSignature<'a>>, NoteFault> {
         let mut found: Vec<NoteSignature<'a>> = Vec::new();
         for line in &self.signatures {
@@ -370,7 +371,7 @@ impl Note {
         Ok(found)
     }
 
-    /// Like [`Self::verify`], and demands that `key` signed.
+    /// Like [`Self::verify`], but requires a signature from `key`.
     pub fn verify_by<'a>(&self, key: &'a NoteKey) -> Result<NoteSignature<'a>, NoteFault> {
         let signed = self.verify(std::slice::from_ref(key))?;
         signed.first().copied().ok_or_else(|| NoteFault::Unsigned { name: key.name.clone() })

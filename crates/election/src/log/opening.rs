@@ -1,13 +1,13 @@
 //! The opening statement: everything that is fixed before the voting begins (protocol.md Part I,
 //! 4).
 //!
-//! `opening.json` is canonical JSON (RFC 8785). The election names its digest as
-//! `credential_authority`, so φ, every ballot and every decryption commit to it. Why: φ alone
-//! covers questions and key, but not who may vote or with what weight. Anyone who could change a
-//! weight after a vote could compute that vote from the difference of two totals.
+//! `opening.json` is canonical JSON (RFC 8785). The election includes its digest as
+//! `credential_authority`, so φ, every ballot and every decryption commit to it. Otherwise, φ would
+//! cover the questions and the key, but not the voters or their weights. Anyone who could change a
+//! weight after voting could work out that voter's choice from the difference between two totals.
 //!
-//! The service's keys are certified here and nowhere else; the address that served them proves
-//! nothing.
+//! The opening is the only place where the service's keys are certified. The URL that they were
+//! downloaded from proves nothing.
 
 use std::collections::HashSet;
 
@@ -31,7 +31,7 @@ use crate::time::DAY_MS;
 pub struct Opening {
     /// The poll's uuid, as in the election.
     pub uuid: String,
-    /// Name of the log: `<host>/<uuid>`, the host in lower case, with a port if it needs one.
+    /// The log's name, `<host>/<uuid>`. The host is in lower case and may include a port.
     pub origin: String,
     /// The two lists of credentials.
     pub credentials: Credentials,
@@ -50,19 +50,19 @@ pub struct Opening {
     pub keys: Keys,
     /// The cosigners who watch the log and sign its checkpoints (cosignature/v1). May be empty.
     pub cosigners: Vec<Cosigner>,
-    /// When the voting ends.
+    /// The voting deadline.
     pub closing: Schedule,
 }
 
-/// The two lists of credentials and who made them.
+/// The digests of the two credential lists, and who generated the credentials.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Credentials {
-    /// Digest of the list with weight 1.
+    /// The digest of the credential list in which every weight is 1.
     pub people: Digest,
     /// Digest of the list with areas in 0.01 m².
     pub area: Digest,
-    /// Who made them, and therefore could vote for owners who do not.
+    /// The party that generated the credentials, and could therefore vote in place of non-voters.
     pub made_by: Maker,
 }
 
@@ -72,7 +72,7 @@ pub struct Credentials {
 pub enum Maker {
     /// A machine outside the service.
     Authority,
-    /// The service itself: demo, or accepted by the owners.
+    /// The service itself, either in a demo or with the owners' agreement.
     Service,
 }
 
@@ -86,7 +86,7 @@ pub struct Keys {
     pub receipt: VerifyingKey,
     /// Signs the certificate of the result.
     pub certificate: VerifyingKey,
-    /// Signs the sheet of the paper ballots.
+    /// Signs the paper tally sheet.
     pub paper: VerifyingKey,
 }
 
@@ -100,9 +100,10 @@ pub struct Cosigner {
     pub key: VerifyingKey,
 }
 
-/// The parts of a record that the opening is checked against. Election, trustees and lists were
-/// parsed without faults before; that check covers that their points are of prime order and not the
-/// identity, and that credentials are distinct.
+/// The parts of a record that the opening is checked against.
+///
+/// The election, trustees and lists must already have been parsed successfully. Parsing checks that
+/// their points have prime order and are not the identity, and that credentials are distinct.
 pub struct Materials<'a> {
     /// The election.
     pub election: &'a Election,
@@ -114,18 +115,18 @@ pub struct Materials<'a> {
     pub package: Digest,
     /// Digest of the masked roll.
     pub masked_roll: Digest,
-    /// The voters' areas in 0.01 m² by the masked roll, in any order.
+    /// The voters' areas from the masked roll, in 0.01 m² and in any order.
     pub areas: &'a [u64],
-    /// The list of weights 1 and its digest.
+    /// The credential list in which every weight is 1, and its digest.
     pub people: (&'a CredentialList, Digest),
     /// The list of areas and its digest.
     pub area: (&'a CredentialList, Digest),
 }
 
-/// A part of the record whose digest the opening has.
+/// A part of the record that the opening commits to by digest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Named {
-    /// The list of weights 1.
+    /// The credential list in which every weight is 1.
     People,
     /// The list of areas.
     Area,
@@ -145,7 +146,7 @@ pub enum OpeningFault {
     /// Not the canonical JSON of an opening.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// The election names another opening, or none.
+    /// The election does not refer to this opening.
     #[error("the election does not name this opening as its credential_authority")]
     NotBound,
     /// The election has another uuid.
@@ -154,7 +155,7 @@ pub enum OpeningFault {
     /// The origin is not `<host>/<uuid>`.
     #[error("origin: not <host>/<uuid>")]
     Origin,
-    /// Two of the service's keys, or a cosigner's and another, are the same.
+    /// The same key appears twice among the service's and the cosigners' keys.
     #[error("keys: the same key for two purposes")]
     SameKey,
     /// A cosigner's name is not valid, is repeated, or is the log's.
@@ -166,21 +167,21 @@ pub enum OpeningFault {
     /// The extension does not end after the closing.
     #[error("closing: the extension does not end after the closing")]
     Schedule,
-    /// A later end than the rule set allows.
+    /// The extension is longer than the rule set allows.
     #[error("closing: extended longer than the rule set allows")]
     Extension,
     /// A part of the record does not match its digest in the opening.
     #[error("{0:?}: not the one whose digest the opening has")]
     Digest(Named),
-    /// A list is not sorted by the points' texts. Another order could tell which voter is which.
+    /// A list is not sorted by encoded point. Any other order could link credentials to voters.
     #[error("{list:?}[{index}]: not after the entry before, by the points' texts")]
     NotSorted {
-        /// Which list.
+        /// The unsorted list.
         list: Named,
-        /// Position of the second, from 0.
+        /// The zero-based index of the first entry that is out of order.
         index: usize,
     },
-    /// A weight in the list by people is not 1.
+    /// A weight in the head count list is not 1.
     #[error("People[{index}]: the weight is not 1")]
     NotOne {
         /// Position in the list, from 0.
@@ -189,7 +190,7 @@ pub enum OpeningFault {
     /// The two lists have different points.
     #[error("the two lists have not the same credentials")]
     OtherPoints,
-    /// There are not as many credentials as voters in the masked roll.
+    /// The number of credentials differs from the number of voters on the masked roll.
     #[error("{credentials} credentials for {voters} voters of the roll")]
     Voters {
         /// Length of the lists.
@@ -241,9 +242,8 @@ impl Opening {
             .collect()
     }
 
-    /// Checks that the rule set allows the extension that the opening provides for; `election`:
-    /// whether a committee is elected. A day is 24 hours, because the rule set's zone has a fixed
-    /// offset.
+    /// Checks that the rule set allows the opening's extension. `election` is true if the poll
+    /// elects a committee. A day is always 24 hours, because the rule set uses a fixed UTC offset.
     pub fn check_extension(&self, rule: Extension, election: bool) -> Result<(), OpeningFault> {
         let Some(until) = self.closing.extend_until else { return Ok(()) };
         let longest = rule.days(election).map(|days| {
@@ -325,7 +325,7 @@ impl Opening {
     }
 }
 
-/// Faults of the two lists of credentials, the first of each kind.
+/// Checks both credential lists and returns the first fault of each kind.
 fn list_faults(materials: &Materials<'_>) -> Vec<OpeningFault> {
     let mut faults = Vec::new();
     let points = |list: &CredentialList| {

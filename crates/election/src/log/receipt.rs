@@ -11,11 +11,10 @@
 //! <the leaf's JSON>
 //! ```
 //!
-//! as a [`Note`] signed with the receipt key of the opening, whose name is the origin. The service
-//! promises that every checkpoint of more than `index` entries has this leaf at this index. A
-//! receipt shows that a ballot was accepted, never its choices. Index, hash, tracker and time
-//! repeat the leaf for people and for programs that do not read JSON; a receipt in which they
-//! differ from the leaf is refused.
+//! This text is a [`Note`] signed with the opening's receipt key, whose name is the origin. The
+//! service promises that every checkpoint with more than `index` entries has this leaf at this
+//! index. A receipt shows that a ballot was accepted, but not its choices. The index, hash, tracker
+//! and time are repeated outside the JSON for readability, and must match the leaf.
 
 use yepiao_crypto::hash::Digest;
 
@@ -30,9 +29,9 @@ const FIRST_LINE: &str = "yepiao/receipt/v1";
 /// A receipt: the promise that a log contains a leaf.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Receipt {
-    /// Which log: `<host>/<uuid>`.
+    /// The log's name, `<host>/<uuid>`.
     pub origin: String,
-    /// φ of the election.
+    /// The election fingerprint φ.
     pub phi: String,
     /// The leaf of the ballot.
     pub leaf: Leaf,
@@ -44,7 +43,7 @@ pub enum ReceiptFault {
     /// The note is malformed or its signature is invalid.
     #[error("{0}")]
     Note(#[from] NoteFault),
-    /// Not the eight lines of a receipt.
+    /// The text does not have the eight-line receipt format.
     #[error("not the eight lines of a receipt")]
     Form,
     /// The last line is not a leaf.
@@ -53,7 +52,7 @@ pub enum ReceiptFault {
     /// The leaf is not a ballot entry.
     #[error("the entry is not of a ballot")]
     NotABallot,
-    /// Index, hash, tracker or time are not those of the leaf.
+    /// The index, hash, tracker or time does not match the leaf.
     #[error("line {line} is not what the entry says")]
     Differs {
         /// The line, from 1.
@@ -65,25 +64,25 @@ pub enum ReceiptFault {
     /// The checkpoint is older than the leaf.
     #[error("the checkpoint counts {size} entries only; this one has index {index}")]
     TooEarly {
-        /// The leaf's place.
+        /// The leaf index.
         index: u64,
         /// The number of entries that the checkpoint covers.
         size: u64,
     },
-    /// The proof of inclusion does not hold.
+    /// The inclusion proof is invalid.
     #[error("{0}")]
     Proof(#[from] ProofFault),
     /// The log has a different leaf at this index, or none. The service signed both the receipt and
     /// the log, so this proves that it broke its promise.
     #[error("the log does not have this entry at index {index}")]
     Broken {
-        /// The leaf's place.
+        /// The leaf index.
         index: u64,
     },
 }
 
 impl Receipt {
-    /// The eight lines.
+    /// Formats the text to be signed.
     fn text(&self) -> Result<String, ReceiptFault> {
         let Entry::Ballot { sha256, .. } = &self.leaf.entry else {
             return Err(ReceiptFault::NotABallot);
@@ -107,8 +106,8 @@ impl Receipt {
         Ok(note)
     }
 
-    /// Reads a receipt and checks that `key` signed it, for the log that the key is named after and
-    /// the election φ.
+    /// Parses a receipt and checks that `key` signed it. Its origin must match the key's name, and
+    /// its election fingerprint must match `phi`.
     pub fn open(note: &Note, key: &NoteKey, phi: &str) -> Result<Self, ReceiptFault> {
         note.verify_by(key)?;
 
@@ -132,8 +131,7 @@ impl Receipt {
         }
     }
 
-    /// Checks that the log with the head `checkpoint` contains the leaf; `proof` is the service's
-    /// proof of inclusion.
+    /// Verifies the service's inclusion proof for this leaf against `checkpoint`.
     pub fn verify_in(&self, checkpoint: &Checkpoint, proof: &[Digest]) -> Result<(), ReceiptFault> {
         let Checkpoint { origin, size, root } = checkpoint;
         let index = self.leaf.index;

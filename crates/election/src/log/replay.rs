@@ -1,22 +1,23 @@
 //! Replays a log: decides which ballots count, who voted on paper and when the voting ended
 //! (protocol.md Part I, 5).
 //!
-//! The same rules apply while people vote ([`Replay::append`] refuses a leaf) and when a record is
-//! audited ([`Replay::read`] notes the fault and continues, so that every culprit is named; a
-//! faulty leaf keeps its place in the tree and has no other effect).
+//! The same rules apply during voting and during an audit. [`Replay::append`] rejects an invalid
+//! leaf, while [`Replay::read`] records the fault and continues so that all faults are reported. An
+//! invalid leaf keeps its position in the tree but has no other effect.
 //!
-//! Order: exactly one `open`, the first. `ballot`, `paper`, `void` and `extend` only before
-//! `close`; one `close`; after it one `sheet`; `state`, `notice` and `objection` anywhere. Times:
-//! no ballot at or after the end, no `close` before it. Paper may be logged after the end and
-//! before `close`, because envelopes handed in are registered then.
+//! A log starts with exactly one `open`. The `ballot`, `paper`, `void` and `extend` entries come
+//! before the single `close`, and one `sheet` comes after it. The `state`, `notice` and `objection`
+//! entries can appear on either side. Ballots must arrive before the deadline, and `close` must
+//! not. Paper ballots may be logged between the deadline and `close`, when staff register the
+//! returned envelopes.
 //!
-//! A poll that is cancelled while people vote ends there: no further entry of the voting, no
-//! `close` and no sheet. Envelopes stay sealed.
+//! If a poll is cancelled during voting, no further voting entries, `close` or `sheet` are allowed,
+//! and the envelopes stay sealed.
 
 use std::collections::{BTreeSet, HashMap};
 use std::convert::Infallible;
 
-// Released under this name.
+// This alias keeps the previously released name working.
 #[doc(hidden)]
 pub use LogProblem as Problem;
 use yepiao_crypto::group::Encoding;
@@ -36,13 +37,13 @@ use crate::text::TextFault;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("entry {index}: {problem}")]
 pub struct LogFault {
-    /// The leaf's place, from 0.
+    /// The leaf index.
     pub index: u64,
     /// The fault.
     pub problem: LogProblem,
 }
 
-/// A fault of a leaf.
+/// The reason that a leaf is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LogProblem {
     /// Not the canonical JSON of a leaf.
@@ -72,7 +73,7 @@ pub enum LogProblem {
         /// The fault of the text.
         fault: TextFault,
     },
-    /// A sheet of the paper ballots before `close`.
+    /// The paper tally sheet was logged before `close`.
     #[error("the paper is counted after the close only")]
     SheetBeforeClose,
     /// A second sheet.
@@ -82,22 +83,23 @@ pub enum LogProblem {
     /// platform.
     #[error("by the rule set no electronic ballots are cast here, only on the official platform")]
     OfficialOnly,
-    /// A ballot at or after the end.
+    /// A ballot arrived at or after the deadline.
     #[error("a ballot after the end of the voting")]
     Late,
     /// The same ballot, byte for byte, is in the log already.
     #[error("the same ballot as entry {0}")]
     SameBallot(u64),
-    /// More ballots of one voter than the rule allows.
+    /// A voter cast more ballots than the rules allow.
     #[error("the voter may not vote again: there is entry {0}")]
     Revote(u64),
-    /// A ballot of a voter who voted on paper.
+    /// The voter has already voted on paper.
     #[error("the voter voted on paper: entry {0}")]
     BallotAfterPaper(u64),
     /// A second paper ballot from the same voter.
     #[error("the voter voted on paper already: entry {0}")]
     PaperAgain(u64),
-    /// Under `first_valid`: the envelope had to stay sealed.
+    /// The voter already has a valid ballot, so under `first_valid` the envelope should have stayed
+    /// sealed.
     #[error("the voter has a ballot that counts: entry {0}")]
     PaperAfterBallot(u64),
     /// There is no such ballot.
@@ -110,11 +112,10 @@ pub enum LogProblem {
     /// extended.
     #[error("the voting cannot be extended so")]
     Extend,
-    /// The voting was closed before its end.
+    /// Voting was closed before the deadline.
     #[error("the voting was closed before its end")]
     ClosedEarly,
-    /// Its time is earlier than that of the entry before: order and times would contradict each
-    /// other.
+    /// The entry is dated earlier than the previous one.
     #[error("its time is before that of the entry before it")]
     Earlier,
     /// An invalid state transition. States only advance after the close, and a poll can be
@@ -123,7 +124,7 @@ pub enum LogProblem {
     State(State),
 }
 
-/// The ballots and the paper of one voter.
+/// One voter's electronic and paper ballots.
 #[derive(Debug, Clone, Default)]
 struct Voter {
     /// Positions of the ballots that are not void, in [`History::ballots`].
@@ -139,7 +140,8 @@ pub struct Replay {
     tree: Frontier,
     history: History,
     voters: HashMap<Encoding, Voter>,
-    /// Position in [`History::ballots`] by leaf, and the leaf that made it void.
+    /// Maps a ballot's leaf index to its position in [`History::ballots`] and the index of the leaf
+    /// that voided it, if any.
     by_index: HashMap<u64, (usize, Option<u64>)>,
     by_digest: HashMap<Digest, u64>,
 }
@@ -167,7 +169,7 @@ impl Replay {
         &self.tree
     }
 
-    /// Reads the next leaf of an existing log. A fault is noted and reading goes on.
+    /// Reads the next leaf of an existing log, and records a fault if it is invalid.
     pub fn read(&mut self, bytes: &[u8]) {
         let index = self.tree.size();
         let leaf = Leaf::parse(bytes)
@@ -217,7 +219,7 @@ impl Replay {
         self.history.leaf_hashes.push(hash);
     }
 
-    /// Whether `leaf` may be the next one.
+    /// Checks whether `leaf` may be appended.
     fn check(&mut self, leaf: &Leaf) -> Result<(), LogProblem> {
         let stage = Stage { size: self.tree.size(), ..self.stage.clone() };
         let Ok(checked) = stage.check(leaf, self);

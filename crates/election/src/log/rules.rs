@@ -1,16 +1,17 @@
-//! The rules that a log must keep. Of the whole rule set only these matter here.
+//! The subset of the rule set that applies to the log.
 
 use serde::{Deserialize, Serialize};
 
 use crate::rules;
 
-/// Which vote counts if somebody votes electronically and on paper. "The electronic ballot" is not
-/// offered: paper that was opened cannot be taken back.
+/// Which vote counts if someone votes both electronically and on paper. The electronic ballot can
+/// never override paper, because an opened paper ballot cannot be withdrawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ConflictRule {
-    /// `first_valid`: paper that comes after a counting ballot stays sealed and is not logged.
+    /// `first_valid`: if the voter already has a valid ballot, the envelope stays sealed and is not
+    /// logged.
     FirstValid,
-    /// `paper`: paper removes all ballots of its voter.
+    /// `paper`: a paper ballot supersedes all of the voter's electronic ballots.
     Paper,
 }
 
@@ -22,18 +23,18 @@ pub enum RevoteRule {
     No,
     /// `once`: the ballot can be replaced once.
     Once,
-    /// `until_close`: as often as one likes.
+    /// `until_close`: the ballot can be replaced any number of times.
     UntilClose,
 }
 
-/// When the voting ends, as the opening fixes it. Unix milliseconds UTC; the end itself is too
-/// late.
+/// The voting deadline set by the opening, in Unix milliseconds. Deadlines are exclusive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Schedule {
-    /// The end.
+    /// The scheduled deadline.
     pub at: u64,
-    /// The latest end that one extension, announced before the end, may set. Absent: no extension.
+    /// The latest deadline that an extension may set, or `None` if extensions are not allowed.
+    /// Voting can be extended once, before the scheduled deadline.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub extend_until: Option<u64>,
 }
@@ -41,11 +42,12 @@ pub struct Schedule {
 /// The rules of a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rules {
-    /// Electronic and paper.
+    /// Which vote counts if someone votes both electronically and on paper.
     pub conflict: ConflictRule,
-    /// Electronic again.
+    /// How often an electronic ballot may be replaced.
     pub revote: RevoteRule,
-    /// Whether ballots may be cast here at all, or on the official platform only.
+    /// Whether this service accepts electronic ballots. If not, they must be cast on the government
+    /// platform.
     pub electronic: bool,
     /// The opening's `closing`.
     pub schedule: Schedule,

@@ -1,4 +1,4 @@
-//! Decides whether a leaf may be the next one of a log.
+//! Decides whether a leaf may be appended to a log.
 //!
 //! An audit replays a log in memory ([`super::replay`]), and the service appends to one in a
 //! database. Both use these rules. They need only a few facts of the log, which can be looked up
@@ -24,13 +24,13 @@ pub struct Stage {
     pub rules: Rules,
     /// Number of leaves.
     pub size: u64,
-    /// Time of the last one; 0 if there is none.
+    /// The time of the last leaf, or 0 if the log is empty.
     pub time: u64,
-    /// The end of the voting after an extension.
+    /// The extended voting deadline, if any.
     pub extended: Option<u64>,
     /// Whether there is a `close`.
     pub closed: bool,
-    /// Leaf of the sheet.
+    /// The leaf index of the paper tally sheet.
     pub sheet: Option<u64>,
     /// The last state logged.
     pub state: Option<State>,
@@ -39,21 +39,21 @@ pub struct Stage {
 /// One voter's electronic and paper ballots in the log.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Standing {
-    /// Ballots that are not void.
+    /// The number of electronic ballots that have not been voided.
     pub ballots: usize,
-    /// The leaf of the last of them.
+    /// The leaf index of the latest such ballot.
     pub last: Option<u64>,
-    /// The leaf of the paper.
+    /// The leaf index of the paper ballot.
     pub paper: Option<u64>,
 }
 
 /// Looks up the earlier entries that a leaf refers to.
 pub trait Lookup {
-    /// Why something could not be looked up.
+    /// The error returned when a lookup fails.
     type Fault;
-    /// The ballots and the paper of a voter.
+    /// Looks up a voter's electronic and paper ballots.
     fn standing(&mut self, credential: &Encoding) -> Result<Standing, Self::Fault>;
-    /// The leaf of the ballot with these bytes.
+    /// Returns the leaf index of the ballot with this digest, if it is already logged.
     fn same(&mut self, sha256: &Digest) -> Result<Option<u64>, Self::Fault>;
     /// The index of the leaf that voided this ballot, if any. The outer `None` means that there is
     /// no ballot at `index`.
@@ -66,12 +66,12 @@ impl Stage {
         Self { rules, size: 0, time: 0, extended: None, closed: false, sheet: None, state: None }
     }
 
-    /// When the voting ends, as far as is known.
+    /// The voting deadline, including any extension logged so far.
     pub fn end(&self) -> u64 {
         self.extended.unwrap_or(self.rules.schedule.at)
     }
 
-    /// Whether `leaf` may be the next one.
+    /// Checks whether `leaf` may be appended.
     pub fn check<L: Lookup>(
         &self,
         leaf: &Leaf,
@@ -113,16 +113,16 @@ impl Stage {
             return Err(LogProblem::Earlier);
         }
 
-        let closes = matches!(leaf.entry, Entry::Close);
-        let votes = matches!(
+        let is_close = matches!(leaf.entry, Entry::Close);
+        let is_voting_entry = matches!(
             leaf.entry,
             Entry::Ballot { .. } | Entry::Paper { .. } | Entry::Void { .. } | Entry::Extend { .. }
         );
-        if (votes || closes) && self.closed {
+        if (is_voting_entry || is_close) && self.closed {
             return Err(LogProblem::AfterClose);
         }
-        let counts = matches!(leaf.entry, Entry::Sheet { .. });
-        if (votes || closes || counts) && self.state == Some(State::Cancelled) {
+        let is_sheet = matches!(leaf.entry, Entry::Sheet { .. });
+        if (is_voting_entry || is_close || is_sheet) && self.state == Some(State::Cancelled) {
             return Err(LogProblem::AfterCancel);
         }
 
@@ -182,20 +182,20 @@ impl Stage {
         }
     }
 
-    /// States follow in their order, and only after `close`, except `closed` itself. A poll can be
-    /// cancelled until it is counted; no state follows then.
+    /// Checks a state transition. States only move forwards, and all except `closed` require a
+    /// `close` entry. A poll can be cancelled until it is counted, and cancellation is final.
     fn check_state(&self, state: State) -> Result<(), LogProblem> {
-        let follows = match (self.state, state) {
+        let is_allowed = match (self.state, state) {
             (Some(State::Cancelled), _) => false,
             (last, State::Cancelled) => last.is_none_or(|last| last < State::Counted),
             (last, state) => {
                 (state == State::Closed || self.closed) && last.is_none_or(|last| last <= state)
             }
         };
-        if follows { Ok(()) } else { Err(LogProblem::State(state)) }
+        if is_allowed { Ok(()) } else { Err(LogProblem::State(state)) }
     }
 
-    /// Updates the stage by a leaf that passed [`Self::check`] and was appended.
+    /// Updates the stage after appending a leaf that passed [`Self::check`].
     pub fn advance(&mut self, leaf: &Leaf) {
         self.time = leaf.time;
         match &leaf.entry {
@@ -210,10 +210,10 @@ impl Stage {
 
 /// Checks that a reason is given and printable.
 fn check_reason(reason: &str) -> Result<(), LogProblem> {
-    let words = |fault| LogProblem::Words { field: "reason", fault };
+    let to_problem = |fault| LogProblem::Words { field: "reason", fault };
     if reason.trim().is_empty() {
-        Err(words(TextFault::Empty))
+        Err(to_problem(TextFault::Empty))
     } else {
-        check_text(reason, MAX_REASON_CHARS).map_err(words)
+        check_text(reason, MAX_REASON_CHARS).map_err(to_problem)
     }
 }

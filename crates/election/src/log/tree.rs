@@ -1,4 +1,5 @@
-//! The Merkle tree of RFC 6962 section 2.1 over SHA-256, as RFC 9162 section 2.1 writes its proofs.
+//! The SHA-256 Merkle tree of RFC 6962 section 2.1, with the proof algorithms of RFC 9162 section
+//! 2.1.
 //!
 //! A leaf's hash is `SHA-256(0x00 ‖ leaf)`, a node's `SHA-256(0x01 ‖ left ‖ right)`, the empty
 //! tree's root `SHA-256("")`; the left part of n leaves is the greatest power of two below n.
@@ -101,7 +102,8 @@ pub fn consistency_proof(leaf_hashes: &[Digest], old_size: u64) -> Option<Vec<Di
     Some(proof)
 }
 
-/// `known`: the verifier has the root of these leaves already, because it is the old root.
+/// `SUBPROOF` from RFC 6962. `known` is true if this subtree starts at the first leaf, in which
+/// case the verifier already has the root of its old part.
 fn subproof(leaves: &[Digest], old_size: usize, known: bool, proof: &mut Vec<Digest>) {
     let halves = halves(leaves).filter(|_| old_size < leaves.len());
     match halves {
@@ -123,8 +125,8 @@ fn subproof(leaves: &[Digest], old_size: usize, known: bool, proof: &mut Vec<Dig
 /// A range of leaves whose root is one of the hashes in a proof.
 pub type Leaves = std::ops::Range<u64>;
 
-/// The ranges of leaves whose roots make up [`inclusion_proof`], in its order: for a caller who
-/// does not have all leaves in memory.
+/// Returns the leaf ranges whose roots make up [`inclusion_proof`], in order. Use this when the
+/// leaves are not all in memory.
 pub fn inclusion_ranges(index: u64, size: u64) -> Option<Vec<Leaves>> {
     if index >= size {
         return None;
@@ -142,7 +144,7 @@ pub fn inclusion_ranges(index: u64, size: u64) -> Option<Vec<Leaves>> {
     Some(siblings)
 }
 
-/// The same for [`consistency_proof`].
+/// Returns the leaf ranges whose roots make up [`consistency_proof`], in order.
 pub fn consistency_ranges(old_size: u64, size: u64) -> Option<Vec<Leaves>> {
     if !(1..=size).contains(&old_size) {
         return None;
@@ -189,7 +191,7 @@ pub enum ProofFault {
     /// A tree of this size has no such leaf.
     #[error("a log of {size} entries has none with index {index}")]
     NoSuchLeaf {
-        /// The leaf asked for.
+        /// The requested leaf index.
         index: u64,
         /// Size of the tree.
         size: u64,
@@ -205,16 +207,16 @@ pub enum ProofFault {
     /// The proof has too few or too many hashes.
     #[error("the proof has too few or too many hashes")]
     Length,
-    /// The proof leads to another root.
+    /// The proof does not produce the expected root.
     #[error("the proof leads to another root")]
     Root,
-    /// The proof does not begin at the older root.
+    /// The proof does not produce the old root.
     #[error("the proof does not begin at the older root")]
     OldRoot,
 }
 
-/// Verifies that the leaf with this hash stands at `index` in the tree of `size` leaves with this
-/// root (RFC 9162 section 2.1.3.2).
+/// Verifies that `leaf_hash` is at `index` in the tree with this size and root (RFC 9162 section
+/// 2.1.3.2).
 pub fn verify_inclusion(
     leaf_hash: Digest,
     index: u64,
@@ -227,16 +229,16 @@ pub fn verify_inclusion(
         .filter(|last| index <= *last)
         .ok_or(ProofFault::NoSuchLeaf { index, size })?;
 
-    let mut climb = Climb { node: index, last };
+    let mut cursor = PathCursor { node: index, last };
     let mut hash = leaf_hash;
     for sibling in proof {
-        hash = match climb.side()? {
+        hash = match cursor.next_side()? {
             Side::Left => node_hash(sibling, &hash),
             Side::Right => node_hash(&hash, sibling),
         };
     }
 
-    climb.finish()?;
+    cursor.finish()?;
     if hash == root { Ok(()) } else { Err(ProofFault::Root) }
 }
 
@@ -263,7 +265,7 @@ pub fn verify_consistency(
         [] => return Err(ProofFault::Length),
     };
     let complete = old_last.trailing_ones();
-    let mut climb = Climb {
+    let mut cursor = PathCursor {
         node: old_last.checked_shr(complete).unwrap_or_default(),
         last: new_size.saturating_sub(1).checked_shr(complete).unwrap_or_default(),
     };
@@ -271,7 +273,7 @@ pub fn verify_consistency(
     let mut old = start;
     let mut new = start;
     for sibling in rest {
-        match climb.side()? {
+        match cursor.next_side()? {
             Side::Left => {
                 old = node_hash(sibling, &old);
                 new = node_hash(sibling, &new);
@@ -279,7 +281,7 @@ pub fn verify_consistency(
             Side::Right => new = node_hash(&new, sibling),
         }
     }
-    climb.finish()?;
+    cursor.finish()?;
 
     if old != old_root {
         return Err(ProofFault::OldRoot);
@@ -293,16 +295,16 @@ enum Side {
     Right,
 }
 
-/// The path from a node to the root: the numbers of the node and of the last one on the current
-/// level.
-struct Climb {
+/// A position on the path to the root. It tracks the indices of the current node and of the last
+/// node on its level.
+struct PathCursor {
     node: u64,
     last: u64,
 }
 
-impl Climb {
+impl PathCursor {
     /// Moves up to the next sibling and returns its side.
-    fn side(&mut self) -> Result<Side, ProofFault> {
+    fn next_side(&mut self) -> Result<Side, ProofFault> {
         if self.last == 0 {
             return Err(ProofFault::Length);
         }

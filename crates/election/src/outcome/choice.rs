@@ -1,8 +1,8 @@
-//! Decides a choice, in which owners take one of several offers, 都不同意 or 弃权.
+//! Decides a choice, in which owners pick one of several offers, reject them all (都不同意) or abstain.
 //!
-//! No law lets an offer win by plurality, so each is decided as a matter: its votes are in favour,
-//! 都不同意 is against, and all other valid votes abstain. Every majority is more than half, so at
-//! most one offer is carried.
+//! The law does not allow a plurality to win, so each offer is decided like a separate proposal.
+//! Its own votes are in favour, "none of these" is against, and all other valid votes are
+//! abstentions. At most one offer can win a majority.
 
 use serde::Serialize;
 
@@ -13,24 +13,25 @@ use super::turnout::{OutcomeFault, Readings, Turnout};
 use crate::rules::{BlankBallots, Ranking};
 use crate::weight::Weight;
 
-/// The outcome of a choice by one reading of who took part. Offers are positions in the published
-/// order.
+/// The outcome of a choice under one definition of turnout. Offers are identified by their position
+/// in the published list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct ChoiceReading {
     /// Those who took part.
     pub took_part: Weight,
-    /// Compared with two thirds of all.
+    /// The turnout compared with the two-thirds quorum.
     pub participation: Both<Standing>,
     /// The votes for each offer compared with the majority needed.
     pub approvals: Vec<Approval>,
-    /// `Carried`: one offer won. `Rejected`: 都不同意 has more than half of both counts.
+    /// `Carried` if an offer won, or `Rejected` if a majority of both people and area chose "none
+    /// of these".
     pub verdict: MatterVerdict,
     /// The offer that won.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub winner: Option<usize>,
-    /// The offers of a run-off, in the published order; empty unless a first round brought no
-    /// decision.
+    /// The offers that qualify for a run-off, in published order. Empty unless a first round was
+    /// undecided.
     pub run_off: Vec<usize>,
 }
 
@@ -38,17 +39,19 @@ pub struct ChoiceReading {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Choice {
-    /// Each offer as a matter.
+    /// Each offer, decided as a separate proposal.
     pub offers: Vec<Matter>,
-    /// 弃权 alone, without the votes for other offers.
+    /// The explicit abstentions, excluding votes for other offers.
     pub abstain: Weight,
-    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other.
+    /// The outcome with and without blank and invalid ballots in the turnout.
     pub readings: Readings<ChoiceReading>,
 }
 
 impl Choice {
-    /// Decides a choice (民法典 278). `answers`: the votes for each offer, for 都不同意 and for
-    /// 弃权. `run_off`: how offers are ranked for a run-off; `None` if there can be none.
+    /// Decides a choice (民法典 278).
+    ///
+    /// `answers` has the votes for each offer, followed by "none of these" and "abstain". `run_off`
+    /// says how to rank offers for a run-off, and is `None` if no run-off is allowed.
     pub fn decide(
         majority: Majority,
         run_off: Option<Ranking>,
@@ -86,7 +89,7 @@ impl Choice {
     }
 }
 
-/// Joins the votes and readings of all offers into the reading of the choice.
+/// Combines the outcomes of the individual offers.
 pub(super) fn read(
     offers: &[(Weight, MatterReading)],
     run_off: Option<Ranking>,
@@ -110,8 +113,8 @@ pub(super) fn read(
     })
 }
 
-/// The first two by rank and all that are tied with the second. The law counts people and area, so
-/// the leaders of either count are added if none of them is among these.
+/// Selects the top two offers and any that tie for second. Since the law counts both people and
+/// area, the leaders by either measure are added if none of them qualified.
 fn select_run_off(votes: &[Weight], ranking: Ranking, took_part: Weight) -> Vec<usize> {
     let is_ahead = |other: &Weight, own: &Weight| compare(ranking, *other, *own, took_part).is_lt();
     let mut selected: Vec<bool> = votes

@@ -1,5 +1,5 @@
-//! Decides the election of a committee 业主委员会: first each candidate needs a majority like a
-//! matter, then the seats are filled.
+//! Decides a committee (业主委员会) election. Candidates need a majority to qualify, and seats are then
+//! filled in rank order.
 
 use std::cmp::Ordering;
 
@@ -20,7 +20,7 @@ pub struct CommitteeVotes {
 }
 
 impl CommitteeVotes {
-    /// Electronic totals and those of the paper sheet together (protocol.md Part I section 13).
+    /// Adds the paper totals to the electronic totals (protocol.md Part I section 13).
     pub fn with_paper(&self, paper: &Self) -> Result<Self, OutcomeFault> {
         if self.favour.len() != paper.favour.len() {
             return Err(OutcomeFault::OtherItem);
@@ -45,13 +45,13 @@ pub struct Committee {
     /// How candidates who have both majorities are ranked.
     #[serde(skip)]
     pub ranking: Ranking,
-    /// Whether blank and invalid ballots take part.
+    /// Whether blank and invalid ballots count towards turnout.
     #[serde(skip)]
     pub blank: BlankBallots,
 }
 
-/// Candidates with equal votes where the order matters. The rule set decides by a re-vote or a lot;
-/// nothing is decided here.
+/// A tie that affects the result. It is only reported here, and is broken by a run-off or by
+/// drawing lots, as the rule set specifies.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Tie {
     /// Positions in the published order, ascending.
@@ -66,7 +66,7 @@ pub struct Tie {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CommitteeVerdict {
-    /// 未达参与比例: no effective decision.
+    /// The quorum was not reached (未达参与比例), so there is no decision.
     TooFewTookPart,
     /// Too few candidates won both majorities to form a committee.
     TooFewElected,
@@ -78,7 +78,8 @@ pub enum CommitteeVerdict {
     Complete,
 }
 
-/// An election by one reading of who took part. Candidates are positions in the published order.
+/// An election outcome under one definition of turnout. Candidates are identified by their position
+/// in the published list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct CommitteeReading {
     /// Those who took part.
@@ -87,9 +88,9 @@ pub struct CommitteeReading {
     pub participation: Both<Standing>,
     /// Each candidate's votes compared with one half, in the published order.
     pub approvals: Vec<Approval>,
-    /// Those certain of a seat, by rank.
+    /// The candidates who won a seat outright, in rank order.
     pub elected: Vec<usize>,
-    /// Those certain to be alternates, by rank.
+    /// The confirmed alternates, in rank order.
     pub alternates: Vec<usize>,
     /// Ties that affect the result.
     pub ties: Vec<Tie>,
@@ -106,8 +107,8 @@ impl Committee {
         self.decide_without(votes, &[])
     }
 
-    /// As [`Self::decide`], but candidates who were struck off (`struck`, positions) get no seat
-    /// and no place as alternate: the next by rank follow.
+    /// Like [`Self::decide`], but skips the struck-off candidates whose positions are in `struck`.
+    /// The next candidates move up to fill the seats and alternate places.
     pub fn decide_without(
         &self,
         votes: &CommitteeVotes,
@@ -219,10 +220,11 @@ fn ratios(favour: Weight, took_part: Weight) -> u128 {
     times(favour.people, took_part.area).saturating_add(times(favour.area, took_part.people))
 }
 
-/// Whether "choose at most `seats` of `candidates`" makes more than half of the votes practically
-/// unreachable for that many people: with at least twice as many candidates as seats the average
-/// share of votes is at most one half (a real 54-choose-8 failed). Voting 同意/反对/弃权 on each
-/// candidate avoids it.
+/// Whether a "choose up to `seats`" ballot is likely to leave too few candidates with a majority.
+///
+/// With at least twice as many candidates as seats, the average vote share is at most one half. A
+/// real election with 54 candidates for 8 seats failed this way. Voting on each candidate
+/// separately avoids the problem.
 pub fn choose_up_to_is_unreachable(candidates: usize, seats: usize) -> bool {
     candidates >= seats.saturating_mul(2)
 }

@@ -1,9 +1,9 @@
-//! The second tally: owners who did not vote are added to the majority, where 议事规则 says so.
-//! Always published apart from the first, and labelled.
+//! The second tally, which counts non-voters with the majority if the rules of procedure (议事规则) say
+//! so. It is always labelled and published separately from the main result.
 //!
-//! It may only be published if these owners got the ballot with proof and were warned of what
-//! silence means. They are added to those who took part, and to the side that already has more than
-//! half of both counts. If no side has, there is no second tally.
+//! It may be published only if there is proof that these owners received a ballot and were warned
+//! how they would be counted. They are added to the turnout, and to the side that already has a
+//! majority of both people and area. If no side has one, there is no second tally.
 
 use super::choice::{self, Choice, ChoiceReading};
 use super::committee::{Committee, CommitteeReading, CommitteeVotes};
@@ -19,7 +19,7 @@ pub fn followed_matter(
     silent: Weight,
 ) -> Result<Option<(MatterVotes, MatterReading)>, OutcomeFault> {
     let took_part = matter.readings.by_rule.took_part;
-    let after = with_non_voters(&matter.votes.turnout, took_part, silent)?;
+    let new_turnout = with_non_voters(&matter.votes.turnout, took_part, silent)?;
 
     let leads = |votes: Weight| Majority::Ordinary.approval(votes, took_part).carried;
     let add = |votes: Weight| votes.plus(silent).ok_or(OutcomeFault::TooLarge);
@@ -33,7 +33,7 @@ pub fn followed_matter(
     } else {
         return Ok(None);
     };
-    Ok(Some((votes, read(matter.majority, &votes, after))))
+    Ok(Some((votes, read(matter.majority, &votes, new_turnout))))
 }
 
 /// Adds the non-voters to the answer that has more than half of both counts, and decides the choice
@@ -45,7 +45,7 @@ pub fn followed_choice(
 ) -> Result<Option<(Vec<Weight>, ChoiceReading)>, OutcomeFault> {
     let Matter { majority, votes, .. } = choice.offers.first().ok_or(OutcomeFault::OtherItem)?;
     let took_part = choice.readings.by_rule.took_part;
-    let after = with_non_voters(&votes.turnout, took_part, silent)?;
+    let new_turnout = with_non_voters(&votes.turnout, took_part, silent)?;
 
     let offers = choice.offers.iter().map(|offer| offer.votes.favour);
     let mut answers: Vec<Weight> = offers.chain([votes.against, choice.abstain]).collect();
@@ -60,7 +60,11 @@ pub fn followed_choice(
     let read_offer = |favour: &Weight| {
         (
             *favour,
-            read(*majority, &MatterVotes { favour: *favour, against: *against, ..*votes }, after),
+            read(
+                *majority,
+                &MatterVotes { favour: *favour, against: *against, ..*votes },
+                new_turnout,
+            ),
         )
     };
     let reading = choice::read(&offers.iter().map(read_offer).collect::<Vec<_>>(), None)?;
@@ -76,8 +80,8 @@ pub fn followed_committee(
     followed_committee_without(committee, votes, &[], silent)
 }
 
-/// Adds the silent to the votes of each candidate whom more than half of both counts chose, and to
-/// those who took part, and decides the election again.
+/// Adds the non-voters to the turnout and to each candidate with a majority of both people and
+/// area, then decides the election again.
 pub fn followed_committee_without(
     committee: &Committee,
     votes: &CommitteeVotes,
@@ -85,7 +89,7 @@ pub fn followed_committee_without(
     silent: Weight,
 ) -> Result<(CommitteeVotes, CommitteeReading), OutcomeFault> {
     let first = committee.decide(votes)?.by_rule;
-    let after = with_non_voters(&votes.turnout, first.took_part, silent)?;
+    let new_turnout = with_non_voters(&votes.turnout, first.took_part, silent)?;
 
     let mut votes = votes.clone();
     for (favour, approval) in votes.favour.iter_mut().zip(&first.approvals) {
@@ -94,7 +98,7 @@ pub fn followed_committee_without(
         }
     }
 
-    let reading = committee.read(&votes, struck, after);
+    let reading = committee.read(&votes, struck, new_turnout);
     Ok((votes, reading))
 }
 

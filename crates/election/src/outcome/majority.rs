@@ -1,7 +1,7 @@
 //! The three thresholds of 民法典 278, and which of them each subject needs.
 //!
-//! 以上 includes the figure and 过半数 does not (民法典 1259): exactly two thirds and exactly three
-//! quarters are reached, exactly one half is not exceeded.
+//! Under article 1259 of the Civil Code, 以上 ("at least") is inclusive and 过半数 ("more than half") is
+//! not. So exactly two thirds or three quarters is enough, but exactly one half is not.
 
 use std::cmp::Ordering;
 
@@ -13,57 +13,56 @@ use crate::weight::Weight;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Standing {
-    /// 未达到.
+    /// Below the threshold (未达到).
     Below,
-    /// Exactly the figure.
+    /// Exactly at the threshold.
     Exactly,
-    /// 超过.
+    /// Above the threshold (超过).
     Above,
 }
 
 /// A value for people and one for area.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
 pub struct Both<T> {
-    /// 人数.
+    /// The value by head count (人数).
     pub people: T,
-    /// 专有部分面积.
+    /// The value by privately owned floor area (专有部分面积).
     pub area: T,
 }
 
 impl Both<Standing> {
-    /// Both at or above the figure: for 以上.
+    /// Whether both counts are at or above the threshold (以上).
     pub fn reached(self) -> bool {
         self.people >= Standing::Exactly && self.area >= Standing::Exactly
     }
 
-    /// Both above the figure: for 过半数.
+    /// Whether both counts are strictly above the threshold (过半数).
     pub fn exceeded(self) -> bool {
         self.people == Standing::Above && self.area == Standing::Above
     }
 }
 
-/// The subject of an item: the nine that owners decide jointly, in the order of 民法典 278, first
-/// paragraph.
+/// The nine subjects that owners decide jointly, in the order of article 278 of the Civil Code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Subject {
-    /// (1) 制定和修改业主大会议事规则.
+    /// (1) Adopting or amending the rules of procedure (业主大会议事规则).
     RulesOfProcedure,
-    /// (2) 制定和修改管理规约.
+    /// (2) Adopting or amending the management rules (管理规约).
     ManagementRules,
-    /// (3) 选举业主委员会或者更换业主委员会成员.
+    /// (3) Electing the committee (业主委员会) or replacing its members.
     Committee,
-    /// (4) 选聘和解聘物业服务企业或者其他管理人.
+    /// (4) Hiring or dismissing the property company (物业服务企业) or another manager.
     PropertyCompany,
-    /// (5) 使用建筑物及其附属设施的维修资金.
+    /// (5) Spending the maintenance fund (维修资金).
     UseOfFund,
-    /// (6) 筹集建筑物及其附属设施的维修资金.
+    /// (6) Raising money for the maintenance fund.
     RaisingOfFund,
-    /// (7) 改建、重建建筑物及其附属设施.
+    /// (7) Altering or rebuilding (改建、重建) buildings and their facilities.
     Rebuilding,
-    /// (8) 改变共有部分的用途或者利用共有部分从事经营活动.
+    /// (8) Changing the use of common areas (共有部分), or using them commercially.
     CommonParts,
-    /// (9) 有关共有和共同管理权利的其他重大事项.
+    /// (9) Other major matters (其他重大事项) of joint ownership and management.
     OtherMajor,
 }
 
@@ -83,7 +82,7 @@ impl Subject {
     }
 }
 
-/// Which majority of those who took part an item needs.
+/// The share of the turnout that an item needs in order to pass.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Majority {
@@ -105,7 +104,8 @@ impl Majority {
 
     /// Compares the votes in favour with the threshold, and says whether they are enough.
     pub fn approval(self, favour: Weight, took_part: Weight) -> Approval {
-        let standing = compare_both(self.fraction(), favour, took_part);
+        let (numerator, denominator) = self.fraction();
+        let standing = compare_both(numerator, denominator, favour, took_part);
         let carried = match self {
             Self::Ordinary => standing.exceeded(),
             // Without participants, 0 of 0 must not count as three quarters.
@@ -126,7 +126,7 @@ pub struct Approval {
 
 /// Compares those who took part with two thirds of all voters.
 pub(super) fn participation(took_part: Weight, total: Weight) -> Both<Standing> {
-    compare_both((2, 3), took_part, total)
+    compare_both(2, 3, took_part, total)
 }
 
 /// Whether participation is nonzero and at least two thirds, both by people and by area.
@@ -134,16 +134,15 @@ pub(super) fn participates(took_part: Weight, total: Weight) -> bool {
     participation(took_part, total).reached() && took_part.people > 0 && took_part.area > 0
 }
 
-/// The least people and area that reach two thirds of all voters.
+/// The smallest turnout that reaches the two-thirds quorum.
 pub fn least_participation(total: Weight) -> Weight {
-    // Rounded up, without a product that could overflow: of 3q + r the least is 2q + r.
+    // Two thirds of 3q + r, rounded up, is 2q + r. This form cannot overflow.
     let least =
         |whole: u64| whole.div_euclid(3).saturating_mul(2).saturating_add(whole.rem_euclid(3));
     Weight { people: least(total.people), area: least(total.area) }
 }
 
-fn compare_both(fraction: (u64, u64), part: Weight, whole: Weight) -> Both<Standing> {
-    let (numerator, denominator) = fraction;
+fn compare_both(numerator: u64, denominator: u64, part: Weight, whole: Weight) -> Both<Standing> {
     Both {
         people: compare(numerator, denominator, part.people, whole.people),
         area: compare(numerator, denominator, part.area, whole.area),
@@ -160,7 +159,7 @@ fn compare(numerator: u64, denominator: u64, part: u64, whole: u64) -> Standing 
     }
 }
 
-/// The exact product: two numbers below 2⁶⁴ never reach 2¹²⁸.
+/// Multiplies exactly, since the product of two `u64` values always fits in a `u128`.
 pub(super) fn times(a: u64, b: u64) -> u128 {
     u128::from(a).saturating_mul(u128::from(b))
 }

@@ -75,7 +75,7 @@ pub fn material_to_candidate(
         .enumerate()
         .filter(|(other, _)| *other != candidate)
         .map(|(_, favour)| *favour);
-    let field = Field { ranking: committee.ranking, took_part, disputed };
+    let bounds = RankingBounds { ranking: committee.ranking, took_part, disputed };
 
     if reading.elected.contains(&candidate) {
         let fails = can_fail(Majority::Ordinary, people) || can_fail(Majority::Ordinary, area);
@@ -86,7 +86,7 @@ pub fn material_to_candidate(
             let [people, area] = measures(other, took_part, total, disputed)?;
             let passes =
                 can_carry(Majority::Ordinary, people) && can_carry(Majority::Ordinary, area);
-            rivals = rivals.saturating_add(usize::from(passes && field.can_reach(other, own)));
+            rivals = rivals.saturating_add(usize::from(passes && bounds.can_reach(other, own)));
         }
 
         // Other candidates' losses could shrink the committee below its minimum size, but that does
@@ -100,7 +100,7 @@ pub fn material_to_candidate(
             let [people, area] = measures(other, took_part, total, disputed)?;
             let certain =
                 !can_fail(Majority::Ordinary, people) && !can_fail(Majority::Ordinary, area);
-            ahead = ahead.saturating_add(usize::from(certain && !field.can_reach(own, other)));
+            ahead = ahead.saturating_add(usize::from(certain && !bounds.can_reach(own, other)));
         }
 
         Ok(carries && ahead < committee.seats)
@@ -114,8 +114,8 @@ fn measures(
     disputed: Disputed,
 ) -> Result<[Measure; 2], OutcomeFault> {
     let Disputed { removed, added } = disputed;
-    // Removed ballots were counted. Added ones are of voters on the roll who did not take part, or
-    // whose ballot did not.
+    // Removed ballots must be part of the turnout, and added ballots must come from voters on the
+    // roll.
     let all = Weight { people: MAX, area: MAX };
     if !removed.within(took_part) || !added.within(total) || !total.within(all) {
         return Err(OutcomeFault::MoreThanRoll);
@@ -156,8 +156,9 @@ fn can_carry(majority: Majority, measure: Measure) -> bool {
     // The greatest y with 3·(took_part − y) ≥ 2·total, or took_part > y ≥ 0 in any case.
     let spare = times(3, took_part).saturating_sub(times(2, measure.total)).div_euclid(3);
     let spare = u64::try_from(spare).unwrap_or(u64::MAX);
-    let gone = measure.removed.min(measure.took_part.saturating_sub(measure.favour)).min(spare);
-    has_majority(majority, favour, took_part.saturating_sub(gone))
+    let removable =
+        measure.removed.min(measure.took_part.saturating_sub(measure.favour)).min(spare);
+    has_majority(majority, favour, took_part.saturating_sub(removable))
 }
 
 fn has_quorum(took_part: u64, total: u64) -> bool {
@@ -174,14 +175,14 @@ fn has_majority(majority: Majority, favour: u64, took_part: u64) -> bool {
     }
 }
 
-/// How far disputed ballots can move candidates against each other.
-struct Field {
+/// The inputs needed to decide whether disputed ballots could change the ranking.
+struct RankingBounds {
     ranking: Ranking,
     took_part: Weight,
     disputed: Disputed,
 }
 
-impl Field {
+impl RankingBounds {
     /// Whether `a` could tie with or overtake `b`, assuming that removed ballots voted only for `b`
     /// and added ballots vote only for `a`.
     fn can_reach(&self, a: Weight, b: Weight) -> bool {
@@ -203,8 +204,8 @@ impl Field {
                     area: most(self.took_part.area, added.area),
                 };
 
-                // lead_p/P + lead_a/A ≥ 0 for some P, A in range: a lead weighs most over the least
-                // number, a lag least over the greatest.
+                // Check whether lead_p/P + lead_a/A ≥ 0 for any possible turnout P, A. The best
+                // case divides a lead by the smallest turnout and a deficit by the largest.
                 let people = Lead::of(best.people, worst.people, least.people, most.people);
                 let area = Lead::of(best.area, worst.area, least.area, most.area);
                 match (people, area) {
@@ -220,7 +221,7 @@ impl Field {
     }
 }
 
-/// A difference and the number it is a share of.
+/// A vote margin, and the turnout to divide it by.
 enum Lead {
     /// Ahead by this margin, which may be 0.
     Ahead(u64, u64),

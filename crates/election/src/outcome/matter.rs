@@ -1,4 +1,4 @@
-//! Decides a matter, on which owners vote 同意, 反对 or 弃权.
+//! Decides a matter: a proposal on which owners vote for, vote against or abstain.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,16 +12,16 @@ use crate::weight::Weight;
 pub struct MatterVotes {
     /// The turnout.
     pub turnout: Turnout,
-    /// 同意.
+    /// Votes in favour (同意).
     pub favour: Weight,
-    /// 反对.
+    /// Votes against (反对).
     pub against: Weight,
-    /// 弃权, which counts as participation.
+    /// Abstentions (弃权), which count towards turnout.
     pub abstain: Weight,
 }
 
 impl MatterVotes {
-    /// Electronic totals and those of the paper sheet together (protocol.md Part I section 13).
+    /// Adds the paper totals to the electronic totals (protocol.md Part I section 13).
     pub fn with_paper(self, paper: Self) -> Result<Self, OutcomeFault> {
         let add = |a: Weight, b: Weight| a.plus(b).ok_or(OutcomeFault::TooLarge);
         Ok(Self {
@@ -39,22 +39,22 @@ impl MatterVotes {
 pub enum MatterVerdict {
     /// 未达参与比例: fewer than two thirds took part; no effective decision.
     TooFewTookPart,
-    /// 通过.
+    /// The proposal passed (通过).
     Carried,
-    /// 未通过: 反对 has more than half of both, so those who took part decided against it.
+    /// The proposal was rejected (未通过) by a majority of both people and area.
     Rejected,
     /// 未形成有效决定: neither side has the majority it needs.
     NoDecision,
 }
 
-/// The outcome of a matter by one reading of who took part.
+/// The outcome of a matter under one definition of turnout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct MatterReading {
     /// Those who took part.
     pub took_part: Weight,
-    /// Compared with two thirds of all.
+    /// The turnout compared with the two-thirds quorum.
     pub participation: Both<Standing>,
-    /// 同意 compared with the majority needed.
+    /// The votes in favour compared with the required majority.
     pub approval: Approval,
     /// The outcome.
     pub verdict: MatterVerdict,
@@ -67,7 +67,7 @@ pub struct Matter {
     pub majority: Majority,
     /// The totals.
     pub votes: MatterVotes,
-    /// The outcome by the rule set's reading of blank and invalid ballots, and by the other.
+    /// The outcome with and without blank and invalid ballots in the turnout.
     pub readings: Readings<MatterReading>,
 }
 

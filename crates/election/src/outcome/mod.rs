@@ -1,14 +1,14 @@
-//! Decides from the totals who is elected and which matters are carried: 民法典 278 in exact
-//! integers.
+//! Decides who is elected and which proposals pass, by applying article 278 of the Civil Code to
+//! the totals.
 //!
-//! Why apart from the tally: anyone can check the decrypted numbers, but a court reads the step
-//! from numbers to "elected". Every threshold compares whole numbers, of people and of area;
-//! fractions are never computed. Where the law leaves a decision to people, none is made here: a
-//! tie is reported and not broken, disputed ballots are bounded and not judged. Where a rule has
-//! two readings, both are computed and the rule set's is marked.
+//! This is separate from the tally because it is the step that a court reviews. Every threshold is
+//! an integer comparison of people and area, with no rounding. Decisions that the law leaves to
+//! people are not made here: ties are reported but not broken, and only the possible effect of
+//! disputed ballots is computed. Where a rule has two interpretations (readings), both are computed
+//! and the rule set's is marked.
 //!
-//! "Carried" here is about numbers only. Whether notice was given or a signature is real cannot be
-//! computed.
+//! A verdict reflects only the numbers. It says nothing about whether proper notice was given or
+//! signatures are genuine.
 
 mod choice;
 mod committee;

@@ -1,4 +1,5 @@
-//! The result in the words of the law, in Chinese and English. No other file has these sentences.
+//! Describes results in legal wording, in Chinese and English. These sentences are defined only
+//! here.
 
 use super::choice::ChoiceReading;
 use super::committee::{CommitteeReading, CommitteeVerdict};
@@ -9,8 +10,8 @@ use crate::rules::BlankBallots;
 use crate::strike::{Strike, StrikeCause};
 use crate::weight::{SquareMetres, Weight};
 
-/// `489 人、41523.45 ㎡`.
-fn figures(language: Language, weight: Weight) -> String {
+/// Formats a weight, for example `489 人、面积 41523.45 ㎡`.
+fn describe_weight(language: Language, weight: Weight) -> String {
     let people = weight.people;
     let area = SquareMetres(weight.area);
     match language {
@@ -21,8 +22,8 @@ fn figures(language: Language, weight: Weight) -> String {
     }
 }
 
-/// Both counts compared with one threshold, in the words that `words` gives for each.
-fn both(
+/// Describes how people and area compare with a threshold, using `words` for each comparison.
+fn describe_comparison(
     language: Language,
     standing: Both<Standing>,
     words: impl Fn(Standing) -> &'static str,
@@ -37,7 +38,7 @@ fn both(
     }
 }
 
-fn of_two_thirds(language: Language) -> impl Fn(Standing) -> &'static str {
+fn quorum_wording(language: Language) -> impl Fn(Standing) -> &'static str {
     move |standing| match (language, standing) {
         (Chinese, Standing::Above) => "超过三分之二",
         (Chinese, Standing::Exactly) => "达到三分之二",
@@ -48,7 +49,7 @@ fn of_two_thirds(language: Language) -> impl Fn(Standing) -> &'static str {
     }
 }
 
-fn of_majority(language: Language, majority: Majority) -> impl Fn(Standing) -> &'static str {
+fn majority_wording(language: Language, majority: Majority) -> impl Fn(Standing) -> &'static str {
     move |standing| match (language, majority, standing) {
         (Chinese, Majority::Ordinary, Standing::Above) => "过半数",
         (Chinese, Majority::Ordinary, Standing::Exactly) => "恰为半数、未过半数",
@@ -65,10 +66,10 @@ fn of_majority(language: Language, majority: Majority) -> impl Fn(Standing) -> &
     }
 }
 
-/// Whether enough took part: 民法典 278, second paragraph, first sentence.
+/// States whether the quorum was reached (Civil Code, article 278, second paragraph).
 pub fn participation_sentence(language: Language, took_part: Weight, total: Weight) -> String {
     if took_part == Weight::ZERO {
-        let all = figures(language, total);
+        let all = describe_weight(language, total);
         return match language {
             Chinese => format!(
                 "无人参加表决（全体 {all}），未达参与比例，未形成有效决定（民法典第二百七十八条）。"
@@ -81,8 +82,8 @@ pub fn participation_sentence(language: Language, took_part: Weight, total: Weig
     participation_in_figures(language, took_part, total)
 }
 
-/// The outcome for a title or name about which nobody voted. Fractions of nobody would say that
-/// every majority was reached.
+/// Describes an item or candidate with zero turnout. Comparing zero with zero would misleadingly
+/// suggest that the thresholds were met.
 pub(crate) fn nobody_sentence(language: Language, about: &str) -> String {
     match language {
         Chinese => format!("{about}：无人参加表决，未形成有效决定（民法典第二百七十八条）。"),
@@ -92,17 +93,18 @@ pub(crate) fn nobody_sentence(language: Language, about: &str) -> String {
     }
 }
 
-/// As [`participation_sentence`], with figures even if nobody took part: so it stands in
-/// certificates of the first release.
+/// Like [`participation_sentence`], but includes the figures even for zero turnout, as certificates
+/// from the first release do.
 pub(crate) fn participation_in_figures(
     language: Language,
     took_part: Weight,
     total: Weight,
 ) -> String {
     let participation = super::turnout::Participation::of(took_part, total);
-    let part = figures(language, took_part);
-    let all = figures(language, total);
-    let standing = both(language, participation.standing, of_two_thirds(language));
+    let part = describe_weight(language, took_part);
+    let all = describe_weight(language, total);
+    let standing = describe_comparison(language, participation.standing, quorum_wording(language));
+
     match (language, participation.reached) {
         (Chinese, true) => {
             format!(
@@ -149,8 +151,13 @@ pub(crate) fn matter_in_figures(
     favour: Weight,
     reading: &MatterReading,
 ) -> String {
-    let votes = figures(language, favour);
-    let standing = both(language, reading.approval.standing, of_majority(language, majority));
+    let votes = describe_weight(language, favour);
+    let standing = describe_comparison(
+        language,
+        reading.approval.standing,
+        majority_wording(language, majority),
+    );
+
     let verdict = match (language, reading.verdict) {
         (Chinese, MatterVerdict::TooFewTookPart) => "未达参与比例，未形成有效决定",
         (Chinese, MatterVerdict::Carried) => "通过",
@@ -161,6 +168,7 @@ pub(crate) fn matter_in_figures(
         (English, MatterVerdict::Rejected) => "rejected",
         (English, MatterVerdict::NoDecision) => "no effective decision",
     };
+
     match language {
         Chinese => {
             format!("{title}：同意 {votes}，{standing}，{verdict}（民法典第二百七十八条）。")
@@ -171,8 +179,8 @@ pub(crate) fn matter_in_figures(
     }
 }
 
-/// The outcome for the candidate at a position of the published order; empty if there is none. If
-/// nobody took part, a result says [`nobody_sentence`] instead.
+/// Describes the outcome for the candidate at this position, or returns an empty string if there is
+/// none. For zero turnout, use [`nobody_sentence`] instead.
 pub fn candidate_sentence(
     language: Language,
     name: &str,
@@ -181,8 +189,13 @@ pub fn candidate_sentence(
     candidate: usize,
 ) -> String {
     let Some(approval) = reading.approvals.get(candidate) else { return String::new() };
-    let votes = figures(language, favour);
-    let standing = both(language, approval.standing, of_majority(language, Majority::Ordinary));
+    let votes = describe_weight(language, favour);
+    let standing = describe_comparison(
+        language,
+        approval.standing,
+        majority_wording(language, Majority::Ordinary),
+    );
+
     let tied = reading.ties.iter().find(|tie| tie.candidates.contains(&candidate));
     let place = if reading.verdict == CommitteeVerdict::TooFewTookPart {
         ["未达参与比例，未形成有效决定", "too few took part, no effective decision"]
@@ -201,6 +214,7 @@ pub fn candidate_sentence(
     } else {
         ["未当选", "not elected"]
     };
+
     let [chinese, english] = place;
     match language {
         Chinese => {
@@ -221,8 +235,13 @@ pub fn struck_sentence(
 ) -> String {
     let Some(approval) = reading.approvals.get(strike.candidate) else { return String::new() };
     let name = &strike.name;
-    let votes = figures(language, favour);
-    let standing = both(language, approval.standing, of_majority(language, Majority::Ordinary));
+    let votes = describe_weight(language, favour);
+    let standing = describe_comparison(
+        language,
+        approval.standing,
+        majority_wording(language, Majority::Ordinary),
+    );
+
     let cause = match (language, strike.cause) {
         (Chinese, StrikeCause::Withdrew) => "本人已退出",
         (Chinese, StrikeCause::Ineligible) => "不符合任职条件",
@@ -231,6 +250,7 @@ pub fn struck_sentence(
         (English, StrikeCause::Ineligible) => "may not serve",
         (English, StrikeCause::Died) => "has died",
     };
+
     match language {
         Chinese => {
             let reason =
@@ -247,7 +267,7 @@ pub fn struck_sentence(
     }
 }
 
-/// The outcome of the election as a whole, for so many seats.
+/// Describes the overall outcome of a committee election.
 pub fn committee_sentence(language: Language, seats: usize, reading: &CommitteeReading) -> String {
     let elected = reading.elected.len();
     let open: usize = reading.ties.iter().map(|tie| tie.seats).sum();
@@ -283,8 +303,8 @@ pub fn committee_sentence(language: Language, seats: usize, reading: &CommitteeR
     }
 }
 
-/// The outcome of a choice called `title`, then the votes for each offer. `answers`: names and
-/// votes of the offers, 都不同意 and 弃权.
+/// Describes the outcome of a choice, then the votes for each offer. `answers` has the name and
+/// votes of each offer, followed by "none of these" and "abstain".
 pub fn choice_sentences(
     language: Language,
     title: &str,
@@ -295,9 +315,11 @@ pub fn choice_sentences(
     if reading.took_part == Weight::ZERO {
         return vec![nobody_sentence(language, title)];
     }
+
     let offers = answers.iter().zip(&reading.approvals).map(|((name, favour), approval)| {
-        let votes = figures(language, *favour);
-        let standing = both(language, approval.standing, of_majority(language, majority));
+        let votes = describe_weight(language, *favour);
+        let standing =
+            describe_comparison(language, approval.standing, majority_wording(language, majority));
         match language {
             Chinese => format!("“{name}”得到 {votes}同意，{standing}。"),
             English => format!("“{name}”: {votes} in favour, {standing} of those who took part."),
@@ -321,10 +343,11 @@ fn choice_sentence(
     };
     let winner = quote(reading.winner.as_slice());
     let run_off = quote(&reading.run_off);
-    let against = figures(
+    let against = describe_weight(
         language,
         answers.get(reading.approvals.len()).map_or(Weight::ZERO, |(_, votes)| *votes),
     );
+
     let verdict = match (language, reading.verdict) {
         (Chinese, MatterVerdict::TooFewTookPart) => "未达参与比例，未形成有效决定".to_owned(),
         (Chinese, MatterVerdict::Carried) => format!("选定{winner}"),
@@ -345,6 +368,7 @@ fn choice_sentence(
             "no offer has the majority of both people and area, no effective decision".to_owned()
         }
     };
+
     match (language, run_off.is_empty()) {
         (Chinese, true) => format!("{title}：{verdict}（民法典第二百七十八条）。"),
         (Chinese, false) => {
@@ -359,7 +383,7 @@ fn choice_sentence(
     }
 }
 
-/// Says that a part of the estate decided alone. `extent`: its label.
+/// States that only the part of the community labelled `extent` voted.
 pub(crate) fn extent_sentence(language: Language, extent: &str) -> String {
     match language {
         Chinese => format!("表决范围：{extent}。以下的“全体”指这个范围内的业主。"),
@@ -369,8 +393,8 @@ pub(crate) fn extent_sentence(language: Language, extent: &str) -> String {
     }
 }
 
-/// The label before the sentences of a reading that is not the rule set's, so that it is never
-/// taken for the result. `None`: the second tally, in which the silent follow the majority.
+/// Labels an alternative tally so that it is not mistaken for the result. Pass `None` for the
+/// second tally, which counts non-voters with the majority.
 pub fn reading_label(language: Language, blank: Option<BlankBallots>) -> &'static str {
     match (language, blank) {
         (Chinese, Some(BlankBallots::Participates)) => "对照（空白票、无效票计入参加表决）：",

@@ -1,4 +1,4 @@
-//! The law's worked cases and boundaries; brute force against the bounds in `tests/`.
+//! Shared fixtures for the outcome tests.
 
 mod boundaries;
 mod elections;
@@ -15,7 +15,7 @@ fn w(people: u64, area: u64) -> Weight {
     Weight { people, area }
 }
 
-/// Everyone whose ballot is in answered.
+/// A turnout with no blank or invalid ballots.
 fn turnout(total: Weight, valid: Weight) -> Turnout {
     Turnout { total, valid, blank: Weight::ZERO, invalid: Weight::ZERO }
 }
@@ -26,12 +26,13 @@ fn votes(total: Weight, favour: Weight, against: Weight, abstain: Weight) -> Mat
     MatterVotes { turnout: turnout(total, valid), favour, against, abstain }
 }
 
-/// What becomes of it by the frozen rule.
+/// The verdict when blank ballots count towards turnout.
 fn verdict(majority: Majority, votes: MatterVotes) -> MatterVerdict {
     Matter::decide(majority, votes, TAKES_PART).unwrap().readings.by_rule.verdict
 }
 
-/// `part` in favour out of `took_part` of `total`, with an area of 100 times the people.
+/// The verdict when `favour` of the `took_part` voters approve and the rest abstain. Every voter
+/// has an area of 100.
 fn plain(majority: Majority, favour: u64, took_part: u64, total: u64) -> MatterVerdict {
     let both = |people| w(people, people * 100);
     verdict(majority, votes(both(total), both(favour), Weight::ZERO, both(took_part - favour)))

@@ -1,4 +1,4 @@
-//! Who took part in the vote on an item, by both readings of blank and invalid ballots.
+//! Computes an item's turnout, with and without blank and invalid ballots.
 
 use serde::Serialize;
 
@@ -11,7 +11,7 @@ use crate::weight::{MAX, Weight};
 pub struct Turnout {
     /// All voters of the roll.
     pub total: Weight,
-    /// Ballots with a valid answer to this item. 弃权 is one.
+    /// Ballots with a valid answer to this item, including abstentions.
     pub valid: Weight,
     /// Ballots that leave this item empty.
     pub blank: Weight,
@@ -20,7 +20,7 @@ pub struct Turnout {
 }
 
 impl Turnout {
-    /// Those who took part, by the given reading of blank and invalid ballots.
+    /// Returns the turnout under the given rule for blank and invalid ballots.
     pub fn took_part(&self, rule: BlankBallots) -> Result<Weight, OutcomeFault> {
         let all = self
             .valid
@@ -56,7 +56,7 @@ impl Turnout {
     }
 }
 
-/// Participation of an item: 三分之二以上 of people and of area.
+/// Whether an item reached the quorum of two thirds of both people and area.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub(super) struct Participation {
     pub(super) standing: Both<Standing>,
@@ -69,13 +69,13 @@ impl Participation {
     }
 }
 
-/// An outcome by the rule set's reading of blank and invalid ballots, and by the other. Both are
-/// published.
+/// An outcome computed both with and without blank and invalid ballots in the turnout. Both
+/// versions are published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Readings<T> {
-    /// By the rule set: this is the result.
+    /// The official result under the rule set.
     pub by_rule: T,
-    /// By the other reading, for comparison.
+    /// The result under the opposite rule, for comparison.
     pub otherwise: T,
 }
 
@@ -98,7 +98,7 @@ pub enum OutcomeFault {
     /// A total above 2⁵³ − 1.
     #[error("a total exceeds 2^53 − 1")]
     TooLarge,
-    /// More took part than the roll has.
+    /// The turnout exceeds the roll total.
     #[error("more took part than the roll has")]
     MoreThanRoll,
     /// The options of a matter do not add up to the valid ballots.
@@ -107,10 +107,10 @@ pub enum OutcomeFault {
     /// A candidate has more votes than there are valid ballots.
     #[error("candidate {0} has more votes than there are valid ballots")]
     MoreThanBallots(usize),
-    /// Electronic and paper totals are not of the same item.
+    /// The electronic and paper totals belong to different items.
     #[error("electronic and paper totals are not of the same item")]
     OtherItem,
-    /// No seat, or fewer seats than the least number.
+    /// The number of seats is zero or below the minimum committee size.
     #[error("there are fewer seats than the least number of members, or none")]
     Seats,
 }

@@ -1,5 +1,5 @@
-//! The package in either version. Version 2 adds an extent, annexes, amounts, a choice among
-//! offers, a recall and the run-off.
+//! A package of either version. Version 2 adds limited scopes, attachments, amounts, choices
+//! between offers, recalls and run-offs.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
@@ -20,28 +20,28 @@ use crate::rules::RuleSet;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Agenda {
-    /// Version of this form: always [`Agenda::least_version`], so that older verifiers read every
-    /// package that they can.
+    /// The format version. It always equals [`Agenda::least_version`], so that older verifiers can
+    /// read as many packages as possible.
     pub version: u32,
     /// Name of the community 小区.
     pub community: String,
     /// Title of the poll; the election's `name`.
     pub title: String,
-    /// What it is about, or empty; the election's `description`.
+    /// The poll's description, which may be empty. It becomes the election's `description`.
     pub text: String,
-    /// What is asked, in this order.
+    /// The agenda items, in ballot order.
     pub items: Vec<AgendaItem>,
     /// SHA-256 of `rules.toml`.
     pub rules: Digest,
     /// `SHA-256(salt ‖ canonical full roll)`, as in the opening.
     pub roll: Digest,
-    /// The parts of the estate whose owners decide alone; empty for the whole estate.
+    /// The buildings and stairwells whose owners may vote. Empty for the whole community.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub extent: Vec<Part>,
-    /// Documents of the whole poll.
+    /// Attachments that apply to the whole poll.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub annexes: Vec<Annex>,
-    /// The uuid of the poll whose run-off this is. A run-off has no run-off.
+    /// For a run-off, the uuid of the original poll. A run-off cannot lead to another run-off.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub follows: Option<String>,
 }
@@ -52,26 +52,26 @@ pub struct Agenda {
 pub enum AgendaItem {
     /// The election of a committee 业主委员会, or of some of its members.
     Committee(CommitteeItem),
-    /// 同意, 反对, 弃权.
+    /// A proposal on which owners vote for, vote against or abstain.
     Matter(AgendaMatter),
-    /// One of several offers, 都不同意 or 弃权.
+    /// A choice between several offers, "none of these" and "abstain".
     Choice(ChoiceItem),
 }
 
-/// A matter (民法典 278). The majority follows from the subject.
+/// A proposal. Its subject determines the required majority (民法典 278).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AgendaMatter {
-    /// Which of the nine. The committee means a recall 罢免.
+    /// The legal subject. `Committee` means a recall (罢免).
     pub subject: Subject,
     /// The question as the ballot prints it.
     pub title: String,
     /// The full text, or empty.
     pub text: String,
-    /// What it costs, in fen.
+    /// The cost in fen.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<u64>,
-    /// Its documents.
+    /// The proposal's attachments.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub annexes: Vec<Annex>,
 }
@@ -86,7 +86,7 @@ impl Agenda {
         Ok(agenda)
     }
 
-    /// The bytes. Refuses a package that is not valid by itself.
+    /// Validates and serialises the package.
     pub fn to_bytes(&self) -> Result<Vec<u8>, AgendaFault> {
         self.check()?;
         let bytes = to_jcs(self)?;
@@ -94,7 +94,7 @@ impl Agenda {
         Ok(bytes)
     }
 
-    /// SHA-256 of the bytes, as the notice of the meeting prints it.
+    /// The package's SHA-256, which is printed on the meeting notice.
     pub fn digest(&self) -> Result<Digest, AgendaFault> {
         Ok(Digest::of(&self.to_bytes()?))
     }
@@ -111,8 +111,8 @@ impl Agenda {
         check::alone(self, check::Stage::Whole)
     }
 
-    /// Checks a package that is still being written: refuses everything that adding items,
-    /// candidates and offers could not make valid under this rule set.
+    /// Checks a draft against the rule set, allowing for items, candidates and offers that have not
+    /// been added yet.
     pub fn check_draft(&self, rules: &RuleSet) -> Result<(), AgendaFault> {
         check::alone(self, check::Stage::Draft)?;
         check::rules(self, rules)
@@ -123,8 +123,8 @@ impl Agenda {
         check::rules(self, rules)
     }
 
-    /// Refuses a number of seats that this rule set allows only on smaller estates; `households`:
-    /// [`crate::roll::MaskedRoll::households`].
+    /// Rejects a seat count that the rule set allows only in smaller communities. Get `households`
+    /// from [`crate::roll::MaskedRoll::households`].
     pub fn check_households(&self, rules: &RuleSet, households: usize) -> Result<(), AgendaFault> {
         check::households(self, rules, households)
     }
@@ -145,23 +145,23 @@ impl Agenda {
         check::record(self, opening, rules, election)
     }
 
-    /// The lowest version that can say all of this.
+    /// The lowest format version that can represent this package.
     pub fn least_version(&self) -> u32 {
         if self.find_newer_field().is_some() { 2 } else { 1 }
     }
 
-    /// Whether the owners of this unit decide.
+    /// Whether this unit is within the poll's scope.
     pub fn covers(&self, unit: &UnitAddress) -> bool {
         extent_covers(&self.extent, unit)
     }
 
-    /// The annexes of the poll, then those of each item and its offers. One file may stand in
-    /// several places.
+    /// Lists the attachments of the poll, then those of each item and its offers. A file may appear
+    /// more than once.
     pub fn all_annexes(&self) -> impl Iterator<Item = &Annex> {
         self.annexes.iter().chain(self.items.iter().flat_map(AgendaItem::annexes))
     }
 
-    /// The same as a [`Package`]; `None` unless version 1 can say it.
+    /// Converts to a [`Package`], or returns `None` if version 2 is required.
     pub fn to_package(&self) -> Option<Package> {
         let Self { version, community, title, text, items, rules, roll, .. } = self.clone();
         let items = items.iter().map(AgendaItem::to_item).collect::<Option<_>>()?;
@@ -191,12 +191,12 @@ impl Agenda {
             ("annexes", !self.annexes.is_empty()),
             ("follows", self.follows.is_some()),
         ];
-        let of_item = |(index, item): (usize, &AgendaItem)| {
+        let find_in_item = |(index, item): (usize, &AgendaItem)| {
             Some(format!("items[{index}].{}", item.find_newer_field()?))
         };
         find_used(own)
             .map(str::to_owned)
-            .or_else(|| self.items.iter().enumerate().find_map(of_item))
+            .or_else(|| self.items.iter().enumerate().find_map(find_in_item))
     }
 }
 
@@ -219,7 +219,7 @@ impl AgendaItem {
         }
     }
 
-    /// Which of the nine.
+    /// The item's legal subject.
     pub const fn subject(&self) -> Subject {
         match self {
             Self::Committee(_) => Subject::Committee,
@@ -228,7 +228,7 @@ impl AgendaItem {
         }
     }
 
-    /// Its own annexes, then those of its offers.
+    /// The item's attachments, followed by those of its offers.
     pub fn annexes(&self) -> Vec<&Annex> {
         match self {
             Self::Committee(_) => Vec::new(),
@@ -241,7 +241,7 @@ impl AgendaItem {
         }
     }
 
-    /// The same as an [`Item`]; `None` unless version 1 can say it.
+    /// Converts to an [`Item`], or returns `None` if version 2 is required.
     pub fn to_item(&self) -> Option<Item> {
         match self.clone() {
             Self::Committee(election) => Some(Item::Committee(election)),

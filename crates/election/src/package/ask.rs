@@ -4,13 +4,13 @@ use super::item::{Candidate, CommitteeItem, CommitteeVote};
 use super::{Agenda, AgendaItem, ChoiceItem, Package};
 use crate::parameters::Question;
 
-/// The answers of a matter, in their order on the ballot and in every total.
+/// The answers "for", "against" and "abstain", in the order used on ballots and in totals.
 pub const FAVOUR_AGAINST_ABSTAIN: [&str; 3] = ["同意", "反对", "弃权"];
 
-/// The answers of a choice after its offers.
+/// The answers "none of these" and "abstain", which follow the offers in a choice.
 pub const NONE_ABSTAIN: [&str; 2] = ["都不同意", "弃权"];
 
-// Released under this name.
+// This alias keeps the previously released name working.
 #[doc(hidden)]
 pub use QuestionTopic as Asked;
 
@@ -22,14 +22,14 @@ pub enum QuestionTopic {
         /// The item.
         item: usize,
     },
-    /// 同意, 反对, 弃权 on one candidate.
+    /// A for, against or abstain vote on one candidate.
     Candidate {
         /// The item.
         item: usize,
-        /// The candidate in the published order.
+        /// The candidate's position in the published list.
         candidate: usize,
     },
-    /// 同意, 反对, 弃权 on a matter.
+    /// A for, against or abstain vote on a proposal.
     Matter {
         /// The item.
         item: usize,
@@ -44,19 +44,19 @@ pub enum AgendaTopic {
         /// The item.
         item: usize,
     },
-    /// 同意, 反对, 弃权 on one candidate.
+    /// A for, against or abstain vote on one candidate.
     Candidate {
         /// The item.
         item: usize,
-        /// The candidate in the published order.
+        /// The candidate's position in the published list.
         candidate: usize,
     },
-    /// 同意, 反对, 弃权 on a matter.
+    /// A for, against or abstain vote on a proposal.
     Matter {
         /// The item.
         item: usize,
     },
-    /// Answers are the offers of this item in their order, 都不同意 and 弃权.
+    /// The answers are this item's offers, followed by "none of these" and "abstain".
     Choice {
         /// The item.
         item: usize,
@@ -95,7 +95,7 @@ impl Agenda {
         asked
     }
 
-    /// The questions alone: the election's `questions`.
+    /// The questions without their topics, as used in the election's `questions` field.
     pub fn questions(&self) -> Vec<Question> {
         self.asked().into_iter().map(|(_, question)| question).collect()
     }
@@ -115,7 +115,7 @@ impl Package {
         Agenda::from(self).asked().into_iter().filter_map(convert).collect()
     }
 
-    /// The questions alone: the election's `questions`.
+    /// The questions without their topics, as used in the election's `questions` field.
     pub fn questions(&self) -> Vec<Question> {
         Agenda::from(self).questions()
     }
@@ -144,8 +144,8 @@ impl CommitteeItem {
     }
 }
 
-/// A vote has at least one choice or is blank; an empty one is not possible. `max` is never more
-/// than the number of candidates, else a ballot could not be proved.
+/// A vote must select at least one candidate or be explicitly blank. `max` is capped at the number
+/// of candidates, as the ballot proof requires.
 fn up_to_seats(item: &CommitteeItem) -> Question {
     let answers = item.labels();
     let max = u32::from(item.seats).min(u32::try_from(answers.len()).unwrap_or(u32::MAX));

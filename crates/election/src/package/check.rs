@@ -23,7 +23,7 @@ const STATEMENT: usize = 5_000;
 /// The maximum length of an item's full text, in characters.
 const TEXT: usize = 200_000;
 
-/// Why bytes are not a valid package, or not the package of this poll.
+/// Why a package is invalid or does not match this poll.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PackageFault {
     /// Not the canonical JSON of a package.
@@ -32,14 +32,15 @@ pub enum PackageFault {
     /// A value that is not allowed.
     #[error("{path}: {problem}")]
     At {
-        /// Where, e.g. `items[0].candidates[2].name`; `.` is the whole.
+        /// The path of the value, such as `items[0].candidates[2].name`, or `.` for the whole
+        /// package.
         path: String,
         /// The fault.
         problem: PackageProblem,
     },
 }
 
-/// The fault of a value.
+/// The reason that a value is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PackageProblem {
     /// A version that this program, or this type, cannot read.
@@ -48,21 +49,21 @@ pub enum PackageProblem {
     /// Too many bytes.
     #[error("more than {0} bytes")]
     TooLong(usize),
-    /// A text that must not be printed.
+    /// A text is empty, too long or not printable.
     #[error("{0}")]
     Text(#[from] TextFault),
     /// A list is empty or too long.
     #[error("{count} entries, 1 to {most} are allowed")]
     Count {
-        /// How many.
+        /// The actual number of entries.
         count: usize,
-        /// At most.
+        /// The maximum allowed.
         most: usize,
     },
     /// Two items with the same title: their totals could be mistaken for one another.
     #[error("the same as entry {0}")]
     SameAs(usize),
-    /// The election of a committee is an item of its own kind.
+    /// A committee election was declared as an ordinary proposal.
     #[error("a matter cannot be the election of a committee")]
     CommitteeAsMatter,
     /// No seats.
@@ -71,7 +72,7 @@ pub enum PackageProblem {
     /// More ciphertexts and proofs than a ballot may have.
     #[error("a ballot of this size cannot be cast")]
     BallotTooLarge,
-    /// Another rule set.
+    /// The package refers to a different rule set.
     #[error("not the digest of the rule set")]
     OtherRules,
     /// The rule set does not allow this number of seats.
@@ -80,7 +81,7 @@ pub enum PackageProblem {
     /// The community is too large to have so few seats.
     #[error("{seats} seats are allowed up to {most} households, the roll has {households}")]
     NotSmall {
-        /// Asked for.
+        /// The requested number of seats.
         seats: u16,
         /// Households of the roll.
         households: usize,
@@ -90,18 +91,18 @@ pub enum PackageProblem {
     /// More alternates than the rule set allows.
     #[error("{given} alternates, the rule set allows {most}")]
     Alternates {
-        /// Asked for.
+        /// The requested number of alternates.
         given: u16,
-        /// Allowed.
+        /// The maximum allowed.
         most: usize,
     },
     /// The voting method differs from the rule set's.
     #[error("the rule set asks for candidates in another way")]
     OtherVote,
-    /// The election asks something else.
+    /// A ballot question differs from the announced one.
     #[error("question {0} of the election is not the one announced")]
     Question(usize),
-    /// The election or the opening says something else.
+    /// The value contradicts the election or the opening.
     #[error("the {0} says something else")]
     Differs(&'static str),
 }
@@ -109,9 +110,9 @@ pub enum PackageProblem {
 /// Whether a package is still being written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stage {
-    /// Being written: it may lack items, candidates and offers.
+    /// A draft, which may still be missing items, candidates and offers.
     Draft,
-    /// To be announced.
+    /// A complete package, ready to be announced.
     Whole,
 }
 
@@ -184,7 +185,7 @@ fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), Age
         text(&at("plans"), plans, STATEMENT)?;
     }
 
-    // Same name and same building: the ballot could not tell them apart.
+    // Voters could not tell apart two candidates with the same name and building.
     distinct(item.labels().into_iter(), |number| at(&format!("candidates[{number}].name")))
 }
 
@@ -273,7 +274,7 @@ pub(super) fn record(
     faults
 }
 
-/// Refuses the first value that an earlier one repeats. `path` names the value at a position.
+/// Rejects the first duplicate value. `path` returns the error path for an index.
 pub(super) fn distinct<T: PartialEq>(
     values: impl Iterator<Item = T>,
     path: impl Fn(usize) -> String,

@@ -9,20 +9,20 @@ use super::{
 use crate::outcome::Subject;
 use crate::parameters::is_uuid;
 
-/// Offers of a choice at most.
+/// The maximum number of offers in a choice.
 const MAX_OFFERS: usize = 9;
-/// Columns of a choice at most.
+/// The maximum number of comparison columns.
 const MAX_COLUMNS: usize = 8;
-/// Characters of a cell.
-const CELL: usize = 1_000;
-/// Annexes in one list at most.
+/// The maximum length of a cell, in characters.
+const MAX_CELL_CHARS: usize = 1_000;
+/// The maximum number of attachments in one list.
 const MAX_ANNEXES: usize = 20;
-/// Parts of an extent at most.
+/// The maximum number of buildings or stairwells in a poll's scope.
 const MAX_PARTS: usize = 200;
-/// Fen at most.
+/// The maximum amount, in fen.
 const MAX_AMOUNT: u64 = 1_000_000_000_000;
 
-/// Checks that the version is the lowest that can say the package.
+/// Checks that the package uses the lowest version that can represent it.
 pub(super) fn version(agenda: &Agenda) -> Result<(), AgendaFault> {
     match (agenda.version, agenda.find_newer_field()) {
         (1, None) | (2, Some(_)) => Ok(()),
@@ -35,7 +35,7 @@ pub(super) fn version(agenda: &Agenda) -> Result<(), AgendaFault> {
     }
 }
 
-/// Checks extent, annexes and `follows` of the whole poll.
+/// Checks the poll-level `extent`, `annexes` and `follows` fields.
 pub(super) fn poll(agenda: &Agenda) -> Result<(), AgendaFault> {
     at_most("extent", agenda.extent.len(), MAX_PARTS)?;
     for (index, part) in agenda.extent.iter().enumerate() {
@@ -43,12 +43,14 @@ pub(super) fn poll(agenda: &Agenda) -> Result<(), AgendaFault> {
         part.stair
             .iter()
             .try_for_each(|stair| line(&format!("extent[{index}].stair"), stair, NAME))?;
-        let is_apart = !agenda.extent.iter().take(index).any(|earlier| earlier.overlaps(part));
-        ensure(is_apart, &format!("extent[{index}]"), AgendaProblem::Overlap)?;
+        let is_disjoint = !agenda.extent.iter().take(index).any(|earlier| earlier.overlaps(part));
+        ensure(is_disjoint, &format!("extent[{index}]"), AgendaProblem::Overlap)?;
     }
+
     let is_allowed =
         agenda.extent.is_empty() || agenda.items.iter().all(|item| may_have_extent(item.subject()));
     ensure(is_allowed, "extent", AgendaProblem::WholeEstateOnly)?;
+
     annexes("annexes", &agenda.annexes)?;
     ensure(
         agenda.follows.as_deref().is_none_or(|uuid| is_uuid(uuid) && uuid.len() <= NAME),
@@ -66,6 +68,7 @@ pub(super) fn choice(index: usize, item: &ChoiceItem, stage: Stage) -> Result<()
     let at = |field: &str| format!("items[{index}].{field}");
     ensure(item.subject != Subject::Committee, &at("subject"), AgendaProblem::CommitteeAsChoice)?;
     annexes(&at("annexes"), &item.annexes)?;
+
     at_most(&at("columns"), item.columns.len(), MAX_COLUMNS)?;
     let column_at = |number: usize| at(&format!("columns[{number}]"));
     item.columns
@@ -73,6 +76,7 @@ pub(super) fn choice(index: usize, item: &ChoiceItem, stage: Stage) -> Result<()
         .enumerate()
         .try_for_each(|(number, column)| line(&column_at(number), column, NAME))?;
     distinct(item.columns.iter(), column_at)?;
+
     let least = if stage == Stage::Whole { 2 } else { 0 };
     ensure(
         (least..=MAX_OFFERS).contains(&item.offers.len()),
@@ -91,12 +95,12 @@ fn offer(path: &str, offer: &Offer, columns: usize) -> Result<(), AgendaFault> {
     let at = |field: &str| format!("{path}.{field}");
     line(&at("name"), &offer.name, NAME)?;
     ensure(!NONE_ABSTAIN.contains(&offer.name.as_str()), &at("name"), AgendaProblem::ReservedName)?;
+
     ensure(offer.cells.len() == columns, &at("cells"), AgendaProblem::Cells)?;
-    offer
-        .cells
-        .iter()
-        .enumerate()
-        .try_for_each(|(number, cell)| text(&at(&format!("cells[{number}]")), cell, CELL))?;
+    offer.cells.iter().enumerate().try_for_each(|(number, cell)| {
+        text(&at(&format!("cells[{number}]")), cell, MAX_CELL_CHARS)
+    })?;
+
     amount(&at("amount"), offer.amount)?;
     annexes(&at("annexes"), &offer.annexes)
 }
@@ -118,6 +122,6 @@ fn at_most(path: &str, entries: usize, most: usize) -> Result<(), AgendaFault> {
     if entries == 0 { Ok(()) } else { count(path, entries, most) }
 }
 
-fn ensure(holds: bool, path: &str, problem: AgendaProblem) -> Result<(), AgendaFault> {
-    if holds { Ok(()) } else { Err(AgendaFault::at(path, problem)) }
+fn ensure(condition: bool, path: &str, problem: AgendaProblem) -> Result<(), AgendaFault> {
+    if condition { Ok(()) } else { Err(AgendaFault::at(path, problem)) }
 }

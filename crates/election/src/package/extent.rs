@@ -1,18 +1,17 @@
-//! The extent 表决范围 of a poll: the buildings and stairs whose owners decide alone
-//! (吉林省物业管理条例 98).
+//! A poll's scope (表决范围): the buildings and stairwells whose owners may vote (吉林省物业管理条例 98).
 
 use serde::{Deserialize, Serialize};
 
 use crate::outcome::Subject;
 use crate::roll::UnitAddress;
 
-/// A building or one of its stairs, in the roll's spelling.
+/// A building or stairwell, spelled as on the roll.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Part {
-    /// 楼栋.
+    /// The building (楼栋).
     pub building: String,
-    /// 单元; `None` for the whole building.
+    /// The stairwell (单元), or `None` for the whole building.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stair: Option<String>,
 }
@@ -24,8 +23,8 @@ impl Part {
             && self.stair.as_ref().is_none_or(|stair| *stair == unit.stair)
     }
 
-    /// `3栋` or `3栋2单元`, also where the roll has only `3` and `2`. Certificates have this text,
-    /// so it must never change.
+    /// Returns a label such as `3栋` or `3栋2单元`, adding the suffixes if the roll omits them.
+    /// Certificates contain this text, so it must never change.
     pub fn label(&self) -> String {
         let with_word = |name: &str, word: &str| {
             if name.ends_with(|last: char| last.is_ascii_alphanumeric()) {
@@ -38,25 +37,25 @@ impl Part {
         format!("{}{}", with_word(&self.building, "栋"), stair.unwrap_or_default())
     }
 
-    /// Whether a unit can lie in both.
+    /// Whether a unit could belong to both parts.
     pub(super) fn overlaps(&self, other: &Self) -> bool {
         self.building == other.building
             && (self.stair.is_none() || other.stair.is_none() || self.stair == other.stair)
     }
 }
 
-/// Whether the unit lies in the extent. An empty extent is the whole estate.
+/// Whether the unit is in scope. An empty scope covers the whole community.
 pub fn extent_covers(extent: &[Part], unit: &UnitAddress) -> bool {
     extent.is_empty() || extent.iter().any(|part| part.covers(unit))
 }
 
-/// `3栋、5栋2单元`.
+/// Joins the parts' labels, as in `3栋、5栋2单元`.
 pub fn extent_label(extent: &[Part]) -> String {
     extent.iter().map(Part::label).collect::<Vec<_>>().join("、")
 }
 
-/// Whether a part of the estate may decide this alone. Committee, property company and both sets of
-/// rules bind every owner.
+/// Whether part of the community may decide this subject alone. Decisions on the committee, the
+/// property company and either set of rules bind every owner, so everyone gets a vote.
 pub const fn may_have_extent(subject: Subject) -> bool {
     !matches!(
         subject,

@@ -12,11 +12,11 @@ use crate::rules::{CandidateVote, Rules};
 pub enum Item {
     /// The election of a committee 业主委员会, or of some of its members.
     Committee(CommitteeItem),
-    /// Any other of the nine: 同意, 反对, 弃权.
+    /// A proposal on any other subject. Owners vote for, vote against or abstain.
     Matter(MatterItem),
 }
 
-/// 选举业主委员会 (民法典 278 (3)).
+/// A committee election (民法典 278 (3)).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CommitteeItem {
@@ -28,21 +28,21 @@ pub struct CommitteeItem {
     pub scope: Scope,
     /// Seats to fill.
     pub seats: u16,
-    /// Places of alternates 候补 at most.
+    /// The maximum number of alternates (候补).
     pub alternates: u16,
-    /// How the ballot asks.
+    /// The voting method.
     pub vote: CommitteeVote,
-    /// In the published order.
+    /// The candidates, in published order.
     pub candidates: Vec<Candidate>,
 }
 
-/// The whole committee or single seats: 选举业主委员会或者更换业主委员会成员 (民法典 278 (3)).
+/// Whether an election fills the whole committee or only vacancies (民法典 278 (3)).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Scope {
-    /// 换届 or first election: all seats, an odd number (指导规则 31).
+    /// A first election or a new term (换届). The number of seats must be odd (指导规则 31).
     Whole,
-    /// 补选: any number of vacant seats.
+    /// A by-election (补选) for any number of vacant seats.
     Vacancies,
 }
 
@@ -50,7 +50,7 @@ pub enum Scope {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MatterItem {
-    /// Which of the nine; never the committee.
+    /// The legal subject. It cannot be `Committee`.
     pub subject: Subject,
     /// The question as the ballot prints it.
     pub title: String,
@@ -62,9 +62,9 @@ pub struct MatterItem {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CommitteeVote {
-    /// Choose at most as many as there are seats.
+    /// Voters choose up to one candidate per seat.
     UpToSeats,
-    /// 同意, 反对, 弃权 on each.
+    /// Voters vote for, vote against or abstain on each candidate.
     Each,
 }
 
@@ -77,26 +77,26 @@ impl From<CandidateVote> for CommitteeVote {
     }
 }
 
-/// A candidate as published: the fields that forms in use make public, given by the candidate with
-/// consent, and no others.
+/// A candidate's public profile, provided with their consent. It has only the fields that customary
+/// nomination forms make public.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Candidate {
-    /// 姓名.
+    /// The full name (姓名).
     pub name: String,
-    /// 楼栋, e.g. `3栋`.
+    /// The building (楼栋), such as `3栋`.
     pub building: String,
-    /// 年龄段, e.g. `60-69`.
+    /// The age range (年龄段), such as `60-69`.
     pub age_band: String,
-    /// 政治面貌.
+    /// The political affiliation (政治面貌).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub political_status: Option<String>,
-    /// 职业.
+    /// The occupation (职业).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub occupation: Option<String>,
-    /// 简历.
+    /// A short biography (简历).
     pub resume: String,
-    /// 履职设想.
+    /// The candidate's plans if elected (履职设想).
     pub plans: String,
     /// SHA-256 of the photo's bytes.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -7,8 +7,8 @@
 //! days before are the ones on the ballot (物业管理条例 14; nothing else may be voted on). [`ask`]
 //! makes the questions from it.
 //!
-//! [`Agenda`] is a package of either version and has all the rules. [`Package`] is version 1 alone,
-//! and converts into it.
+//! [`Agenda`] represents either version and implements all validation. [`Package`] represents only
+//! version 1, and converts to an [`Agenda`].
 
 mod agenda;
 pub mod ask;
@@ -25,7 +25,7 @@ mod words;
 mod tests;
 
 pub use agenda::{Agenda, AgendaItem, AgendaMatter};
-// Released under this name.
+// This alias keeps the previously released name working.
 #[doc(hidden)]
 pub use check::PackageProblem as Problem;
 pub use check::{PackageFault, PackageProblem};
@@ -43,22 +43,22 @@ use crate::log::opening::Opening;
 use crate::parameters::Parameters;
 use crate::rules::RuleSet;
 
-/// Bytes of a `package.json` at most.
+/// The maximum size of `package.json`, in bytes.
 pub const MAX_BYTES: usize = 4 << 20;
 
 /// `package.json` of version 1.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Package {
-    /// Version of this form: 1.
+    /// The format version, which must be 1.
     pub version: u32,
     /// Name of the community 小区.
     pub community: String,
     /// Title of the poll; the election's `name`.
     pub title: String,
-    /// What it is about, or empty; the election's `description`.
+    /// The poll's description, which may be empty. It becomes the election's `description`.
     pub text: String,
-    /// What is asked, in this order.
+    /// The agenda items, in ballot order.
     pub items: Vec<Item>,
     /// SHA-256 of `rules.toml`.
     pub rules: Digest,
@@ -76,12 +76,12 @@ impl Package {
         Ok(package)
     }
 
-    /// The bytes. Refuses a package that is not valid by itself.
+    /// Validates and serialises the package.
     pub fn to_bytes(&self) -> Result<Vec<u8>, PackageFault> {
         Ok(self.to_agenda()?.to_bytes()?)
     }
 
-    /// SHA-256 of the bytes, as the notice of the meeting prints it.
+    /// The package's SHA-256, which is printed on the meeting notice.
     pub fn digest(&self) -> Result<Digest, PackageFault> {
         Ok(Digest::of(&self.to_bytes()?))
     }
@@ -96,8 +96,8 @@ impl Package {
         Ok(self.to_agenda()?.check()?)
     }
 
-    /// Checks a package that is still being written: refuses everything that adding items and
-    /// candidates could not make valid under this rule set.
+    /// Checks a draft against the rule set, allowing for items and candidates that have not been
+    /// added yet.
     pub fn check_draft(&self, rules: &RuleSet) -> Result<(), PackageFault> {
         Ok(self.to_agenda()?.check_draft(rules)?)
     }
@@ -107,8 +107,8 @@ impl Package {
         Ok(Agenda::from(self).check_rules(rules)?)
     }
 
-    /// Refuses a number of seats that this rule set allows only on smaller estates; `households`:
-    /// [`crate::roll::MaskedRoll::households`].
+    /// Rejects a seat count that the rule set allows only in smaller communities. Get `households`
+    /// from [`crate::roll::MaskedRoll::households`].
     pub fn check_households(&self, rules: &RuleSet, households: usize) -> Result<(), PackageFault> {
         Ok(Agenda::from(self).check_households(rules, households)?)
     }
@@ -133,7 +133,7 @@ impl Package {
             .collect()
     }
 
-    /// The same as an [`Agenda`], which alone may have another version than 1.
+    /// Converts to an [`Agenda`]. Fails if the version is not 1.
     fn to_agenda(&self) -> Result<Agenda, AgendaFault> {
         if self.version == 1 {
             Ok(self.into())
@@ -143,8 +143,8 @@ impl Package {
     }
 }
 
-/// SHA-256 of the canonical JSON of the candidates, in their order, one list for each election.
-/// 候选人公示 shows it, so that everybody can see that the package has the same candidates.
+/// Hashes the canonical JSON of each election's candidate list. The candidate notice (候选人公示) shows
+/// this digest, so anyone can check that the package has the same candidates.
 pub fn candidates_digest(elections: &[&[Candidate]]) -> Result<Digest, JsonFault> {
     Ok(Digest::of(&to_jcs(&elections)?))
 }

@@ -5,23 +5,23 @@ use yepiao_crypto::hash::Digest;
 
 use crate::outcome::Subject;
 
-/// One of several: property companies, contractors, plans. An offer wins only with the majority of
-/// its subject (民法典 278).
+/// A choice between several offers, such as property companies, contractors or plans. The winner
+/// needs the majority required for the subject (民法典 278).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChoiceItem {
-    /// Which of the nine; never the committee.
+    /// The legal subject. It cannot be `Committee`.
     pub subject: Subject,
     /// The question as the ballot prints it.
     pub title: String,
     /// The full text, or empty.
     pub text: String,
-    /// Documents about all offers.
+    /// Attachments that apply to all offers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub annexes: Vec<Annex>,
-    /// What the offers are compared by, e.g. `物业费`; possibly nothing.
+    /// The optional headings of the comparison table, such as `物业费`.
     pub columns: Vec<String>,
-    /// Two to nine, in the published order.
+    /// Two to nine offers, in published order.
     pub offers: Vec<Offer>,
 }
 
@@ -33,19 +33,19 @@ pub struct Offer {
     pub name: String,
     /// One text for each column, possibly empty.
     pub cells: Vec<String>,
-    /// What it costs, in fen.
+    /// The cost in fen.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<u64>,
-    /// Its documents.
+    /// The offer's attachments.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub annexes: Vec<Annex>,
 }
 
-/// A document 附件. The file stays outside the record, and its digest binds it.
+/// An attachment (附件). The record contains only the file's digest, not its contents.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Annex {
-    /// What it is called on the notice and the ballot.
+    /// The title shown on the notice and the ballot.
     pub title: String,
     /// SHA-256 of the file.
     pub sha256: Digest,

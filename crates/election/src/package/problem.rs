@@ -1,4 +1,4 @@
-//! Faults of a package in either version, with their stable codes and their words.
+//! Faults in a package of either version, with their stable codes and messages.
 
 use std::fmt;
 
@@ -6,7 +6,7 @@ use super::{PackageFault, PackageProblem};
 use crate::json::JsonFault;
 use crate::language::Text;
 
-/// Why bytes are not a valid package, or not the package of this poll.
+/// Why a package is invalid or does not match this poll.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum AgendaFault {
     /// Not the canonical JSON of a package.
@@ -15,7 +15,7 @@ pub enum AgendaFault {
     /// A value that is not allowed.
     #[error("{path}: {problem}")]
     At {
-        /// Where, e.g. `items[0].offers[2].name`; `.` is the whole.
+        /// The path of the value, such as `items[0].offers[2].name`, or `.` for the whole package.
         path: String,
         /// The fault.
         problem: AgendaProblem,
@@ -28,34 +28,34 @@ impl AgendaFault {
     }
 }
 
-/// The fault of a value.
+/// The reason that a value is invalid.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum AgendaProblem {
     /// A fault that version 1 can have too.
     Package(PackageProblem),
     /// A field of version 2 in a package of version 1.
     NeedsVersion2,
-    /// Version 2 for what version 1 can say.
+    /// The package declares version 2 but uses none of its features.
     NeedlessVersion2,
     /// Fewer than two offers, or more than nine.
     Offers,
-    /// Not one cell for each column.
+    /// The number of cells differs from the number of columns.
     Cells,
-    /// An offer that is called as one of the two last answers.
+    /// An offer uses the reserved name 都不同意 or 弃权.
     ReservedName,
     /// Members of a committee are elected, not chosen as offers.
     CommitteeAsChoice,
-    /// An amount of nothing, or beyond all reason.
+    /// An amount is zero or too large.
     Amount,
-    /// An annex without bytes.
+    /// An attachment is empty.
     EmptyAnnex,
     /// A part that shares units with an earlier one.
     Overlap,
-    /// An extent for what the whole estate must decide.
+    /// The scope is limited, but an item must be decided by the whole community.
     WholeEstateOnly,
-    /// `follows` is no uuid.
+    /// `follows` is not a valid uuid.
     Follows,
-    /// A unit of the masked roll that lies outside the extent.
+    /// A unit on the masked roll is outside the poll's scope.
     OutsideExtent,
 }
 
@@ -81,13 +81,13 @@ impl AgendaProblem {
         self.describe().0
     }
 
-    /// Chinese and English.
+    /// The message in Chinese and English.
     pub fn words(&self) -> [String; 2] {
         self.describe().1
     }
 
-    /// The problem that became this `reason` of a [`JsonFault::Shape`] when its fault was converted
-    /// to a [`PackageFault`].
+    /// Recovers the original problem from the `reason` of a [`JsonFault::Shape`], reversing the
+    /// conversion to [`PackageFault`].
     #[doc(hidden)]
     pub fn from_reason(reason: &str) -> Option<Self> {
         Self::OF_VERSION_2.into_iter().find(|problem| problem.to_string() == reason)
@@ -156,8 +156,8 @@ impl From<PackageProblem> for AgendaProblem {
     }
 }
 
-/// [`PackageProblem`] is closed, so the problems of version 2 become faults of shape, with the same
-/// path and message.
+/// [`PackageProblem`] cannot gain variants, so version 2 problems become [`JsonFault::Shape`] with
+/// the same path and message.
 impl From<AgendaFault> for PackageFault {
     fn from(fault: AgendaFault) -> Self {
         match fault {

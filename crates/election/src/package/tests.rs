@@ -1,4 +1,4 @@
-//! A package of the model estate, what it asks, and what is refused.
+//! Tests package validation and the ballot questions generated from a package.
 
 use super::ask::QuestionTopic;
 use super::*;
@@ -21,7 +21,8 @@ fn candidate(name: &str, building: &str) -> Candidate {
     }
 }
 
-/// Committee of five, a property company, and the fund.
+/// A package with a five-seat election and proposals on the property company and the maintenance
+/// fund.
 fn package() -> Package {
     let names = ["丁一", "王小明", "张伟", "张伟", "欧阳春", "赵丽", "钱进"];
     let buildings = ["1栋", "2栋", "3栋", "5栋", "2栋", "6栋", "7栋"];
@@ -55,8 +56,8 @@ fn package() -> Package {
     }
 }
 
-/// The package with its election changed.
-fn elected(change: impl FnOnce(&mut CommitteeItem)) -> Package {
+/// The sample package, with `change` applied to its election.
+fn with_election(change: impl FnOnce(&mut CommitteeItem)) -> Package {
     let mut package = package();
     if let Some(Item::Committee(item)) = package.items.first_mut() {
         change(item);
@@ -78,12 +79,13 @@ fn ballot_questions_match_the_announced_items() {
             QuestionTopic::Matter { item: 2 }
         ]
     );
+
     let committee = &asked[0].1;
     assert_eq!(
         committee.answers,
         ["丁一", "王小明", "张伟（3栋）", "张伟（5栋）", "欧阳春", "赵丽", "钱进"]
     );
-    // Blank is the only way to be empty (protocol.md Part I section 3).
+    // A voter who chooses nobody must vote blank (protocol.md Part I section 3).
     assert_eq!((committee.min, committee.max, committee.blank), (1, 5, Some(true)));
     assert_eq!(asked[1].1.answers, ["同意", "反对", "弃权"]);
     assert_eq!((asked[2].1.min, asked[2].1.max, asked[2].1.allows_blank()), (1, 1, false));
@@ -91,7 +93,7 @@ fn ballot_questions_match_the_announced_items() {
 
 #[test]
 fn each_candidate_can_be_a_question_of_its_own() {
-    let package = elected(|item| item.vote = CommitteeVote::Each);
+    let package = with_election(|item| item.vote = CommitteeVote::Each);
     let asked = package.asked();
     assert_eq!(asked.len(), 9);
     assert_eq!(asked[3].0, QuestionTopic::Candidate { item: 0, candidate: 3 });
@@ -105,8 +107,8 @@ fn each_candidate_can_be_a_question_of_its_own() {
 }
 
 #[test]
-fn fewer_candidates_than_seats_can_all_be_chosen() {
-    let package = elected(|item| item.candidates.truncate(3));
+fn choice_limit_is_capped_at_the_number_of_candidates() {
+    let package = with_election(|item| item.candidates.truncate(3));
     assert_eq!(package.questions()[0].max, 3);
 }
 
@@ -116,6 +118,7 @@ fn packages_parse_only_in_canonical_form() {
     let bytes = package.to_bytes().unwrap();
     assert_eq!(Package::parse(&bytes).unwrap(), package);
     assert_eq!(package.digest().unwrap(), Digest::of(&bytes));
+
     let text = String::from_utf8(bytes).unwrap();
     for (from, to) in [
         ("\"version\":1", "\"version\": 1"),
@@ -129,8 +132,9 @@ fn packages_parse_only_in_canonical_form() {
         assert_ne!(other, text, "{from}");
         assert!(matches!(Package::parse(other.as_bytes()), Err(PackageFault::Json(_))), "{to}");
     }
+
     // The order of candidates is part of what was announced.
-    let swapped = elected(|item| item.candidates.swap(0, 1));
+    let swapped = with_election(|item| item.candidates.swap(0, 1));
     assert_ne!(swapped.digest(), package.digest());
 }
 
@@ -139,44 +143,47 @@ fn rejects_packages_that_would_make_a_misleading_ballot() {
     let fault = |package: Package| package.check().unwrap_err().to_string();
     for (package, message) in [
         (
-            elected(|item| item.candidates.clear()),
+            with_election(|item| item.candidates.clear()),
             "items[0].candidates: 0 entries, 1 to 500 are allowed",
         ),
-        (elected(|item| item.seats = 0), "items[0].seats: no seats"),
+        (with_election(|item| item.seats = 0), "items[0].seats: no seats"),
         (
-            elected(|item| item.candidates[3].building = "3栋".into()),
+            with_election(|item| item.candidates[3].building = "3栋".into()),
             "items[0].candidates[3].name: the same as entry 2",
         ),
         (
-            elected(|item| item.candidates[1].name = "王\u{200b}小明".into()),
+            with_election(|item| item.candidates[1].name = "王\u{200b}小明".into()),
             "items[0].candidates[1].name: has a hidden character, U+200B",
         ),
         (
-            elected(|item| item.candidates[1].name = String::new()),
+            with_election(|item| item.candidates[1].name = String::new()),
             "items[0].candidates[1].name: is empty",
         ),
         (
-            elected(|item| item.title = "是否选聘绿园物业".into()),
+            with_election(|item| item.title = "是否选聘绿园物业".into()),
             "items[1].title: the same as entry 0",
         ),
         (
-            elected(|item| item.candidates[0].plans = "好".repeat(5_001)),
+            with_election(|item| item.candidates[0].plans = "好".repeat(5_001)),
             "items[0].candidates[0].plans: has more than 5000 characters",
         ),
     ] {
         assert_eq!(fault(package), message);
     }
+
     let mut matter = package();
     if let Some(Item::Matter(item)) = matter.items.last_mut() {
         item.subject = crate::outcome::Subject::Committee;
     }
     assert_eq!(fault(matter), "items[2].subject: a matter cannot be the election of a committee");
+
     let mut empty = package();
     empty.items.clear();
     assert_eq!(fault(empty), "items: 0 entries, 1 to 50 are allowed");
-    // 200 × 60 answers and numbers of answers: nobody's phone could prove that.
+
+    // A phone could not compute the proofs for 40 elections with 500 candidates each.
     let mut huge = package();
-    let many = elected(|item| {
+    let many = with_election(|item| {
         item.candidates = (0..500).map(|n| candidate(&format!("候选{n}"), "1栋")).collect();
     });
     huge.items = (0..40)
@@ -189,6 +196,7 @@ fn rejects_packages_that_would_make_a_misleading_ballot() {
         })
         .collect();
     assert_eq!(fault(huge), "items: a ballot of this size cannot be cast");
+
     assert!(matches!(
         Package::parse(&vec![b' '; MAX_BYTES + 1]),
         Err(PackageFault::At { problem: PackageProblem::TooLong(_), .. })
@@ -202,25 +210,29 @@ fn the_rule_set_limits_seats_and_alternates() {
         other => panic!("{other:?}"),
     };
     for seats in [1, 3, 4, 6, 12, 13] {
-        assert_eq!(refused(elected(|item| item.seats = seats)), PackageProblem::Seats(seats));
+        assert_eq!(refused(with_election(|item| item.seats = seats)), PackageProblem::Seats(seats));
     }
     assert_eq!(
-        refused(elected(|item| item.alternates = 6)),
+        refused(with_election(|item| item.alternates = 6)),
         PackageProblem::Alternates { given: 6, most: 5 }
     );
     let mut other = package();
     other.rules = Digest::of(b"another rule set");
     assert_eq!(refused(other), PackageProblem::OtherRules);
 
-    // Two vacant seats are no committee of two.
-    let by_election =
-        elected(|item| (item.scope, item.seats, item.alternates) = (Scope::Vacancies, 2, 0));
+    // The minimum committee size does not apply to a by-election.
+    let by_election = with_election(|item| {
+        item.scope = Scope::Vacancies;
+        item.seats = 2;
+        item.alternates = 0;
+    });
     by_election.check_rules(&rules()).unwrap();
     let Some(Item::Committee(item)) = by_election.items.first() else { panic!() };
     assert_eq!(
         (item.committee(rules().rules()).seats, item.committee(rules().rules()).least),
         (2, 1)
     );
+
     let whole = package();
     let Some(Item::Committee(item)) = whole.items.first() else { panic!() };
     assert_eq!(
@@ -233,17 +245,19 @@ fn the_rule_set_limits_seats_and_alternates() {
 fn warns_about_likely_problems_before_printing() {
     use crate::outcome::Language;
     let many = |count: usize| {
-        elected(|item| {
+        with_election(|item| {
             item.candidates = (0..count).map(|n| candidate(&format!("候选{n}"), "1栋")).collect();
         })
     };
     let codes =
         |package: Package| package.warnings().into_iter().map(Warning::code).collect::<Vec<_>>();
+
     assert_eq!(codes(many(3)), ["fewer_than_seats"]);
     assert_eq!(codes(many(5)), ["no_choice"]);
     assert_eq!(codes(many(9)), [""; 0]);
-    // 54 candidates for 8 seats failed; ten for five would too.
+    // The warning starts at twice as many candidates as seats.
     assert_eq!(codes(many(10)), ["unreachable"]);
+
     let mut each = many(10);
     if let Some(Item::Committee(item)) = each.items.first_mut() {
         item.vote = CommitteeVote::Each;
@@ -254,7 +268,7 @@ fn warns_about_likely_problems_before_printing() {
 }
 
 #[test]
-fn another_program_writes_the_same_package_and_questions() {
+fn package_and_questions_match_independent_vectors() {
     #[derive(Deserialize)]
     struct Vector {
         package: String,

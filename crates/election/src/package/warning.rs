@@ -5,21 +5,21 @@ use super::item::{CommitteeItem, CommitteeVote, Item};
 use super::{Agenda, AgendaItem, Package};
 use crate::outcome::{Language, choose_up_to_is_unreachable};
 
-/// A warning about an item, which counts from 0.
+/// A warning about an agenda item, identified by its zero-based index.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Warning {
-    /// More than half of the votes is practically out of reach, with so many candidates and so few
-    /// choices (a real 54-choose-8 failed): let owners vote 同意/反对/弃权 on each candidate
+    /// Votes are likely to be spread too thinly for candidates to reach a majority, as happened in
+    /// a real election with 54 candidates for 8 seats. Owners should vote on each candidate
     /// instead.
     Unreachable {
         /// The item.
         item: usize,
         /// Candidates.
         candidates: usize,
-        /// Choices at most.
+        /// The maximum number of choices per ballot.
         seats: usize,
     },
-    /// Fewer candidates than seats: some stay empty whatever the owners say.
+    /// There are fewer candidates than seats, so some seats will stay empty.
     FewerThanSeats {
         /// The item.
         item: usize,
@@ -28,8 +28,8 @@ pub enum Warning {
         /// Seats.
         seats: usize,
     },
-    /// As many candidates as seats: 等额选举. Many local rules ask for more candidates than seats
-    /// 差额选举.
+    /// The election is uncontested (等额选举). Many local rules require more candidates than seats
+    /// (差额选举).
     NoChoice {
         /// The item.
         item: usize,
@@ -57,11 +57,11 @@ pub fn warnings(items: &[Item]) -> Vec<Warning> {
 
 /// As [`warnings`], for items of either version.
 pub fn agenda_warnings(items: &[AgendaItem]) -> Vec<Warning> {
-    let of = |(item, content): (usize, &AgendaItem)| match content {
+    let warning_for = |(item, content): (usize, &AgendaItem)| match content {
         AgendaItem::Committee(committee) => warning(item, committee),
         AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
     };
-    items.iter().enumerate().filter_map(of).collect()
+    items.iter().enumerate().filter_map(warning_for).collect()
 }
 
 fn warning(item: usize, committee: &CommitteeItem) -> Option<Warning> {
@@ -91,7 +91,7 @@ impl Warning {
         }
     }
 
-    /// The message for people: what it means and what to do.
+    /// A user-facing explanation of the warning and what to do about it.
     pub fn words(self, language: Language) -> String {
         match (language, self) {
             (Language::Chinese, Self::Unreachable { candidates, seats, .. }) => {

@@ -1,4 +1,4 @@
-//! Faults of a package in words for people, and their stable codes.
+//! User-facing messages and stable codes for package faults.
 
 use super::PackageProblem;
 
@@ -23,7 +23,7 @@ impl PackageProblem {
         }
     }
 
-    /// Chinese and English.
+    /// The message in Chinese and English.
     pub fn words(&self) -> [String; 2] {
         let chinese = match self {
             Self::Version(version) => format!("不认识版本 {version}"),

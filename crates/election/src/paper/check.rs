@@ -31,12 +31,12 @@ pub enum PaperFault {
     /// The number returned does not equal valid + void + duplicate.
     #[error("serials: returned is not valid + void + duplicate")]
     Returned,
-    /// More or fewer valid papers than voters on paper in the log.
+    /// The number of valid ballots differs from the number of paper voters in the log.
     #[error("serials: {valid} valid papers, but the log has {logged} voters on paper")]
     Voters {
-        /// By the sheet.
+        /// The number on the tally sheet.
         valid: u64,
-        /// By the log.
+        /// The number in the log.
         logged: u64,
     },
     /// Paper ballots were returned, but no tellers are named.
@@ -48,10 +48,10 @@ pub enum PaperFault {
     /// A teller entered totals before the voting was closed.
     #[error("counting.tellers[{teller}]: entered before the close")]
     Early {
-        /// 0 or 1.
+        /// The teller's index, 0 or 1.
         teller: usize,
     },
-    /// Not one entry for each question and one total for each answer.
+    /// The totals do not match the election's questions and answers.
     #[error("questions: not one total for each answer of the election")]
     Shape,
     /// A question's valid, blank and invalid ballots do not add up to the paper voters.
@@ -78,14 +78,14 @@ pub enum PaperFault {
         /// Index of the answer.
         answer: usize,
     },
-    /// The answers together are fewer or more than the valid papers can have.
+    /// The total number of choices is too low or too high for the number of valid ballots.
     #[error("questions[{question}].options: together not {min} to {max} for each valid paper")]
     Choices {
         /// Index of the question.
         question: usize,
-        /// The fewest answers a valid paper has.
+        /// The minimum number of choices per ballot.
         min: u32,
-        /// The most.
+        /// The maximum number of choices per ballot.
         max: u32,
     },
 }
@@ -116,7 +116,7 @@ pub fn faults(
     faults
 }
 
-/// Returns the totals that voters on paper with these areas cannot have given.
+/// Returns a fault for each total that paper voters with these areas could not have produced.
 pub fn counted(
     counted: &[QuestionTotals],
     questions: &[Question],
@@ -127,12 +127,12 @@ pub fn counted(
         return vec![PaperFault::Shape];
     }
 
-    let voters = Voters::new(areas);
+    let voters = AreaBounds::new(areas);
     let each = counted.iter().zip(questions).enumerate();
     each.flat_map(|(at, (counted, question))| totals(at, counted, question, &voters)).collect()
 }
 
-/// Whether the papers balance.
+/// Checks that every printed ballot is accounted for.
 fn serials(serials: &Serials, voters: usize) -> Vec<PaperFault> {
     let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
         *serials;
@@ -150,7 +150,7 @@ fn serials(serials: &Serials, voters: usize) -> Vec<PaperFault> {
     checks.into_iter().filter(|(good, _)| !good).map(|(_, fault)| fault).collect()
 }
 
-/// Whether two different tellers are named who counted after the close.
+/// Checks that two different tellers counted the ballots after voting closed.
 fn counting(sheet: &Sheet, closed: Option<u64>) -> Vec<PaperFault> {
     let Some(counting) = &sheet.counting else {
         return if sheet.serials.returned > 0 { vec![PaperFault::NoTellers] } else { Vec::new() };
@@ -173,12 +173,12 @@ fn counting(sheet: &Sheet, closed: Option<u64>) -> Vec<PaperFault> {
     faults
 }
 
-/// Whether the totals of a question can be those of the voters on paper.
+/// Checks that the paper voters could have produced a question's totals.
 fn totals(
     question: usize,
     counted: &QuestionTotals,
     asked: &Question,
-    voters: &Voters,
+    voters: &AreaBounds,
 ) -> Vec<PaperFault> {
     let QuestionTotals { options, valid, blank, invalid } = counted;
     let mut faults = Vec::new();
@@ -217,13 +217,13 @@ fn totals(
 }
 
 /// The minimum and maximum combined area of any k paper voters.
-struct Voters {
+struct AreaBounds {
     /// Indexed by the number of voters, starting at 0.
     least: Vec<u64>,
     most: Vec<u64>,
 }
 
-impl Voters {
+impl AreaBounds {
     fn new(areas: &[u64]) -> Self {
         let mut areas = areas.to_vec();
         areas.sort_unstable();
@@ -231,7 +231,7 @@ impl Voters {
         Self { least, most: prefix_sums(areas.iter().rev()) }
     }
 
-    /// All of them.
+    /// The combined weight of all paper voters.
     fn all(&self) -> Weight {
         let people = u64::try_from(self.least.len()).unwrap_or(u64::MAX).saturating_sub(1);
         Weight { people, area: self.least.last().copied().unwrap_or_default() }

@@ -1,15 +1,14 @@
 //! `paper.json`: the totals of the paper ballots, counted by hand and signed (protocol.md Part I,
 //! 13).
 //!
-//! Paper votes are added to the outcome, not to the encrypted tally: nobody else may hold a voter's
-//! key, and paper must stay recountable by hand. The tellers' totals by people and area ([`Sheet`])
-//! are signed with the service's `paper` key and logged before the trustees agree on the tallies
-//! that they decrypt, so that neither count can be adapted to the other. Every record has a sheet,
-//! also when nobody voted on paper: a missing one could have been suppressed.
+//! Paper votes are added to the outcome rather than the encrypted tally, because only a voter may
+//! hold their key and paper must remain recountable by hand. The tellers' totals ([`Sheet`]) are
+//! signed with the service's `paper` key and logged before the trustees agree to decrypt, so
+//! neither count can be adjusted to suit the other. A sheet is required even if nobody voted on
+//! paper, so that it cannot be suppressed.
 //!
-//! The papers themselves stay with the tellers. What follows without them is checked ([`check`]):
-//! the log says who voted on paper, so each total must be one that some of these voters can have
-//! given.
+//! The tellers keep the physical ballots. The log shows who voted on paper, so a verifier can still
+//! [`check`] that those voters could have produced each total.
 
 pub mod check;
 mod sheet;
@@ -17,7 +16,7 @@ mod tally;
 #[cfg(test)]
 mod tests;
 
-// Released under this name.
+// This alias keeps the previously released name working.
 #[doc(hidden)]
 pub use sheet::QuestionTotals as Counted;
 pub use sheet::{Counting, QuestionTotals, Serials, Sheet, Teller};

@@ -1,4 +1,4 @@
-//! The fields of the sheet.
+//! The contents of the paper tally sheet.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
@@ -9,43 +9,44 @@ use crate::jws::{self, JwsFault, Purpose};
 use crate::outcome::few_paper_ballots_show_choices;
 use crate::weight::Weight;
 
-/// The payload of `paper.json`, which is a compact JWS by the key `paper` of the opening.
+/// The payload of `paper.json`, a compact JWS signed with the opening's `paper` key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Sheet {
-    /// φ of the election.
+    /// The election fingerprint φ.
     pub phi: String,
-    /// Where the printed papers are.
+    /// The number of printed ballots in each state.
     pub serials: Serials,
     /// Who counted, and when. Absent only if no envelope came back: then there was nothing to
     /// count.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub counting: Option<Counting>,
-    /// The totals: one entry for each question of the election, in its order, also when empty.
+    /// The totals for every question, in ballot order, even if they are zero.
     pub questions: Vec<QuestionTotals>,
 }
 
-/// How many papers there are of each kind. Every paper has a serial, so that none can be added or
-/// lost unseen.
+/// The number of paper ballots in each state. Every ballot has a serial number, so none can be
+/// added or lost unnoticed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Serials {
-    /// 印制: issued + unused.
+    /// Ballots printed (印制). Equals issued + unused.
     pub printed: u64,
-    /// 发出: returned + outstanding.
+    /// Ballots issued (发出). Equals returned + outstanding.
     pub issued: u64,
-    /// 未用.
+    /// Ballots never issued (未用).
     pub unused: u64,
-    /// 收回: valid + void + duplicate.
+    /// Ballots returned (收回). Equals valid + void + duplicate.
     pub returned: u64,
-    /// 未收回.
+    /// Ballots issued but not returned (未收回).
     pub outstanding: u64,
-    /// 有效: its voter took part, so that there is an entry `paper` in the log for it. Items on it
-    /// may still be blank or invalid.
+    /// Accepted ballots (有效), each with a `paper` entry in the log. Individual answers may still be
+    /// blank or invalid.
     pub valid: u64,
-    /// 作废: came back, but its voter did not take part with it, e.g. unsigned or too late.
+    /// Ballots that were returned but rejected (作废), for example because they were unsigned or
+    /// late.
     pub void: u64,
-    /// 重复: its voter has a ballot that counts already; the envelope stays sealed.
+    /// Ballots from owners who had already voted (重复). Their envelopes stay sealed.
     pub duplicate: u64,
 }
 
@@ -53,7 +54,7 @@ pub struct Serials {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Counting {
-    /// Two tellers, who entered the totals apart from each other.
+    /// The two tellers, who entered the totals independently.
     pub tellers: [Teller; 2],
     /// SHA-256 of the scan of the sheet that they signed by hand.
     pub scan: Digest,
@@ -63,28 +64,29 @@ pub struct Counting {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Teller {
-    /// The name, as the notice of the tellers has it.
+    /// The teller's name as it was announced.
     pub name: String,
     /// When the totals were entered, Unix milliseconds UTC.
     pub entered: u64,
 }
 
-/// The totals of the papers for one question of the election. All weights are people and 0.01 m².
+/// The paper totals for one question. Areas are in 0.01 m².
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QuestionTotals {
-    /// Those who chose each answer, in its order.
+    /// The votes for each answer, in ballot order.
     pub options: Vec<Weight>,
-    /// Papers with a valid answer. 弃权 is one.
+    /// Ballots with a valid answer, including abstentions.
     pub valid: Weight,
-    /// Papers that leave the question empty.
+    /// Ballots that leave the question blank.
     pub blank: Weight,
-    /// Papers on which the answer is void, e.g. too many names.
+    /// Ballots with a spoiled answer, such as too many candidates.
     pub invalid: Weight,
 }
 
 impl Sheet {
-    /// The sheet of a poll in which nobody voted on paper. `answers`: how many each question has.
+    /// Creates the sheet for a poll with no paper votes. `answers` gives each question's number of
+    /// answers.
     pub fn empty(phi: &str, answers: impl IntoIterator<Item = usize>) -> Self {
         let question = |answers| QuestionTotals {
             options: vec![Weight::ZERO; answers],
@@ -106,7 +108,7 @@ impl Sheet {
         jws::open(Purpose::Paper, key, bytes)
     }
 
-    /// Whether one to nine voted on paper. The totals of more can show choices too.
+    /// Whether one to nine people voted on paper. Totals can reveal choices in larger groups too.
     pub fn shows_choices(&self) -> bool {
         few_paper_ballots_show_choices(self.serials.valid)
     }

@@ -1,29 +1,29 @@
 //! Compares a teller's count with the recorded numbers of papers and with another teller's count.
 //!
-//! Tellers enter totals and never single papers: a list of papers with their areas would show the
-//! choices of everybody whose area is unique.
+//! Tellers enter only totals, because a list of individual ballots with their areas would reveal
+//! the choices of everyone whose area is unique.
 
 use serde::{Deserialize, Serialize};
 
 use super::sheet::{QuestionTotals, Serials};
 use crate::weight::Weight;
 
-/// The papers as they lie on the table, counted by hand.
+/// A hand count of the physical ballots.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Pile {
-    /// 未用: printed, and nobody got them.
+    /// Ballots that were printed but not issued (未用).
     pub unused: u64,
     /// 有效: envelopes that were opened.
     pub valid: u64,
-    /// 作废.
+    /// Void ballots (作废).
     pub void: u64,
     /// 重复: envelopes that stay sealed.
     pub duplicate: u64,
 }
 
 impl Pile {
-    /// Returns the kinds of papers that are not as many as recorded.
+    /// Returns the categories whose counts differ from the recorded ones.
     pub fn unbalanced(&self, recorded: &Serials) -> Vec<&'static str> {
         let pairs = [
             ("unused", self.unused, recorded.unused),
@@ -39,28 +39,29 @@ impl Pile {
     }
 }
 
-/// The places where two tellers' totals differ, as JSON pointers (RFC 6901) into a list of
-/// questions, e.g. `/0/options/2/area`. The totals themselves are not in it, so that both count
-/// again and neither copies. Both lists must have the same shape ([`super::check::counted`]).
+/// Lists where two tellers' totals differ, as JSON pointers (RFC 6901) such as `/0/options/2/area`.
+///
+/// The values are left out so that the tellers recount instead of copying each other. Both lists
+/// must have the same shape ([`super::check::counted`]).
 pub fn differences(first: &[QuestionTotals], second: &[QuestionTotals]) -> Vec<String> {
-    let mut places = Vec::new();
+    let mut paths = Vec::new();
     for (at, (first, second)) in first.iter().zip(second).enumerate() {
         for (option, (first, second)) in first.options.iter().zip(&second.options).enumerate() {
-            differ(&mut places, &format!("/{at}/options/{option}"), *first, *second);
+            push_differences(&mut paths, &format!("/{at}/options/{option}"), *first, *second);
         }
-        differ(&mut places, &format!("/{at}/valid"), first.valid, second.valid);
-        differ(&mut places, &format!("/{at}/blank"), first.blank, second.blank);
-        differ(&mut places, &format!("/{at}/invalid"), first.invalid, second.invalid);
+        push_differences(&mut paths, &format!("/{at}/valid"), first.valid, second.valid);
+        push_differences(&mut paths, &format!("/{at}/blank"), first.blank, second.blank);
+        push_differences(&mut paths, &format!("/{at}/invalid"), first.invalid, second.invalid);
     }
-    places
+    paths
 }
 
-fn differ(places: &mut Vec<String>, place: &str, first: Weight, second: Weight) {
+fn push_differences(paths: &mut Vec<String>, place: &str, first: Weight, second: Weight) {
     if first.people != second.people {
-        places.push(format!("{place}/people"));
+        paths.push(format!("{place}/people"));
     }
     if first.area != second.area {
-        places.push(format!("{place}/area"));
+        paths.push(format!("{place}/area"));
     }
 }
 
@@ -68,20 +69,26 @@ fn differ(places: &mut Vec<String>, place: &str, first: Weight, second: Weight) 
 mod tests {
     use super::*;
 
-    fn counted(options: [(u64, u64); 2], invalid: (u64, u64)) -> QuestionTotals {
+    fn counted(options: [(u64, u64); 2], invalid: Weight) -> QuestionTotals {
         let weight = |(people, area)| Weight { people, area };
         QuestionTotals {
             options: options.map(weight).to_vec(),
             valid: weight((3, 300)),
             blank: Weight::ZERO,
-            invalid: weight(invalid),
+            invalid,
         }
     }
 
     #[test]
     fn differences_report_paths_without_revealing_counts() {
-        let first = [counted([(2, 200), (1, 100)], (0, 0)), counted([(3, 300), (0, 0)], (1, 80))];
-        let second = [counted([(2, 201), (1, 100)], (0, 0)), counted([(3, 300), (0, 0)], (2, 90))];
+        let first = [
+            counted([(2, 200), (1, 100)], Weight::ZERO),
+            counted([(3, 300), (0, 0)], Weight { people: 1, area: 80 }),
+        ];
+        let second = [
+            counted([(2, 201), (1, 100)], Weight::ZERO),
+            counted([(3, 300), (0, 0)], Weight { people: 2, area: 90 }),
+        ];
         assert_eq!(differences(&first, &first), Vec::<String>::new());
         assert_eq!(
             differences(&first, &second),

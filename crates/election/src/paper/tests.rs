@@ -1,5 +1,4 @@
-//! Three voters on paper, and every way in which a sheet can say something else than what they can
-//! have done.
+//! Tests that a tally sheet is rejected unless the three paper voters could have produced it.
 
 use proptest::prelude::*;
 use yepiao_crypto::ed25519::SigningKey;
@@ -52,8 +51,9 @@ fn election() -> Election {
     Election::parse(&to_canonical(&parameters).unwrap()).unwrap()
 }
 
-/// The one with 8950 chose 甲 and 乙 and 同意; the one with 12050 left the first empty and chose
-/// 同意; the one with 30000 chose 甲 and marked the second twice.
+/// A valid sheet for three voters, identified here by area. Voter 8950 chose 甲 and 乙 and approved
+/// the proposal. Voter 12050 chose nobody and approved it. Voter 30000 chose 甲 and spoiled the
+/// second question.
 fn sheet() -> Sheet {
     let teller = |name: &str, entered| Teller { name: name.into(), entered };
     Sheet {
@@ -94,16 +94,16 @@ fn logged(bytes: &[u8]) -> History {
     History { closed: Some(CLOSED), sheet, ..History::default() }
 }
 
-fn judge(sheet: &Sheet, areas: &[u64]) -> Vec<PaperFault> {
+fn find_faults(sheet: &Sheet, areas: &[u64]) -> Vec<PaperFault> {
     let bytes = sheet.sign(&key()).unwrap();
     faults(sheet, &bytes, &election(), &logged(&bytes), areas)
 }
 
 #[track_caller]
-fn refused(change: impl FnOnce(&mut Sheet), expected: &[PaperFault]) {
+fn assert_faults(change: impl FnOnce(&mut Sheet), expected: &[PaperFault]) {
     let mut sheet = sheet();
     change(&mut sheet);
-    assert_eq!(judge(&sheet, &AREAS), expected);
+    assert_eq!(find_faults(&sheet, &AREAS), expected);
 }
 
 fn impossible(question: usize, field: &str) -> PaperFault {
@@ -115,9 +115,11 @@ fn a_sheet_is_signed_and_read_back() {
     let bytes = sheet().sign(&key()).unwrap();
     assert_eq!(Sheet::open(&bytes, &key().verifying_key()), Ok(sheet()));
     assert_eq!(faults(&sheet(), &bytes, &election(), &logged(&bytes), &AREAS), []);
+
     let certificate = jws::sign(Purpose::Certificate, &key(), &sheet()).unwrap();
     let refused = Sheet::open(certificate.as_bytes(), &key().verifying_key());
     assert_eq!(refused, Err(JwsFault::Header { member: "typ" }));
+
     let other = SigningKey::from_seed(&[5; 32]).unwrap();
     assert_eq!(
         Sheet::open(&bytes, &other.verifying_key()),
@@ -127,80 +129,103 @@ fn a_sheet_is_signed_and_read_back() {
 }
 
 #[test]
-fn there_is_a_sheet_when_nobody_votes_on_paper() {
+fn empty_sheet_is_valid_only_if_nobody_voted_on_paper() {
     let empty = Sheet::empty(election().phi(), [3, 3]);
-    assert_eq!(judge(&empty, &[]), []);
+    assert_eq!(find_faults(&empty, &[]), []);
     assert!(!empty.shows_choices());
-    // Not when somebody did.
+
+    // An empty sheet is rejected if someone did vote on paper.
     let all = |question| PaperFault::NotAll { question };
-    assert_eq!(judge(&empty, &[100]), [PaperFault::Voters { valid: 0, logged: 1 }, all(0), all(1)]);
-    // Papers that were printed and never came back need no tellers.
+    assert_eq!(
+        find_faults(&empty, &[100]),
+        [PaperFault::Voters { valid: 0, logged: 1 }, all(0), all(1)]
+    );
+
+    // No tellers are needed if no ballots were returned.
     let mut printed = empty.clone();
     printed.serials =
         Serials { printed: 9, issued: 5, unused: 4, outstanding: 5, ..Serials::default() };
-    assert_eq!(judge(&printed, &[]), []);
-    // Papers that came back do, also when none of them counts.
+    assert_eq!(find_faults(&printed, &[]), []);
+
+    // Tellers are needed for returned ballots, even if all of them are void.
     printed.serials = Serials { printed: 1, issued: 1, returned: 1, void: 1, ..Serials::default() };
-    assert_eq!(judge(&printed, &[]), [PaperFault::NoTellers]);
+    assert_eq!(find_faults(&printed, &[]), [PaperFault::NoTellers]);
 }
 
 #[test]
 fn sheet_must_match_the_poll_and_the_logged_digest() {
     let bytes = sheet().sign(&key()).unwrap();
-    let judge = |history: &History| faults(&sheet(), &bytes, &election(), history, &AREAS);
-    assert_eq!(judge(&History { sheet: None, ..logged(&bytes) }), [PaperFault::NotLogged]);
-    assert_eq!(judge(&logged(b"another")), [PaperFault::OtherSheet]);
-    refused(|sheet| sheet.phi = "φ".into(), &[PaperFault::OtherElection]);
+    let find_faults = |history: &History| faults(&sheet(), &bytes, &election(), history, &AREAS);
+    assert_eq!(find_faults(&History { sheet: None, ..logged(&bytes) }), [PaperFault::NotLogged]);
+    assert_eq!(find_faults(&logged(b"another")), [PaperFault::OtherSheet]);
+    assert_faults(|sheet| sheet.phi = "φ".into(), &[PaperFault::OtherElection]);
 }
 
 #[test]
-fn the_papers_balance() {
-    refused(|sheet| sheet.serials.printed += 1, &[PaperFault::Printed]);
-    refused(|sheet| sheet.serials.unused -= 1, &[PaperFault::Printed]);
-    refused(|sheet| sheet.serials.outstanding += 1, &[PaperFault::Issued]);
-    refused(|sheet| sheet.serials.duplicate -= 1, &[PaperFault::Returned]);
-    refused(
-        |sheet| (sheet.serials.valid, sheet.serials.void) = (2, 2),
+fn rejects_ballot_counts_that_do_not_balance() {
+    assert_faults(|sheet| sheet.serials.printed += 1, &[PaperFault::Printed]);
+    assert_faults(|sheet| sheet.serials.unused -= 1, &[PaperFault::Printed]);
+    assert_faults(|sheet| sheet.serials.outstanding += 1, &[PaperFault::Issued]);
+    assert_faults(|sheet| sheet.serials.duplicate -= 1, &[PaperFault::Returned]);
+    assert_faults(
+        |sheet| {
+            sheet.serials.valid = 2;
+            sheet.serials.void = 2;
+        },
         &[PaperFault::Voters { valid: 2, logged: 3 }],
     );
-    // Sums beyond 2^64 are no sums.
+
+    // A sum that overflows must not appear to balance.
     let most = (1 << 53) - 1;
-    let flood = |sheet: &mut Sheet| {
+    let overflow = |sheet: &mut Sheet| {
         sheet.serials = Serials { printed: 0, issued: u64::MAX, unused: 1, ..sheet.serials };
     };
     let mut wrapped = sheet();
-    flood(&mut wrapped);
+    overflow(&mut wrapped);
     let found = faults(&wrapped, b"", &election(), &logged(b""), &AREAS);
     assert!(found.contains(&PaperFault::Printed), "{found:?}");
-    refused(|sheet| sheet.serials.printed = most, &[PaperFault::Printed]);
+    assert_faults(|sheet| sheet.serials.printed = most, &[PaperFault::Printed]);
 }
 
 #[test]
 fn sheet_requires_two_tellers_counting_after_the_close() {
     let change =
         |act: fn(&mut Counting)| move |sheet: &mut Sheet| act(sheet.counting.as_mut().unwrap());
-    refused(|sheet| sheet.counting = None, &[PaperFault::NoTellers]);
-    refused(change(|counting| counting.tellers[1].name = "陈静".into()), &[PaperFault::Tellers]);
-    refused(change(|counting| counting.tellers[1].name = " ".into()), &[PaperFault::Tellers]);
-    refused(change(|counting| counting.tellers[0].name = "a\n".into()), &[PaperFault::Tellers]);
-    refused(change(|counting| counting.tellers[0].name = "长".repeat(65)), &[PaperFault::Tellers]);
-    refused(
+    assert_faults(|sheet| sheet.counting = None, &[PaperFault::NoTellers]);
+    assert_faults(
+        change(|counting| counting.tellers[1].name = "陈静".into()),
+        &[PaperFault::Tellers],
+    );
+    assert_faults(change(|counting| counting.tellers[1].name = " ".into()), &[PaperFault::Tellers]);
+    assert_faults(
+        change(|counting| counting.tellers[0].name = "a\n".into()),
+        &[PaperFault::Tellers],
+    );
+    assert_faults(
+        change(|counting| counting.tellers[0].name = "长".repeat(65)),
+        &[PaperFault::Tellers],
+    );
+    assert_faults(
         change(|counting| counting.tellers[1].entered = CLOSED - 1),
         &[PaperFault::Early { teller: 1 }],
     );
-    refused(change(|counting| counting.tellers[1].entered = CLOSED), &[]);
+    assert_faults(change(|counting| counting.tellers[1].entered = CLOSED), &[]);
 }
 
 #[test]
 fn rejects_totals_that_the_paper_voters_could_not_produce() {
-    // Somebody who did not vote on paper.
-    refused(
+    // The totals include an extra voter.
+    assert_faults(
         |sheet| sheet.questions[1].invalid = w(2, 30_000),
         &[PaperFault::NotAll { question: 1 }],
     );
-    // Nobody on paper has so little.
-    refused(|sheet| sheet.questions[0].options[2] = w(1, 8_949), &[impossible(0, "options[2]")]);
-    refused(
+
+    // No paper voter has such a small area.
+    assert_faults(
+        |sheet| sheet.questions[0].options[2] = w(1, 8_949),
+        &[impossible(0, "options[2]")],
+    );
+    assert_faults(
         |sheet| sheet.questions[0].options[2] = w(4, 60_000),
         &[
             impossible(0, "options[2]"),
@@ -208,47 +233,55 @@ fn rejects_totals_that_the_paper_voters_could_not_produce() {
             PaperFault::Choices { question: 0, min: 1, max: 2 },
         ],
     );
+
     // Area without people, people without area.
-    refused(|sheet| sheet.questions[0].options[2] = w(0, 9_000), &[impossible(0, "options[2]")]);
-    refused(|sheet| sheet.questions[0].options[2] = w(1, 0), &[impossible(0, "options[2]")]);
+    assert_faults(
+        |sheet| sheet.questions[0].options[2] = w(0, 9_000),
+        &[impossible(0, "options[2]")],
+    );
+    assert_faults(|sheet| sheet.questions[0].options[2] = w(1, 0), &[impossible(0, "options[2]")]);
+
     // More in favour than there are valid papers.
-    refused(
+    assert_faults(
         |sheet| sheet.questions[1].options[0] = w(2, 42_050),
         &[
             PaperFault::MoreThanValid { question: 1, answer: 0 },
             PaperFault::Choices { question: 1, min: 1, max: 1 },
         ],
     );
+
     // A matter has exactly one answer on each valid paper, by people and by area.
-    refused(
+    assert_faults(
         |sheet| sheet.questions[1].options[1] = w(1, 8_950),
         &[PaperFault::Choices { question: 1, min: 1, max: 1 }],
     );
-    refused(
+    assert_faults(
         |sheet| sheet.questions[1].options[0] = w(1, 12_050),
         &[PaperFault::Choices { question: 1, min: 1, max: 1 }],
     );
-    refused(
+    assert_faults(
         |sheet| sheet.questions[1].options[0] = w(2, 20_999),
         &[impossible(1, "options[0]"), PaperFault::Choices { question: 1, min: 1, max: 1 }],
     );
-    // An election has at most as many as seats, and at least one: all three chosen by both is one
-    // too many.
-    refused(
+
+    // Each valid ballot has one or two choices, so two ballots cannot have five in total.
+    assert_faults(
         |sheet| {
             sheet.questions[0].options = vec![w(2, 38_950), w(2, 38_950), w(1, 8_950)];
         },
         &[PaperFault::Choices { question: 0, min: 1, max: 2 }],
     );
-    refused(
+    assert_faults(
         |sheet| sheet.questions[0].options[0] = Weight::ZERO,
         &[PaperFault::Choices { question: 0, min: 1, max: 2 }],
     );
-    // By area alone: people would allow it.
-    refused(
+
+    // The head counts are possible, but the areas are not.
+    assert_faults(
         |sheet| sheet.questions[0].options = vec![w(1, 8_950), w(1, 8_950), Weight::ZERO],
         &[PaperFault::Choices { question: 0, min: 1, max: 2 }],
     );
+
     for change in [
         (|sheet| drop(sheet.questions.pop())) as fn(&mut Sheet),
         |sheet| sheet.questions.push(sheet.questions[1].clone()),
@@ -256,16 +289,17 @@ fn rejects_totals_that_the_paper_voters_could_not_produce() {
         |sheet| sheet.questions[1].options.push(Weight::ZERO),
         |sheet| sheet.questions.clear(),
     ] {
-        refused(change, &[PaperFault::Shape]);
+        assert_faults(change, &[PaperFault::Shape]);
     }
-    // A total beyond what JSON can hold has no text.
+
+    // A total outside JSON's safe integer range cannot be serialised.
     let mut huge = sheet();
     huge.questions[0].valid.area = 1 << 53;
     assert!(huge.sign(&key()).is_err());
 }
 
-/// One paper: for the election a set of answers or none, for the matter one answer, none or a void
-/// mark.
+/// A paper ballot: the voter's area, the chosen candidates, the answer to the proposal, and whether
+/// that answer is spoiled.
 type Paper = (u64, Option<[bool; 3]>, Option<usize>, bool);
 
 fn count(papers: &[Paper]) -> Sheet {
@@ -280,6 +314,7 @@ fn count(papers: &[Paper]) -> Sheet {
         ..Serials::default()
     };
     sheet.counting = honest.counting;
+
     let add = |to: &mut Weight, area: u64| *to = to.plus(w(1, area)).unwrap();
     let [first, second] = &mut sheet.questions[..] else { panic!() };
     for (area, chosen, answer, void) in papers {
@@ -299,6 +334,7 @@ fn count(papers: &[Paper]) -> Sheet {
                     .for_each(|(option, _)| add(option, *area));
             }
         }
+
         match answer {
             _ if *void => add(&mut second.invalid, *area),
             None => add(&mut second.blank, *area),
@@ -312,8 +348,7 @@ fn count(papers: &[Paper]) -> Sheet {
 }
 
 proptest! {
-    /// Whatever papers say, an honest count of them passes; with one voter fewer or another area it
-    /// does not.
+    /// An accurate count of any ballots passes, but fails if a voter is removed or an area changes.
     #[test]
     fn an_honest_count_passes(
         papers in proptest::collection::vec(
@@ -328,10 +363,10 @@ proptest! {
     ) {
         let areas: Vec<u64> = papers.iter().map(|(area, ..)| *area).collect();
         let sheet = count(&papers);
-        prop_assert_eq!(judge(&sheet, &areas), []);
-        prop_assert!(!judge(&sheet, &areas[1..]).is_empty());
+        prop_assert_eq!(find_faults(&sheet, &areas), []);
+        prop_assert!(!find_faults(&sheet, &areas[1..]).is_empty());
         let mut other = areas.clone();
         other[0] += 1;
-        prop_assert!(!judge(&sheet, &other).is_empty());
+        prop_assert!(!find_faults(&sheet, &other).is_empty());
     }
 }

@@ -1,9 +1,9 @@
-//! Programs of the people who take part: trustees make and use their keys, registrars make the
-//! voters' credentials.
+//! Code that participants run on their own computers. Trustees generate and use their keys, and
+//! registrars generate the voters' credentials.
 //!
-//! No check of a record needs any of this, so an auditor can skip it. [`ceremony`] makes a joint
-//! key, [`custody`] keeps a trustee's key and decrypts with it, [`registrar`] makes credentials
-//! outside of the service.
+//! Verifying a record does not use this module, so auditors can skip it. [`ceremony`] generates a
+//! joint key, [`custody`] stores a trustee's key and decrypts with it, and [`registrar`] generates
+//! credentials outside the service.
 
 pub mod ceremony;
 pub mod custody;

@@ -1,10 +1,10 @@
 //! Makes the voters' credentials outside of the service (protocol.md Part I, 11).
 //!
-//! Whoever generates the credentials could vote for owners who do not. So for a binding poll the
-//! service exports the list of voters ([`Voters`]), and a machine of the owners' makes the
-//! credentials, keeps the private ones ([`PrivateList`]) and returns only public points
-//! ([`Points`]). The slip carries credential and serial. The serial is the service's; issuing a new
-//! one voids a lost slip.
+//! Whoever generates the credentials could vote in place of non-voters. So for a binding poll, the
+//! service exports the voter list ([`Voters`]) to a computer that the owners control. That computer
+//! generates the credentials, keeps the private ones ([`PrivateList`]) and returns only the public
+//! points ([`Points`]). Each slip carries a credential and a serial number. The service controls
+//! the serial numbers, and voids a lost slip by issuing a new one.
 //!
 //! All three are canonical JSON (RFC 8785). Points are returned with the voters' numbers, because
 //! the service has to know whose slip was issued again. The published list is sorted by point and
@@ -30,8 +30,8 @@ const VOTERS: &str = "yepiao/voters/v1";
 const POINTS: &str = "yepiao/points/v1";
 const PRIVATE: &str = "yepiao/credentials/v1";
 
-/// Characters of a voter's id, a room or a name.
-const TEXT: usize = 400;
+/// The maximum length of a voter's ID, room or name, in characters.
+const MAX_TEXT_CHARS: usize = 400;
 
 /// `voters.json`: everyone who gets a credential.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,27 +39,27 @@ const TEXT: usize = 400;
 pub struct Voters {
     /// `yepiao/voters/v1`.
     pub format: String,
-    /// The poll's uuid, of which the points are made.
+    /// The poll's uuid, which is an input to the key derivation.
     pub uuid: String,
-    /// In the order in which slips are handed out.
+    /// The voters, in the order in which slips are handed out.
     pub voters: Vec<Voter>,
     /// `https://host[:port]`: the address in the slips' links.
     pub weborigin: String,
 }
 
-/// One of them.
+/// A voter who needs a credential.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Voter {
     /// The masked name, to tell slips apart.
     pub name: String,
-    /// Where the slip goes.
+    /// The address to deliver the slip to.
     pub room: String,
     /// The slip's serial.
     pub serial: Serial,
-    /// The service's id of the voter.
+    /// The voter's ID in the service.
     pub voter: String,
-    /// 1 and the area in 0.01 m².
+    /// The voter's weight: one person, and an area in 0.01 m².
     pub weight: Weight,
 }
 
@@ -79,9 +79,9 @@ pub struct Points {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct VoterPoint {
-    /// x·G.
+    /// The public key x·G.
     pub point: Encoding,
-    /// The service's id of the voter.
+    /// The voter's ID in the service.
     pub voter: String,
 }
 
@@ -91,16 +91,16 @@ pub enum VotersFault {
     /// Not the canonical JSON of `voters.json`.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// Of another format.
+    /// The format is not supported.
     #[error("format: not {VOTERS}")]
     Format,
-    /// The uuid is not one.
+    /// The uuid is malformed.
     #[error("uuid: not at least 14 characters of Base58")]
     Uuid,
-    /// The links would lead somewhere else.
+    /// The web origin is not a plain HTTPS origin.
     #[error("weborigin: not of the form https://host or https://host:port")]
     WebOrigin,
-    /// Nobody.
+    /// The list has no voters.
     #[error("voters: the list is empty")]
     Empty,
     /// A text is empty, too long, or has control characters.
@@ -108,7 +108,7 @@ pub enum VotersFault {
     Text {
         /// Position, from 0.
         index: usize,
-        /// Which.
+        /// The name of the field.
         field: &'static str,
     },
     /// A weight is not one person and a positive area.
@@ -117,12 +117,12 @@ pub enum VotersFault {
         /// Position, from 0.
         index: usize,
     },
-    /// The same voter or serial as before.
+    /// A voter ID or serial number appears twice.
     #[error("voters[{index}].{field}: the same as voters[{first}]")]
     Twice {
-        /// Position of the second, from 0.
+        /// The index of the duplicate.
         index: usize,
-        /// Position of the first, from 0.
+        /// The index of the first occurrence.
         first: usize,
         /// `voter` or `serial`.
         field: &'static str,
@@ -130,7 +130,7 @@ pub enum VotersFault {
 }
 
 impl Voters {
-    /// The voters of a poll, checked.
+    /// Creates and validates a voter list.
     pub fn new(uuid: String, weborigin: String, voters: Vec<Voter>) -> Result<Self, VotersFault> {
         let voters = Self { format: VOTERS.into(), uuid, voters, weborigin };
         voters.check()?;
@@ -156,6 +156,7 @@ impl Voters {
         if self.uuid.len() < 14 || !self.uuid.bytes().all(|byte| BASE58.contains(&byte)) {
             return Err(VotersFault::Uuid);
         }
+
         let host = self.weborigin.strip_prefix("https://").unwrap_or_default();
         let is_host = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b':');
         if host.is_empty() || !host.bytes().all(is_host) {
@@ -164,15 +165,19 @@ impl Voters {
         if self.voters.is_empty() {
             return Err(VotersFault::Empty);
         }
+
         let mut seen = std::collections::HashMap::new();
         for (index, voter) in self.voters.iter().enumerate() {
             let Voter { name, room, serial, voter, weight } = voter;
             for (field, text) in [("name", name), ("room", room), ("voter", voter)] {
-                if text.is_empty() || text.chars().count() > TEXT || text.contains(char::is_control)
+                if text.is_empty()
+                    || text.chars().count() > MAX_TEXT_CHARS
+                    || text.contains(char::is_control)
                 {
                     return Err(VotersFault::Text { index, field });
                 }
             }
+
             if weight.people != 1 || !(1..=weight::MAX).contains(&weight.area) {
                 return Err(VotersFault::Weight { index });
             }
@@ -186,8 +191,8 @@ impl Voters {
     }
 }
 
-/// The private credentials with the other texts of their slips. A secret: anyone who has it can
-/// vote for everybody.
+/// The private credentials and the details printed on their slips. Keep this secret, because anyone
+/// who has it can vote as any owner.
 #[derive(Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
 #[serde(deny_unknown_fields)]
 pub struct PrivateList {
@@ -225,6 +230,7 @@ impl PrivateList {
             let serial = serial.to_string();
             slips.push(Slip { voter, room, name, serial, credential });
         }
+
         Self {
             format: PRIVATE.into(),
             uuid: voters.uuid.clone(),
@@ -233,7 +239,7 @@ impl PrivateList {
         }
     }
 
-    /// Reads the text.
+    /// Parses and validates a private credentials file.
     pub fn parse(bytes: &[u8]) -> Result<Self, NotAPrivateList> {
         let list: Self = json::from_canonical_secret(bytes).map_err(|_| NotAPrivateList)?;
         let usable =
@@ -243,7 +249,7 @@ impl PrivateList {
         if list.format == PRIVATE && usable && distinct { Ok(list) } else { Err(NotAPrivateList) }
     }
 
-    /// The text, a secret.
+    /// Serialises the list. The output is secret.
     pub fn to_json(&self) -> Result<Zeroizing<Vec<u8>>, JsonFault> {
         json::to_canonical_secret(self)
     }
@@ -258,12 +264,12 @@ impl PrivateList {
         &self.weborigin
     }
 
-    /// How many there are.
+    /// The number of credentials.
     pub fn len(&self) -> usize {
         self.slips.len()
     }
 
-    /// Whether there are none.
+    /// Whether the list is empty.
     pub fn is_empty(&self) -> bool {
         self.slips.is_empty()
     }
@@ -281,15 +287,15 @@ impl PrivateList {
         Ok(Points { format: POINTS.into(), points, uuid: self.uuid.clone() })
     }
 
-    /// The slips to print: a table in CSV (RFC 4180) with room, name, serial and the link for the
-    /// QR code; the first line has the names of the columns. A secret.
+    /// Exports the slips for printing, as CSV (RFC 4180) with a header row. The columns are the
+    /// room, name, serial number and QR link. The output is secret.
     pub fn slips(&self) -> Zeroizing<String> {
         let length = self
             .slips
             .iter()
             .map(|slip| slip.room.len().saturating_add(slip.name.len()))
             .fold(0, usize::saturating_add);
-        // Quotation marks double at worst; the rest of a line is short.
+        // Escaping quotes at most doubles the length, and the rest of each line is short.
         let line = self
             .weborigin
             .len()
@@ -299,11 +305,12 @@ impl PrivateList {
         let mut text = Zeroizing::new(String::with_capacity(
             length.saturating_mul(2).saturating_add(line).saturating_add(80),
         ));
+
         text.push_str("room,name,serial,link\r\n");
         for Slip { room, name, serial, credential, .. } in &self.slips {
-            quoted(room, &mut text);
+            push_quoted(room, &mut text);
             text.push(',');
-            quoted(name, &mut text);
+            push_quoted(name, &mut text);
             for part in [
                 ",",
                 serial,
@@ -324,9 +331,8 @@ impl PrivateList {
     }
 }
 
-/// A cell in quotation marks. A first character that a spreadsheet takes for a formula gets an
-/// apostrophe.
-fn quoted(cell: &str, text: &mut String) {
+/// Appends a quoted CSV cell. An apostrophe is added if a spreadsheet would treat it as a formula.
+fn push_quoted(cell: &str, text: &mut String) {
     text.push('"');
     if cell.starts_with(['=', '+', '-', '@']) {
         text.push('\'');
@@ -349,63 +355,66 @@ impl fmt::Debug for PrivateList {
 /// Why a list of points is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum PointsFault {
-    /// Of another format.
+    /// The format is not supported.
     #[error("format: not {POINTS}")]
     Format,
-    /// For another poll.
+    /// The points belong to another poll.
     #[error("uuid: belongs to another poll")]
     Uuid,
-    /// Not one for each voter.
+    /// The number of points differs from the number of voters.
     #[error("points: {found} instead of {expected}")]
     Count {
-        /// How many there are.
+        /// The number of points.
         found: usize,
         /// How many voters there are.
         expected: usize,
     },
-    /// No voter of the poll, or one who has a point already.
+    /// The voter is unknown or appears twice.
     #[error("points[{0}].voter: not a voter in this poll, or listed twice")]
     Voter(usize),
-    /// The same point as before.
+    /// The same point appears twice.
     #[error("points[{0}].point: the same as an earlier one")]
     Twice(usize),
-    /// Not a point whose secret only one person can know.
+    /// The point is invalid or is the identity, whose secret key is public.
     #[error("points[{0}].point: not a credential")]
     Point(usize),
 }
 
 impl Points {
-    /// Checks that there is one proper credential for each of these voters of the poll `uuid`, and
-    /// for nobody else.
+    /// Checks that the list belongs to the poll `uuid` and has exactly one valid credential per
+    /// voter.
     pub fn check<'v>(
         &self,
         uuid: &str,
         voters: impl IntoIterator<Item = &'v str>,
     ) -> Result<(), PointsFault> {
-        let mut waiting: HashSet<&str> = voters.into_iter().collect();
+        let mut unmatched: HashSet<&str> = voters.into_iter().collect();
         if self.format != POINTS {
             return Err(PointsFault::Format);
         }
         if self.uuid != uuid {
             return Err(PointsFault::Uuid);
         }
+
         let found = self.points.len();
-        let expected = waiting.len();
+        let expected = unmatched.len();
         if found != expected {
             return Err(PointsFault::Count { found, expected });
         }
+
         let mut seen = HashSet::with_capacity(found);
         for (index, VoterPoint { point, voter }) in self.points.iter().enumerate() {
-            if !waiting.remove(voter.as_str()) {
+            if !unmatched.remove(voter.as_str()) {
                 return Err(PointsFault::Voter(index));
             }
             if !seen.insert(*point) {
                 return Err(PointsFault::Twice(index));
             }
         }
-        let proper =
+
+        let is_valid =
             |entry: &VoterPoint| entry.point.decode().is_ok_and(|point| !point.is_identity());
-        match self.points.par_iter().position_first(|entry| !proper(entry)) {
+        match self.points.par_iter().position_first(|entry| !is_valid(entry)) {
             Some(index) => Err(PointsFault::Point(index)),
             None => Ok(()),
         }
@@ -461,6 +470,7 @@ mod tests {
             ["voter-1", "voter-2", "voter-3"]
         );
         assert_eq!(points.points.iter().map(|point| point.point).collect::<HashSet<_>>().len(), 3);
+
         let public = String::from_utf8(points.to_bytes().unwrap()).unwrap();
         for (slip, point) in list.slips.iter().zip(&points.points) {
             assert!(!public.contains(&slip.credential));
@@ -469,6 +479,7 @@ mod tests {
             assert_eq!(Point::generator_times(&secret).encode(), point.point);
         }
         assert_eq!(format!("{list:?}"), "PrivateList(3 credentials, …)");
+
         let slips = list.slips();
         let serial = &list.slips[0].serial;
         let credential = &list.slips[0].credential;
@@ -502,6 +513,7 @@ mod tests {
             assert_eq!(fault(change), expected);
         }
         assert!(matches!(Voters::parse(b"{}"), Err(Json(_))));
+
         // A serial that was misread.
         let text = String::from_utf8(to_jcs(&voters()).unwrap()).unwrap();
         let serial = voters().voters[0].serial.to_string();
@@ -518,6 +530,7 @@ mod tests {
             change(&mut points);
             points.check("o3JHbEwRLoXJh1", ids).err()
         };
+
         assert_eq!(fault(|_| ()), None);
         assert_eq!(fault(|points| points.points.reverse()), None);
         assert_eq!(fault(|points| points.format = VOTERS.into()), Some(PointsFault::Format));
@@ -538,6 +551,7 @@ mod tests {
             fault(|points| points.points[2].point = points.points[0].point),
             Some(PointsFault::Twice(2))
         );
+
         let identity = format!("{}1", "0".repeat(63)).parse().unwrap();
         let mut points = list.points().unwrap();
         points.points[0].point = identity;
@@ -558,8 +572,9 @@ mod tests {
         ] {
             assert_eq!(PrivateList::parse(wrong.as_bytes()).err(), Some(NotAPrivateList));
         }
+
         let mut text = String::new();
-        quoted("=1+\"2\"", &mut text);
+        push_quoted("=1+\"2\"", &mut text);
         assert_eq!(text, "\"'=1+\"\"2\"\"\"");
     }
 }

@@ -1,7 +1,7 @@
-//! The questions that an audit answers about a record, besides those about each of its archives
+//! The checks that an audit runs on a record, in addition to those on each archive
 //! ([`crate::audit::Check`]).
 
-/// One question about a record. The order is the order of the report.
+/// One check on a record. The variants are in report order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RecordCheck {
     /// The zip contains only its files, and each file matches its header ([`super::container`]).
@@ -46,7 +46,7 @@ pub enum RecordCheck {
     Log,
     /// The checkpoint is signed with the log's key and covers this entire log.
     Checkpoint,
-    /// Every ballot that the log names is there, with its bytes.
+    /// The record contains every logged ballot.
     ///
     /// For a ballot that does not count (void, replaced, or superseded by paper), only the digest
     /// and credential are compared with the log. Its proofs cannot affect the result, so they are
@@ -55,9 +55,9 @@ pub enum RecordCheck {
     /// Both archives have the same election, trustees, credentials, ballots in the same order, and
     /// time.
     Pair,
-    /// Both archives, up to the encrypted tallies (see [`Self::Log`] for a poll cancelled before),
-    /// are byte for byte those that follow from opening, log and ballots: no logged ballot is left
-    /// out, and nothing else is counted.
+    /// Both archives can be rebuilt byte for byte from the opening, log and ballots, up to the
+    /// encrypted tallies. This shows that no ballot was left out or added. See [`Self::Log`] for
+    /// cancelled polls.
     Rebuilt,
     /// `ballots.jsonl`, which has the channel of each vote, has one line for every ballot and paper
     /// of the log, in its order, and does not contradict the log.
@@ -65,17 +65,17 @@ pub enum RecordCheck {
     /// The paper tally sheet is signed and logged, and the paper voters could have produced its
     /// totals (protocol.md Part I, 13).
     Paper,
-    /// `turnout.json` is what follows from the log, `ballots.jsonl` and the list of areas.
+    /// `turnout.json` matches the turnout computed from the log, `ballots.jsonl` and the areas.
     Turnout,
     /// The trustees signed what is decrypted: this log and these two encrypted tallies (protocol.md
     /// Part I, 7).
     Closing,
-    /// Each trustee whose shares are there proved that the same key made all of them from these two
-    /// encrypted tallies, with a proof that binds every ciphertext (protocol.md Part I, 8). The
-    /// proofs of the archives alone do not.
+    /// Each trustee who published shares proved that they all came from one key and these two
+    /// encrypted tallies. Unlike the proofs in the archives, this proof binds every ciphertext
+    /// (protocol.md Part I, 8).
     Strong,
-    /// Items, participation and roll in the certificate are what follows from the decrypted totals
-    /// and the sheet by the rule set (民法典 278), recomputed here.
+    /// The certificate's items, turnout and roll match the outcome recomputed from the decrypted
+    /// totals, the paper tally sheet and the rule set (民法典 278).
     Outcome,
     /// The certificate is signed with the key of the opening, and names this poll, this log and
     /// every file by its digest.
@@ -83,7 +83,7 @@ pub enum RecordCheck {
 }
 
 impl RecordCheck {
-    /// All of them in the order of the report.
+    /// All checks, in report order.
     pub const ALL: [Self; 20] = [
         Self::Container,
         Self::Files,
@@ -107,7 +107,7 @@ impl RecordCheck {
         Self::Certificate,
     ];
 
-    /// A stable name for machines.
+    /// A stable, machine-readable name.
     pub const fn code(self) -> &'static str {
         match self {
             Self::Container => "container",

@@ -13,27 +13,28 @@ use crate::log::tree::leaf_hash;
 /// The result of comparing a newer record with an older one of the same poll.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RecordComparison {
-    /// The newer log begins with all leaves of the older one, and the trustees signed nothing else
-    /// since.
+    /// The older log is a prefix of the newer one, and the trustees have not signed a different
+    /// statement.
     Continues {
-        /// Leaves of the older one.
+        /// The number of leaves in the older log.
         leaves: u64,
-        /// Whether the newer one has no more of them.
+        /// Whether both logs have the same length.
         same: bool,
     },
-    /// Another opening: another poll, or another one under its name.
+    /// The records have different openings, so they belong to different polls even if their names
+    /// match.
     OtherPoll,
-    /// A leaf was changed. Both heads, if the log's key signed them, prove it.
+    /// A leaf was changed. If the log's key signed both checkpoints, they prove the fork.
     Differs {
         /// The first leaf that differs, from 0.
         index: u64,
     },
     /// The newer log ends before the older one does.
     Shorter {
-        /// Leaves of the newer one.
+        /// The number of leaves in the newer log.
         leaves: u64,
     },
-    /// The trustees signed another statement in the older one: somebody signed twice.
+    /// The records have different closing statements, so a trustee signed twice.
     OtherStatement,
     /// The older record is at a later stage: the trustees' shares or the certificate were removed
     /// since.
@@ -54,15 +55,17 @@ pub fn compare<O: Read + Seek, N: Read + Seek>(
     if opened.is_none() || opened != digest(newer.file(OPENING)?) {
         return Ok(RecordComparison::OtherPoll);
     }
-    let known = leaves(older)?;
+
+    let older_hashes = leaves(older)?;
     let count = |leaves: usize| u64::try_from(leaves).unwrap_or(u64::MAX);
-    let same = known.iter().zip(leaf_hashes).take_while(|(a, b)| a == b).count();
-    if same < known.len().min(leaf_hashes.len()) {
+    let same = older_hashes.iter().zip(leaf_hashes).take_while(|(a, b)| a == b).count();
+    if same < older_hashes.len().min(leaf_hashes.len()) {
         return Ok(RecordComparison::Differs { index: count(same) });
     }
-    if leaf_hashes.len() < known.len() {
+    if leaf_hashes.len() < older_hashes.len() {
         return Ok(RecordComparison::Shorter { leaves: count(leaf_hashes.len()) });
     }
+
     let signed =
         |file: Option<super::reader::File>| Some(Closing::parse(&file?.bytes).ok()?.statement);
     if let (Some(first), Some(second)) =
@@ -71,19 +74,21 @@ pub fn compare<O: Read + Seek, N: Read + Seek>(
     {
         return Ok(RecordComparison::OtherStatement);
     }
-    let later =
+
+    let is_decryption_file =
         |name: &&str| matches!(*name, CLOSING | CERTIFICATE) || files::strong_owner(name).is_some();
     let has = |name: &str| newer.container().lists(name);
-    if older.container().names().filter(later).any(|name| !has(name)) {
+    if older.container().names().filter(is_decryption_file).any(|name| !has(name)) {
         return Ok(RecordComparison::Withdrawn);
     }
+
     Ok(RecordComparison::Continues {
-        leaves: count(known.len()),
-        same: known.len() == leaf_hashes.len(),
+        leaves: count(older_hashes.len()),
+        same: older_hashes.len() == leaf_hashes.len(),
     })
 }
 
-/// The hashes of a log's leaves, whatever they say.
+/// Hashes a log's leaves without validating them.
 fn leaves<R: Read + Seek>(record: &Record<R>) -> io::Result<Vec<Digest>> {
     let mut lines = Lines::new(MaybeStream(record.stream(LOG)), MAX_LEAF);
     let mut hashes = Vec::new();

@@ -41,25 +41,25 @@ impl Side {
 /// A fault of a record. [`super::RecordFinding`] adds the file that it was found in.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum RecordFault {
-    /// The zip.
+    /// The zip structure is invalid.
     #[error("{0}")]
     Container(#[from] ContainerFault),
-    /// The bytes of a file in it.
+    /// A file in the zip is corrupt.
     #[error("{0}")]
     Entry(#[from] EntryFault),
-    /// A file that a record of this stage must have.
+    /// A file that is required at this stage is missing.
     #[error("missing")]
     Missing,
     /// A file that a record of this stage cannot have.
     #[error("must not be there at this stage")]
     Extra,
-    /// The manifest, or a file's digest in it.
+    /// The manifest is invalid, or a file does not match it.
     #[error("{0}")]
     Manifest(#[from] ManifestFault),
-    /// The rule set.
+    /// The rule set is invalid.
     #[error("{0}")]
     Rules(#[from] RulesFault),
-    /// A file that is no canonical JSON of its kind.
+    /// A JSON file is malformed or not canonical.
     #[error("{0}")]
     Json(#[from] JsonFault),
     /// The masked roll's totals are not the sums of its voters.
@@ -69,22 +69,22 @@ pub enum RecordFault {
     /// that count.
     #[error("voters[{0}]: the number or the area is not that of the units listed")]
     RollVoter(usize),
-    /// A voter without a unit that counts, or whose units count otherwise than the rules say.
+    /// A voter has no eligible unit, or a unit's eligibility contradicts the rules.
     #[error("voters[{0}]: no unit that counts, or a unit that counts otherwise than the rules say")]
     RollEntitled(usize),
     /// The same unit is in the roll twice.
     #[error("voters[{0}]: a unit that stands in the roll already")]
     RollUnitTwice(usize),
-    /// The package.
+    /// The package is invalid.
     #[error("{0}")]
     Package(#[from] PackageFault),
-    /// The opening.
+    /// The opening is invalid.
     #[error("{0}")]
     Opening(#[from] OpeningFault),
-    /// A name in the opening that a key cannot have.
+    /// The opening contains an invalid key name.
     #[error("{0}")]
     Key(#[from] NoteKeyFault),
-    /// A joint key of trustees.
+    /// A joint key has an invalid size or threshold.
     #[error("trustees[{item}]: {fault}")]
     Threshold {
         /// Position in the list of trustees, from 1.
@@ -92,27 +92,27 @@ pub enum RecordFault {
         /// The fault.
         fault: ShapeFault,
     },
-    /// A trustee has the key of another one.
+    /// Two trustees have the same key.
     #[error("trustee {second} has the key of trustee {first}")]
     RepeatedKey {
-        /// The first who has it.
+        /// The first trustee's number.
         first: usize,
-        /// The one who has it again.
+        /// The second trustee's number.
         second: usize,
     },
-    /// The areas together are more than the count can open.
+    /// The total area is too large to decrypt.
     #[error("the areas together are {0} units of 0.01 m², more than can be counted")]
     Uncountable(u64),
-    /// A leaf of the log.
+    /// A log entry is invalid.
     #[error("{0}")]
     Log(#[from] LogFault),
-    /// A leaf of the log that is too long or not ended.
+    /// A line is too long or has no line feed.
     #[error("line {0}: too long, or not ended by a line feed")]
     Line(u64),
-    /// The log is of another poll.
+    /// The log belongs to another poll.
     #[error("does not begin with this opening and election")]
     OtherOpening,
-    /// The log names somebody who is not entitled.
+    /// The log contains an unlisted credential.
     #[error("entry {0}: the credential is not listed")]
     NotListed(u64),
     /// The log has no `close`.
@@ -124,24 +124,24 @@ pub enum RecordFault {
     /// Something was decrypted although the poll was cancelled.
     #[error("entry {0}: the poll was cancelled, but there is a result or a signature for one")]
     Cancelled(u64),
-    /// The head of the log.
+    /// The checkpoint is invalid.
     #[error("{0}")]
     Checkpoint(#[from] CheckpointFault),
-    /// A head of a shorter log.
+    /// The checkpoint does not cover the whole log.
     #[error("counts {size} entries, the log has {length}")]
     CheckpointBehind {
-        /// Entries by the checkpoint.
+        /// The number of entries that the checkpoint covers.
         size: u64,
         /// Entries in the log.
         length: u64,
     },
-    /// A logged ballot that is not there.
+    /// A logged ballot is missing.
     #[error("entry {0}: its ballot is missing")]
     BallotMissing(u64),
-    /// Bytes that are not the logged ballot.
+    /// A ballot does not match the logged digest.
     #[error("entry {0}: the ballot is not the one that was logged")]
     BallotOther(u64),
-    /// A ballot of another voter than the log says.
+    /// A ballot does not match the logged credential.
     #[error("entry {0}: the ballot is of another credential")]
     BallotCredential(u64),
     /// More ballots than the log has.
@@ -153,40 +153,40 @@ pub enum RecordFault {
     /// The archives have different ballots.
     #[error("ballot {0} is not the same in both archives")]
     PairBallot(u64),
-    /// An archive is not the one that follows from the log.
+    /// An archive differs from the one rebuilt from the log.
     #[error("from byte {0} on not the archive that follows from opening, log and ballots")]
     Rebuilt(u64),
     /// An archive without its encrypted tally.
     #[error("ends before the encrypted tally")]
     NotTallied,
-    /// An archive that follows from nothing: its setup or time is unusable.
+    /// An archive cannot be rebuilt because its setup or timestamp is invalid.
     #[error("cannot be rebuilt: {0}")]
     NotRebuilt(String),
-    /// A line of `ballots.jsonl` by itself.
+    /// A line of `ballots.jsonl` is malformed.
     #[error("{0}")]
     AnnexLine(#[from] LineFault),
     /// A line of `ballots.jsonl` contradicts the log.
     #[error("{0}")]
     Annex(#[from] ChannelsFault),
-    /// A signed document.
+    /// A signed document is invalid.
     #[error("{0}")]
     Jws(#[from] JwsFault),
-    /// The sheet of the paper ballots.
+    /// The paper tally sheet is invalid.
     #[error("{0}")]
     Paper(#[from] PaperFault),
-    /// A voter on paper has a ballot that was counted.
+    /// A paper voter also has a counted electronic ballot.
     #[error("entry {0}: the voter on paper has a ballot in the archives")]
     CountedOnPaper(u64),
     /// Participation cannot be computed.
     #[error("{0}")]
     Turnout(#[from] TurnoutFault),
-    /// Participation is stated wrongly.
+    /// The stated turnout is wrong.
     #[error("not what follows from the log and its annex")]
     TurnoutDiffers,
-    /// The trustees' statement.
+    /// The closing statement or its signatures are invalid.
     #[error("{0}")]
     Closing(#[from] ClosingFault),
-    /// A strong proof.
+    /// A strong proof is invalid.
     #[error("trustee {owner}: {fault}")]
     Strong {
         /// The trustee's number.
@@ -197,13 +197,13 @@ pub enum RecordFault {
     /// A trustee with a share in one archive only.
     #[error("trustee {0}: has no share that holds in both archives")]
     OneShare(usize),
-    /// A strong proof of somebody without shares.
+    /// A trustee has a strong proof but no shares.
     #[error("trustee {0}: has no share in the archives")]
     NoShare(usize),
-    /// The certificate.
+    /// The certificate is invalid.
     #[error("{0}")]
     Certificate(#[from] CertificateFault),
-    /// The input failed.
+    /// The input could not be read.
     #[error("cannot be read: {0}")]
     Read(String),
 }

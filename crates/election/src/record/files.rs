@@ -1,4 +1,4 @@
-//! The files of a record: their names, how long each may be, and when it is there.
+//! The names and size limits of a record's files.
 
 /// The digests of all other files. Canonical JSON (RFC 8785).
 pub const MANIFEST: &str = "manifest.json";
@@ -16,22 +16,22 @@ pub const PACKAGE: &str = "package.json";
 pub const ROLL: &str = "roll.json";
 /// The leaves of the log, each ended by a line feed, [`crate::log::leaf`].
 pub const LOG: &str = "log.jsonl";
-/// Every ballot of the log, in its order, each ended by a line feed; also those that do not count.
+/// Every logged ballot, one per line and in log order, including those that do not count.
 pub const CAST: &str = "cast.jsonl";
 /// The channel of each vote, [`crate::channels`].
 pub const CHANNELS: &str = "ballots.jsonl";
-// Released under this name.
+// This alias keeps the previously released name working.
 #[doc(hidden)]
 pub const ANNEX: &str = CHANNELS;
-/// The archive with weight 1.
+/// The archive in which every voter has weight 1.
 pub const PEOPLE: &str = "people.bel";
-/// The archive with weight area.
+/// The archive in which voters are weighted by area.
 pub const AREA: &str = "area.bel";
-/// The sheet of the paper ballots, [`crate::paper`].
+/// The paper tally sheet. See [`crate::paper`].
 pub const PAPER: &str = "paper.json";
 /// The candidates struck off, [`crate::strike`]; only if there are any.
 pub const STRIKES: &str = "strikes.jsonl";
-/// Notes on envelopes that did not come the usual way, [`crate::envelope`]; only if there are any.
+/// Notes on envelopes that needed special handling, if there were any. See [`crate::envelope`].
 pub const ENVELOPES: &str = "envelopes.jsonl";
 /// Who took part, [`crate::channels::turnout`].
 pub const TURNOUT: &str = "turnout.json";
@@ -39,10 +39,9 @@ pub const TURNOUT: &str = "turnout.json";
 pub const CLOSING: &str = "closing.json";
 /// The signed tally, [`crate::certificate`].
 pub const CERTIFICATE: &str = "certificate.jws";
-/// What the log lost when the service was restored from a backup, [`crate::log::loss`]; only where
-/// it did.
+/// The log entries lost in a restore from backup, if there were any. See [`crate::log::loss`].
 pub const LOSSES: &str = "losses.json";
-/// Receipts that voters handed in for lost ballots; only where there are any.
+/// Receipts that voters submitted for lost ballots, if there were any.
 pub const LOST_RECEIPTS: &str = "lost-receipts.json";
 /// Head of the log, signed by the service and cosigned, [`crate::log::checkpoint`].
 pub const CHECKPOINT: &str = "checkpoint";
@@ -59,18 +58,18 @@ pub fn strong(owner: usize) -> String {
     format!("strong/{owner}.json")
 }
 
-/// The trustee whose strong proof a file is.
+/// Extracts the trustee number from the file name of a strong proof.
 pub fn strong_owner(name: &str) -> Option<usize> {
     let number = name.strip_prefix("strong/")?.strip_suffix(".json")?;
     let owner: usize = number.parse().ok().filter(|owner| (1..=999).contains(owner))?;
     (strong(owner) == name).then_some(owner)
 }
 
-/// The most bytes a file may have; `None`: no record has a file of this name.
+/// Returns a file's size limit in bytes, or `None` if the name is not allowed in a record.
 ///
-/// Files that are read as a whole are short; the log, the ballots and the archives are read piece
-/// by piece. `roll.json` and `ballots.jsonl` have room for [`super::MAX_VOTERS`] voters with three
-/// or four units each, who vote twice.
+/// The log, ballots and archives are streamed. Other files are read into memory, so their limits
+/// are lower. `roll.json` and `ballots.jsonl` allow for [`super::MAX_VOTERS`] voters who each own
+/// three or four units and vote twice.
 pub fn limit(name: &str) -> Option<u64> {
     const KIB: u64 = 1 << 10;
     const MIB: u64 = 1 << 20;
@@ -87,13 +86,13 @@ pub fn limit(name: &str) -> Option<u64> {
     })
 }
 
-/// Whether the certificate names the digest of a file: of all but the certificate itself, the
-/// manifest and the README files.
+/// Whether the certificate includes this file's digest. It covers every file except itself, the
+/// manifest and the READMEs.
 pub fn is_certified(name: &str) -> bool {
     !matches!(name, MANIFEST | CERTIFICATE | README_ZH | README_EN)
 }
 
-/// Whether a file is read piece by piece.
+/// Whether a file is streamed instead of being read into memory.
 pub(super) fn is_long(name: &str) -> bool {
     matches!(name, LOG | CAST | PEOPLE | AREA)
 }

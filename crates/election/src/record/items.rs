@@ -1,4 +1,4 @@
-//! The items of a package of version 1 as the count takes them.
+//! Converts the items of a version 1 package for counting.
 
 use crate::certificate::{CountedItem, Item};
 use crate::package::Package;

@@ -1,12 +1,12 @@
 //! Checks log entries that were added after a record was made.
 //!
-//! Why they are not in the record: the certificate names the digest of `log.jsonl`, and that the
-//! poll was counted, posted and objected to is logged after it. A record that grew with its log
-//! would be another file every week; nobody could print its digest, and the copy at the street
-//! office would be one of many. So the record stays as it was certified. To check a head that was
-//! signed later, one adds the entries since then, as the service shows them to everybody. Why
-//! entries and not a proof of consistency: they say what happened, for instance that the poll was
-//! cancelled after its record was made.
+//! These entries cannot be part of the record, because the certificate includes the digest of
+//! `log.jsonl`, and the count, publication and objections are logged afterwards. If the record grew
+//! with the log, its digest could not be printed and the copy filed with the subdistrict office
+//! would go out of date.
+//!
+//! To check a later checkpoint, a verifier appends the entries that the service has published
+//! since. Unlike a consistency proof, the entries show what happened, such as a later cancellation.
 
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
@@ -18,32 +18,32 @@ use crate::log::replay::{LogFault, LogProblem};
 use crate::log::stage::{Lookup, Standing};
 use crate::log::tree::leaf_hash;
 
-/// A log that went on after its record was made.
+/// A record's log, extended with later entries.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ContinuedLog {
-    /// The hashes of all its leaves, those of the record first.
+    /// All leaf hashes, starting with the record's.
     pub leaf_hashes: Vec<Digest>,
-    /// How many of them are not in the record.
+    /// The number of leaves added after the record was made.
     pub later: u64,
     /// The last logged state of the poll.
     pub state: Option<State>,
 }
 
-/// Why entries do not continue the log of a record.
+/// Why entries cannot be appended to a record's log.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LaterFault {
-    /// The record's log has not ended, or cannot be read: nothing can be said of what follows.
+    /// The record's log is unreadable or still open for voting, so later entries cannot be checked.
     #[error(
         "the log of the record has not ended, so that nothing can be compared with what came later"
     )]
     NotEnded,
-    /// Not an entry.
+    /// An entry is malformed.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// The record has another entry at this place.
+    /// The record has a different entry at this index.
     #[error("entry {index} is another one in the record")]
     Differs {
-        /// The entry's place, from 0.
+        /// The leaf index.
         index: u64,
     },
     /// The entry breaks the rules of the log.
@@ -52,8 +52,8 @@ pub enum LaterFault {
 }
 
 impl AuditedRecord {
-    /// Appends later entries to the record's log and checks each by the rules of the log. Entries
-    /// that the record has already may be among them, if they are the same.
+    /// Validates later entries and appends them to the record's log. They may overlap with the
+    /// record's entries, as long as they match.
     pub fn grown<L: AsRef<[u8]>>(&self, entries: &[L]) -> Result<ContinuedLog, LaterFault> {
         let stage = self
             .log_stage
@@ -61,6 +61,7 @@ impl AuditedRecord {
             .filter(|stage| stage.closed || stage.state == Some(State::Cancelled));
         let mut stage = stage.ok_or(LaterFault::NotEnded)?.clone();
         let mut leaf_hashes = self.leaf_hashes.clone();
+
         for entry in entries {
             let leaf = Leaf::parse(entry.as_ref())?;
             let index = leaf.index;
@@ -73,12 +74,14 @@ impl AuditedRecord {
                 }
                 continue;
             }
-            let Ok(checked) = stage.check(&leaf, &mut Ended);
+
+            let Ok(checked) = stage.check(&leaf, &mut EmptyLookup);
             checked.map_err(|problem: LogProblem| LogFault { index: stage.size, problem })?;
             stage.advance(&leaf);
             stage.size = stage.size.saturating_add(1);
             leaf_hashes.push(hash);
         }
+
         let later = leaf_hashes.len().saturating_sub(self.leaf_hashes.len());
         Ok(ContinuedLog {
             leaf_hashes,
@@ -88,11 +91,11 @@ impl AuditedRecord {
     }
 }
 
-/// No voter has to be looked up after the end of the voting: entries that would need it are refused
-/// before.
-struct Ended;
+/// A lookup that finds nothing. Once voting has ended, entries that need a lookup are rejected
+/// before it happens.
+struct EmptyLookup;
 
-impl Lookup for Ended {
+impl Lookup for EmptyLookup {
     type Fault = std::convert::Infallible;
 
     fn standing(&mut self, _: &Encoding) -> Result<Standing, Self::Fault> {

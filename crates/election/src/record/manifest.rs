@@ -11,8 +11,8 @@ use crate::json::{JsonFault, shown};
 
 /// The value of `format`.
 pub const FORMAT: &str = "yepiao/record/v1";
-/// The value of `format` where candidates were struck off. Programs that only know [`FORMAT`] would
-/// name the wrong people as elected, and are told so by it.
+/// The value of `format` if candidates were struck off. It makes older verifiers reject the record
+/// instead of reporting the wrong winners.
 pub const FORMAT_2: &str = "yepiao/record/v2";
 
 /// The manifest: canonical JSON (RFC 8785).
@@ -25,22 +25,22 @@ pub struct Manifest {
     pub format: String,
 }
 
-/// Why a manifest is refused, or a file does not fit it.
+/// Why a manifest is invalid or does not match the files.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ManifestFault {
     /// Not the canonical JSON of a manifest.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// Another format.
+    /// The format is not supported.
     #[error("format: not {FORMAT}")]
     Format,
-    /// A file that is not there.
+    /// A listed file is missing.
     #[error("names {}, which is not there", shown(.0))]
     Missing(String),
-    /// A file that it does not name.
+    /// A file is not listed in the manifest.
     #[error("not named in the manifest")]
     Unnamed,
-    /// A file with other bytes.
+    /// A file does not match its digest.
     #[error("not the bytes whose SHA-256 the manifest has")]
     Digest,
 }

@@ -1,23 +1,23 @@
-//! The record `record.zip`: the one file that proves an election.
+//! The election record, `record.zip`, which contains everything needed to verify an election.
 //!
-//! | file | what | there |
+//! | file | contents | present |
 //! |---|---|---|
-//! | `README.zh.txt`, `README.en.txt` | how to check it, for a stranger | always |
+//! | `README.zh.txt`, `README.en.txt` | verification instructions | always |
 //! | `opening.json` | [`crate::log::opening`]: what was fixed before the voting | always |
 //! | `rules.toml` | [`crate::rules`], exact bytes | always |
 //! | `package.json` | [`crate::package`]: what was announced | always |
-//! | `roll.json` | [`crate::roll::MaskedRoll`]; its digest stands in the opening | always |
+//! | `roll.json` | [`crate::roll::MaskedRoll`]; its digest is in the opening | always |
 //! | `log.jsonl` | the leaves of the log, a line each, [`crate::log::leaf`] | always |
 //! | `cast.jsonl` | the bytes of every ballot of the log, in its order, a line each | always |
 //! | `ballots.jsonl` | the channel of each vote, [`crate::channels`] | always |
 //! | `people.bel`, `area.bel` | the archives, [`crate::archive`] | always, up to their stage |
-//! | `paper.json` | the sheet of the paper ballots, [`crate::paper`] | always, but if cancelled before the count |
+//! | `paper.json` | the sheet of the paper ballots, [`crate::paper`] | unless cancelled before the count |
 //! | `strikes.jsonl` | candidates struck off after the announcement, [`crate::strike`] | only if there are any |
 //! | `envelopes.jsonl` | proxies, guardians, help and later entries, [`crate::envelope`] | only if there are any |
 //! | `turnout.json` | how many took part, by channel, [`crate::channels::turnout`] | always |
-//! | `losses.json` | what the log lost when the service was restored from a backup, [`crate::log::loss`] | only where it did |
+//! | `losses.json` | what the log lost when the service was restored from a backup, [`crate::log::loss`] | only after a loss |
 //! | `lost-receipts.json` | receipts that voters handed in for lost ballots | only where there are any |
-//! | `checkpoint` | the signed head of this very log, [`crate::log::checkpoint`] | always |
+//! | `checkpoint` | the signed checkpoint of this log, [`crate::log::checkpoint`] | always |
 //! | `closing.json` | what the trustees signed, [`crate::log::closing`] | from `signed` on |
 //! | `strong/<owner>.json` | each trustee's strong proof, [`crate::strong`] | with the owner's shares |
 //! | `certificate.jws` | the signed tally, [`crate::certificate`] | from `counted` on |
@@ -26,9 +26,9 @@
 //! Election, trustees and credentials are only in the archives' Setup events, so that nothing is
 //! stored twice.
 //!
-//! Why every ballot is there again beside the archives: those hold only ballots that count. From
-//! the log and the ballots anybody can rebuild both archives, and so see that nothing was left out
-//! of them. Why one zip: it is passed on, filed and kept as one thing.
+//! The archives contain only the ballots that count, so every ballot is also stored separately.
+//! Anyone can then rebuild both archives from the log and confirm that nothing was left out. The
+//! record is a single zip so that it is easy to share, file and store.
 //!
 //! A record may end at an earlier stage ([`RecordStage`]): the files of that stage must be there,
 //! and all files are checked. [`RecordWriter`] writes, [`Record`] reads, [`audit()`] checks
@@ -72,7 +72,7 @@ pub use remarks::{
 pub use report::{LogCounts, RecordCheckResult, RecordFinding, RecordReport, RecordStage};
 pub use room::{MAX_VOTERS, NoRoom, has_room};
 pub use writer::{RecordError, RecordWriter};
-// Released under these names.
+// These aliases keep the previously released names working.
 #[doc(hidden)]
 pub use {
     later::ContinuedLog as Grown,

@@ -40,12 +40,12 @@ impl<R: Read + Seek> Record<R> {
         &self.container
     }
 
-    /// Gives back the input.
+    /// Returns the underlying reader.
     pub fn into_inner(self) -> R {
         self.container.into_inner()
     }
 
-    /// Bytes of all files together, by their headers.
+    /// The total uncompressed size of all files, according to their headers.
     pub fn size(&self) -> u64 {
         self.container
             .names()
@@ -53,7 +53,7 @@ impl<R: Read + Seek> Record<R> {
             .fold(0, u64::saturating_add)
     }
 
-    /// A whole file that is not read piece by piece. `None` if it is not there.
+    /// Reads a file into memory. Returns `None` if it is missing or has to be streamed.
     pub fn file(&self, name: &str) -> io::Result<Option<File>> {
         let Some(mut stream) = self.stream(name).filter(|_| !files::is_long(name)) else {
             return Ok(None);
@@ -64,31 +64,30 @@ impl<R: Read + Seek> Record<R> {
         Ok(Some(File { bytes, digest, fault }))
     }
 
-    /// A file to be read piece by piece.
+    /// Opens a file for streaming.
     pub fn stream(&self, name: &str) -> Option<Stream<'_, R>> {
         Some(Stream { entry: self.container.read(name)?, hasher: Hasher::default() })
     }
 }
 
-/// A file as read.
+/// A file that has been read into memory.
 pub struct File {
     /// The content.
     pub bytes: Vec<u8>,
-    /// Their SHA-256.
+    /// The SHA-256 of the content.
     pub digest: Digest,
-    /// The file's fault in the container.
+    /// Any fault in the file's zip entry.
     pub fault: Option<EntryFault>,
 }
 
-/// A file being read, and digested on the way.
+/// A reader that hashes a file as it is read.
 pub struct Stream<'r, R> {
     entry: EntryReader<'r, R>,
     hasher: Hasher,
 }
 
 impl<R: Read + Seek> Stream<'_, R> {
-    /// Reads what is left, and gives the digest of the whole and what is wrong with it in the
-    /// container.
+    /// Reads the rest of the file, and returns its digest and any fault in its zip entry.
     pub fn finish(mut self) -> io::Result<(Digest, Option<EntryFault>)> {
         io::copy(&mut self, &mut io::sink())?;
         Ok((self.hasher.finish(), self.entry.fault()))

@@ -1,17 +1,17 @@
-//! The README files of a record, which tell a stranger how to check it.
+//! The README files that explain how to verify a record.
 //!
 //! Never edit the two texts: the service writes a record again for each download, and its digest is
 //! on the posted result.
 
 use crate::language::Text;
 
-/// [`super::files::README_ZH`] as the first records have it.
+/// The original text of [`super::files::README_ZH`].
 pub const README_ZH: &str = include_str!("readme.zh.txt");
-/// [`super::files::README_EN`] as the first records have it.
+/// The original text of [`super::files::README_EN`].
 pub const README_EN: &str = include_str!("readme.en.txt");
 
-/// What both files begin with if the package has version 2. Programs that know only version 1
-/// cannot tell that from a forgery.
+/// The note added to the top of each README for a version 2 package, which older verifiers would
+/// report as invalid.
 #[cfg(feature = "service")]
 pub const VERSION_2_NOTES: Text = [
     "请用新版的业票核对。本档案的 package.json 是版本 2，旧版的程序和以前保存的核验页读不懂它：它们给不出结果，\n\
@@ -20,8 +20,8 @@ pub const VERSION_2_NOTES: Text = [
      they give no result, and wrongly call the record not valid. The site that has this record has a recent page, at /verify.\n\n",
 ];
 
-/// The Chinese and the English file of new records. The first ones end with the claim that they
-/// hold nobody's choice.
+/// The Chinese and English READMEs for new records. They correct the original claim that a record
+/// reveals nobody's choice.
 pub fn revised_readmes() -> Text<String> {
     [
         README_ZH.replace(

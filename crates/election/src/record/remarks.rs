@@ -1,5 +1,5 @@
-//! Remarks to be shown beside a valid result: how well choices are hidden, how voters were
-//! recognised, and the second tally if the rule set has one.
+//! Notes shown with a valid result. They cover ballot secrecy, how voters were identified, and any
+//! second tally.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -27,23 +27,23 @@ use crate::weight::Weight;
 pub struct Remarks {
     /// The rule set.
     pub rules: Option<RulesSummary>,
-    /// Who could vote under both readings of the parking rule, where they differ.
+    /// The roll totals with and without parking spaces, if they differ.
     pub parking: Option<roll::Totals>,
     /// How long people could vote.
     pub window: Option<VoteWindow>,
-    /// Cosigners named in the opening who did not sign the head of the log. A forked log would lack
-    /// their signatures too.
+    /// Cosigners listed in the opening who did not sign the checkpoint. Missing signatures can
+    /// indicate a forked log.
     pub uncosigned: Vec<String>,
-    /// Voters with an area unlike all others: exact weights link their credential with their home,
-    /// so the log shows that they voted and when (protocol.md Part I, 16).
+    /// The number of voters whose area is unique. Their weight links their credential to their
+    /// home, so the log reveals whether and when they voted (protocol.md Part I, 16).
     pub unique_areas: u64,
     /// Whether one to nine people voted on paper. Totals can reveal choices in larger groups too
     /// (protocol.md Part I, 16).
     pub few_papers: bool,
     /// Participation by ID method.
     pub levels: BTreeMap<Identification, Weight>,
-    /// Answers that one voter of a channel chose, all but one, or all. Other totals can show
-    /// choices too.
+    /// Answers chosen by exactly one, all but one, or all of a channel's voters. Other totals can
+    /// reveal choices too.
     pub exposed: Vec<ExposedChoice>,
     /// The second tally, if the rule set counts non-voters with the majority.
     pub second: Option<SecondTally>,
@@ -56,17 +56,17 @@ pub struct RulesSummary {
     pub id: String,
     /// Its display name.
     pub name: String,
-    /// Its keys whose values are only assumed.
+    /// The keys of the rules whose values are assumptions.
     pub assumed: Vec<&'static str>,
 }
 
-/// How long people could vote. A length outside of the rule set's days is not a fault, because the
-/// chair may allow it with a reason. Times in Unix milliseconds UTC.
+/// The voting period, in Unix milliseconds. A duration outside the rule set's range is not a fault,
+/// because the chair may approve it with a reason.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct VoteWindow {
-    /// The `open` of the log.
+    /// When voting opened.
     pub from: u64,
-    /// The end, extended or not.
+    /// The deadline, including any extension.
     pub until: u64,
     /// The duration that the rule set requires, excluding any extension.
     pub days: Window,
@@ -74,11 +74,10 @@ pub struct VoteWindow {
     pub kept: bool,
 }
 
-/// A part of the votes with totals of its own: the ballots, which are decrypted together, or the
-/// paper.
+/// A voting channel whose totals are published separately.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TallyPart {
-    /// Ballots, also those made with help.
+    /// Electronic ballots, including assisted ones.
     Electronic,
     /// Paper.
     Paper,
@@ -87,11 +86,11 @@ pub enum TallyPart {
 /// Who chose an answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ChosenBy {
-    /// One voter of this part.
+    /// Exactly one voter in the channel.
     One,
-    /// All of them but one.
+    /// All but one of the channel's voters.
     AllButOne,
-    /// Every one.
+    /// All of the channel's voters.
     All,
 }
 
@@ -100,14 +99,14 @@ pub enum ChosenBy {
 pub struct ExposedChoice {
     /// Position of the item, from 0.
     pub item: usize,
-    /// Position of the answer in the item's totals, from 0; `None`: left blank.
+    /// The answer's index in the item's totals, or `None` for blank ballots.
     pub answer: Option<usize>,
-    /// In the totals of which part.
+    /// The channel whose totals reveal the choice.
     pub apart: TallyPart,
-    /// By whom.
+    /// How many voters chose the answer.
     pub chosen_by: ChosenBy,
-    /// How many voters of this part have exactly the area of the one voter whose choice is
-    /// revealed: 1 identifies a home. 0 if all chose the same.
+    /// The number of voters in this channel with the same area as the exposed voter. A value of 1
+    /// identifies a home. It is 0 if the vote was unanimous.
     pub among: u64,
 }
 
@@ -115,9 +114,9 @@ pub struct ExposedChoice {
 /// contain neither, so this tally includes every non-voter and is an upper bound.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SecondTally {
-    /// Everybody who did not answer.
+    /// The combined weight of the non-voters.
     pub silent: Weight,
-    /// Each item.
+    /// The second tally for each item.
     pub items: Vec<SecondTallyItem>,
 }
 
@@ -255,7 +254,7 @@ fn exposed(facts: &RecordFacts<'_>, items: &[DecisionItem]) -> Vec<ExposedChoice
     exposed
 }
 
-/// The turnout of an item in one part of the votes.
+/// An item's turnout in one channel.
 fn channel_turnout(apart: TallyPart, turnout: TurnoutByChannel) -> Turnout {
     match apart {
         TallyPart::Electronic => turnout.electronic,
@@ -268,7 +267,7 @@ fn all(apart: TallyPart, turnout: TurnoutByChannel) -> Weight {
     Weight::sum([valid, blank, invalid]).unwrap_or_default()
 }
 
-/// Every answer with its votes, the blank ones too.
+/// Lists the votes for each answer, followed by the blank ballots.
 fn answers(
     apart: TallyPart,
     turnout: TurnoutByChannel,
@@ -282,8 +281,8 @@ fn answers(
     chosen.chain([(None, channel_turnout(apart, turnout).blank)]).collect()
 }
 
-/// Whether `votes` out of `all` reveal a choice, and how many voters have the area of the one it
-/// belongs to.
+/// Checks whether `votes` out of `all` reveals a choice. If so, also returns how many voters have
+/// the same area as the exposed voter.
 fn chosen_by(votes: Weight, all: Weight, areas: &HashMap<u64, u64>) -> Option<(ChosenBy, u64)> {
     let voters_with_area = |area: u64| areas.get(&area).copied().unwrap_or_default();
     let rest = all.less(votes);

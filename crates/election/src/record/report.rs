@@ -14,22 +14,22 @@ use crate::log::closing::Statement;
 use crate::log::opening::Opening;
 use crate::log::replay::{Cancellation, LoggedVoid};
 
-/// Findings kept for one check; more are only counted.
-const KEPT: usize = 20;
+/// The maximum number of findings stored per check. Any further ones are only counted.
+const MAX_FINDINGS: usize = 20;
 
-/// How far a poll had come when the record was made.
+/// The stage that the poll had reached when the record was made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RecordStage {
-    /// The voting was closed and the paper counted; nobody has signed anything. Trustees check a
-    /// record of this stage before they sign.
+    /// Voting has closed and the paper ballots are counted. Trustees audit the record at this stage
+    /// before signing.
     Closed,
-    /// Cancelled 取消: there is and will be no result.
+    /// The poll was cancelled (取消) and has no result.
     Cancelled,
-    /// Enough trustees have signed what is to be decrypted.
+    /// Enough trustees have signed the closing statement.
     Signed,
     /// At least one trustee has published shares.
     Decrypting,
-    /// The result is there, with its certificate.
+    /// The result has been computed and certified.
     Counted,
 }
 
@@ -39,20 +39,20 @@ pub struct RecordReport {
     pub checks: Vec<RecordCheckResult>,
     /// The reports on `people.bel` and `area.bel`.
     pub archives: [Report; 2],
-    /// How far the poll had come.
+    /// The stage that the poll had reached when the record was made.
     pub stage: RecordStage,
     /// The opening, if it can be read.
     pub opening: Option<Opening>,
-    /// Leaves of the log, and how many of them are ballots, ballots that count, and paper.
+    /// The number of log entries of each kind.
     pub log: LogCounts,
-    /// The decisions by which ballots were taken out, in the order of the log.
+    /// The decisions to void ballots, in log order.
     pub voids: Vec<LoggedVoid>,
     /// The cancellation, if the poll was cancelled.
     pub cancelled: Option<Cancellation>,
-    /// Who took part, recomputed.
+    /// The recomputed turnout.
     pub participation: Option<Participation>,
-    /// The expected certificate, recomputed from the totals. With a choice or an extent it is
-    /// `None`, and only [`super::AuditedRecord::decision`] has it.
+    /// The expected certificate, recomputed from the totals. It is `None` if the poll has a choice
+    /// item or a limited scope. Use [`super::AuditedRecord::decision`] for those.
     pub outcome: Option<Certificate>,
     /// Remarks on the result that are not faults.
     pub remarks: Remarks,
@@ -60,7 +60,7 @@ pub struct RecordReport {
     pub statement: Option<Statement>,
     /// SHA-256 of every file.
     pub digests: BTreeMap<String, Digest>,
-    /// Names of the cosigners that signed the head of the log.
+    /// The names of the cosigners who signed the checkpoint.
     pub cosigned: Vec<String>,
 }
 
@@ -69,26 +69,26 @@ pub struct RecordReport {
 pub struct LogCounts {
     /// Leaves.
     pub leaves: u64,
-    /// Ballots, also those that do not count.
+    /// All electronic ballots, including those that do not count.
     pub ballots: u64,
     /// Ballots that count.
     pub counting: u64,
-    /// Voters on paper.
+    /// Paper ballots.
     pub papers: u64,
 }
 
 /// The result of one check.
 #[derive(Debug, Clone)]
 pub struct RecordCheckResult {
-    /// Which check.
+    /// The check that was run.
     pub check: RecordCheck,
     /// Whether it passed.
     pub status: Status,
-    /// How many things were looked at: files, leaves, ballots, signatures.
+    /// The number of items examined, such as files, leaves, ballots or signatures.
     pub examined: u64,
     /// How many faults were found.
     pub failures: u64,
-    /// The first of them.
+    /// The first few faults.
     pub findings: Vec<RecordFinding>,
 }
 
@@ -104,20 +104,21 @@ pub struct RecordFinding {
 impl RecordReport {
     /// Whether no check failed or was impossible, in the record and in both archives.
     pub fn is_valid(&self) -> bool {
-        let wrong =
-            |ran: &RecordCheckResult| matches!(ran.status, Status::Failed | Status::Impossible);
-        self.archives.iter().all(Report::is_valid) && !self.checks.iter().any(wrong)
+        let has_failed = |result: &RecordCheckResult| {
+            matches!(result.status, Status::Failed | Status::Impossible)
+        };
+        self.archives.iter().all(Report::is_valid) && !self.checks.iter().any(has_failed)
     }
 
-    /// Whether the zip contradicts its own headers or checksums. One flipped bit in a download does
-    /// that, and most other checks then fail, too, and blame somebody who did nothing.
+    /// Whether the zip fails its own header or checksum checks. A corrupted download causes this,
+    /// and also makes most other checks fail in ways that look like tampering.
     pub fn is_damaged(&self) -> bool {
-        self.of(RecordCheck::Container).is_some_and(|ran| ran.status == Status::Failed)
+        self.of(RecordCheck::Container).is_some_and(|result| result.status == Status::Failed)
     }
 
     /// One check's outcome.
     pub fn of(&self, check: RecordCheck) -> Option<&RecordCheckResult> {
-        self.checks.iter().find(|ran| ran.check == check)
+        self.checks.iter().find(|result| result.check == check)
     }
 }
 
@@ -144,12 +145,12 @@ impl RecordFindings {
     pub(super) fn fail(&mut self, check: RecordCheck, file: &str, fault: impl Into<RecordFault>) {
         let found = self.0.entry(check).or_default();
         found.failures = found.failures.saturating_add(1);
-        if found.findings.len() < KEPT {
+        if found.findings.len() < MAX_FINDINGS {
             found.findings.push(RecordFinding { file: file.to_owned(), fault: fault.into() });
         }
     }
 
-    /// `reached`: the record goes as far as this check needs.
+    /// Builds the results. `reached` says whether a check applies at the record's stage.
     pub(super) fn close(
         &mut self,
         reached: impl Fn(RecordCheck) -> bool,

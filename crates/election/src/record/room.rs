@@ -1,29 +1,28 @@
-//! Checks before a poll begins that its record can be written: nobody should vote in a poll that
-//! cannot be proved.
+//! Checks in advance that a poll's record will fit the size limits, so that nobody votes in a poll
+//! that cannot be verified.
 //!
-//! A record is a plain zip of at most 4 GiB, and its short files are read as a whole. So it is for
-//! at most [`MAX_VOTERS`] voters, five times the largest estate, and for so many ballots of such a
-//! size that three files of them fit: those cast, and both archives. Hexadecimal and decimal
-//! digits, which ballots consist of, deflate to less than 0.6 of their length.
+//! A record is a plain zip of at most 4 GiB, and its smaller files are read into memory. It
+//! therefore supports up to [`MAX_VOTERS`] voters. The ballots must fit three times: once as cast
+//! and once in each archive. They consist of hexadecimal and decimal digits, which compress to
+//! under 60% of their size.
 
 use crate::parameters::Question;
 
-/// Voters that a record has at most. Rolls and lists of so many stay within the limits of their
-/// files.
+/// The maximum number of voters in a record, chosen to exceed the largest communities. It keeps the
+/// roll and the lists within their file size limits.
 pub const MAX_VOTERS: u64 = 50_000;
 
-/// Bytes of all logged ballots as they stand in an archive, at most: three times as many, deflated,
-/// are below 4 GiB.
-const MAX_BALLOTS: u64 = 2 << 30;
+/// The maximum total size of the ballots in an archive. Three compressed copies fit in 4 GiB.
+const MAX_TOTAL_BALLOT_BYTES: u64 = 2 << 30;
 
 /// `{"alpha":"…","beta":"…"},`: two points of 64 digits.
 const CIPHERTEXT: u64 = 151;
 /// `{"challenge":"…","response":"…"},`: two numbers of up to 76 digits.
 const BRANCH: u64 = 183;
-/// What else a question and a ballot have.
-const FRAME: u64 = 200;
-/// Two headers of 512 bytes, the event, and what fills up their last blocks.
-const ARCHIVED: u64 = 2048;
+/// An allowance for the remaining JSON in a question or ballot.
+const JSON_OVERHEAD: u64 = 200;
+/// The archive overhead per ballot: two 512-byte headers, the event and block padding.
+const ARCHIVE_OVERHEAD: u64 = 2048;
 
 /// Why a poll's record could not be written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -31,10 +30,10 @@ pub enum NoRoom {
     /// Too many voters.
     #[error("a record holds at most {MAX_VOTERS} voters")]
     Voters,
-    /// Too many ballots of such a size.
+    /// The ballots would exceed the size limit.
     #[error("a record holds at most {most} ballots with these questions")]
     Ballots {
-        /// How many there could be.
+        /// The maximum number of ballots that fit.
         most: u64,
     },
 }
@@ -45,15 +44,16 @@ pub fn has_room(questions: &[Question], voters: u64, ballots: u64) -> Result<(),
     if voters > MAX_VOTERS {
         return Err(NoRoom::Voters);
     }
-    let most = MAX_BALLOTS
-        .checked_div(ballot_bytes(questions).saturating_add(ARCHIVED))
+
+    let most = MAX_TOTAL_BALLOT_BYTES
+        .checked_div(ballot_bytes(questions).saturating_add(ARCHIVE_OVERHEAD))
         .unwrap_or_default();
     if ballots > most { Err(NoRoom::Ballots { most }) } else { Ok(()) }
 }
 
-/// The most bytes of a ballot.
+/// An upper bound on a ballot's size, in bytes.
 fn ballot_bytes(questions: &[Question]) -> u64 {
-    let of = |question: &Question| {
+    let question_bytes = |question: &Question| {
         let ciphertexts = u64::try_from(question.ciphertexts()).unwrap_or(u64::MAX);
         let blank = if question.allows_blank() { 2 } else { 0 };
         let branches = ciphertexts
@@ -63,9 +63,9 @@ fn ballot_bytes(questions: &[Question]) -> u64 {
         ciphertexts
             .saturating_mul(CIPHERTEXT)
             .saturating_add(branches.saturating_mul(BRANCH))
-            .saturating_add(FRAME)
+            .saturating_add(JSON_OVERHEAD)
     };
-    questions.iter().map(of).fold(FRAME.saturating_mul(4), u64::saturating_add)
+    questions.iter().map(question_bytes).fold(JSON_OVERHEAD.saturating_mul(4), u64::saturating_add)
 }
 
 #[cfg(test)]
@@ -104,9 +104,10 @@ mod tests {
         let ballot =
             to_canonical(&sealed.sign(&secret, &mut ChaCha20Rng::from_seed([6; 32])).unwrap())
                 .unwrap();
+
         let length = ballot.len() as u64;
-        let reckoned = ballot_bytes(&election.parameters().questions);
-        assert!(length <= reckoned && reckoned < length + 2_000, "{length} {reckoned}");
+        let estimate = ballot_bytes(&election.parameters().questions);
+        assert!(length <= estimate && estimate < length + 2_000, "{length} {estimate}");
     }
 
     #[test]
@@ -118,6 +119,7 @@ mod tests {
         let Err(NoRoom::Ballots { most }) = has_room(questions, 10, u64::MAX) else { panic!() };
         assert_eq!(has_room(questions, 10, most), Ok(()));
         assert_eq!(has_room(questions, 10, most + 1), Err(NoRoom::Ballots { most }));
+
         // A ballot with a hundred matters, and everybody votes twice.
         let matter = questions[1].clone();
         assert!(matches!(

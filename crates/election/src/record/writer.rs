@@ -13,29 +13,29 @@ use crate::json::JsonFault;
 /// Why a record could not be written.
 #[derive(Debug, thiserror::Error)]
 pub enum RecordError {
-    /// The zip.
+    /// The zip could not be written.
     #[error("{0}")]
     Pack(#[from] PackError),
-    /// The manifest.
+    /// The manifest could not be serialised.
     #[error("{0}")]
     Json(#[from] JsonFault),
-    /// A name that a record does not have, or that was written before.
+    /// The file name is not allowed, or has already been used.
     #[error("{0}: not a further file of a record")]
     Name(String),
-    /// A file that is longer than a reader takes.
+    /// A file exceeds its size limit.
     #[error("{name}: {size} bytes, more than {limit}")]
     TooLong {
         /// The file.
         name: String,
-        /// Its bytes.
+        /// The file's size in bytes.
         size: usize,
-        /// The most there may be.
+        /// The limit in bytes.
         limit: u64,
     },
 }
 
-/// Writes a record file by file; the order given is the order in the zip. The same files in the
-/// same order are the same bytes.
+/// Writes a record one file at a time. The same files in the same order always produce the same
+/// bytes.
 ///
 /// Only the names are checked: run [`super::audit()`] on the record before you publish it. `W`
 /// holds no valid record before [`Self::finish`], so write to a temporary file and rename it
@@ -57,12 +57,13 @@ impl<W: Write + Seek> RecordWriter<W> {
         if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > limit {
             return Err(RecordError::TooLong { name: name.to_owned(), size: bytes.len(), limit });
         }
+
         self.stream(name, |out| {
             Ok::<_, RecordError>(out.write_all(bytes).map_err(PackError::from)?)
         })
     }
 
-    /// Adds a file that `write` writes piece by piece.
+    /// Adds a file whose contents are streamed by `write`.
     pub fn stream<E: From<RecordError>>(
         &mut self,
         name: &str,
@@ -71,18 +72,19 @@ impl<W: Write + Seek> RecordWriter<W> {
         if name == MANIFEST || files::limit(name).is_none() || self.digests.contains_key(name) {
             return Err(RecordError::Name(name.to_owned()).into());
         }
+
         let (digest, ()) = self
             .container
-            .file(name, |out| write(out).map_err(Refused::Caller))
-            .map_err(|refused| match refused {
-                Refused::Caller(error) => error,
-                Refused::Pack(error) => RecordError::from(error).into(),
+            .file(name, |out| write(out).map_err(StreamError::Caller))
+            .map_err(|failure| match failure {
+                StreamError::Caller(error) => error,
+                StreamError::Pack(error) => RecordError::from(error).into(),
             })?;
         self.digests.insert(name.to_owned(), digest);
         Ok(())
     }
 
-    /// The digests of the files so far that the certificate names.
+    /// The digests to include in the certificate, for the files written so far.
     pub fn certified(&self) -> BTreeMap<String, Digest> {
         self.digests
             .iter()
@@ -100,13 +102,13 @@ impl<W: Write + Seek> RecordWriter<W> {
     }
 }
 
-/// Whether the caller or the container stopped the writing of a file.
-enum Refused<E> {
+/// A write error from either the caller or the container.
+enum StreamError<E> {
     Caller(E),
     Pack(PackError),
 }
 
-impl<E> From<PackError> for Refused<E> {
+impl<E> From<PackError> for StreamError<E> {
     fn from(error: PackError) -> Self {
         Self::Pack(error)
     }

@@ -11,7 +11,7 @@ use super::row::{
 use super::{order, related};
 use crate::weight::Weight;
 
-/// Which units count as area; from the rule set, frozen with the poll.
+/// The rule for which units count towards voting area. It is frozen with the poll's rule set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Counting {
     /// Whether parking spaces 车位 count.
@@ -19,7 +19,7 @@ pub struct Counting {
 }
 
 impl Counting {
-    /// Whether units of this use give a vote.
+    /// Whether units with this use carry voting rights.
     pub fn counts(self, purpose: UnitUse) -> bool {
         purpose != UnitUse::Parking || self.parking_as_area
     }
@@ -28,9 +28,9 @@ impl Counting {
 /// A right holder 权利人.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Holder {
-    /// 姓名.
+    /// The full name (姓名).
     pub name: String,
-    /// The number, if known.
+    /// The ID number, if known.
     pub identity: Option<Identity>,
     /// The guardian 监护人. If the rows name several, the name that sorts first is used.
     pub guardian: Option<String>,
@@ -48,29 +48,29 @@ impl Holder {
 pub struct Unit {
     /// The unit's address.
     pub address: UnitAddress,
-    /// 用途.
+    /// The unit's use (用途).
     #[serde(rename = "use")]
     pub purpose: UnitUse,
-    /// In 0.01 m².
+    /// The floor area in 0.01 m².
     pub area: u64,
-    /// 面积依据.
+    /// The source of the area (面积依据).
     pub area_basis: AreaBasis,
-    /// 权证号, of all rows, sorted.
+    /// The title certificate numbers (权证号) from all of the unit's rows, sorted.
     pub certificates: Vec<String>,
-    /// Right holders as positions in [`Roll::holders`], ascending, with their 份额 as written.
+    /// Sorted indices into [`Roll::holders`], each with the ownership share (份额) as it was entered.
     pub holders: Vec<(usize, Option<String>)>,
-    /// 建设单位持有.
+    /// Why the developer holds the unit (建设单位持有), if it does.
     pub developer: Option<DeveloperHolding>,
-    /// 表决代表.
+    /// The voting representative (表决代表).
     pub representative: Option<String>,
 }
 
-/// A voter 表决权人: one vote by people, the sum of the counting areas by area.
+/// A voter (表决权人), who counts as one person with the combined area of their eligible units.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Voter {
-    /// From 1, in the order of the first unit.
+    /// The voter's number, starting at 1. Voters are ordered by their first unit.
     pub number: u32,
-    /// Positions in [`Roll::units`], ascending, also of units that do not count.
+    /// Sorted indices into [`Roll::units`], including units without voting rights.
     pub units: Vec<usize>,
     /// Positions in [`Roll::holders`], ascending.
     pub holders: Vec<usize>,
@@ -78,7 +78,7 @@ pub struct Voter {
     pub area: u64,
     /// Whether this is the developer 建设单位.
     pub developer: bool,
-    /// Who votes for several holders. `None` if nobody is named, or if the units name several.
+    /// The person who votes for the co-owners. `None` unless the units name exactly one.
     pub representative: Option<String>,
 }
 
@@ -111,7 +111,7 @@ impl<'r> Key<'r> {
     }
 }
 
-/// Which units are one voter's: the developer's, or those of one set of right holders.
+/// The key for grouping units into voters: either the developer or a set of right holders.
 #[derive(PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Owner {
     Developer,
@@ -135,8 +135,8 @@ impl Unit {
 }
 
 impl Roll {
-    /// Makes the roll, or returns every fault of the rows. An area is a voter's weight only if it
-    /// counts by `counting`.
+    /// Builds the roll, or returns every fault in the rows. `counting` decides which units add to a
+    /// voter's weight.
     pub fn build(rows: &[HolderRow], counting: Counting) -> Result<Self, Vec<RollFault>> {
         Self::build_borrowed(&Vec::from_iter(rows), counting)
     }
@@ -183,7 +183,7 @@ impl Roll {
             .collect()
     }
 
-    /// People and area of all voters, if units counted by this rule.
+    /// Computes the total people and area under the given counting rule.
     pub(super) fn total_by(&self, counting: Counting) -> Weight {
         let unsold = self.find_developers();
         let counted = self.units.iter().filter(|unit| counting.counts(unit.purpose));
@@ -277,7 +277,7 @@ impl Roll {
         self.units.get(unit).is_some_and(|unit| self.counting.counts(unit.purpose))
     }
 
-    /// All units, by building, stair and room.
+    /// All units, sorted by building, stairwell and room.
     pub fn units(&self) -> &[Unit] {
         &self.units
     }
@@ -292,12 +292,12 @@ impl Roll {
         &self.voters
     }
 
-    /// People and area of all voters: the whole that participation is a fraction of.
+    /// The total people and area, against which turnout is measured.
     pub const fn total(&self) -> Weight {
         self.total
     }
 
-    /// Findings that a person should look at.
+    /// Findings that need manual review.
     pub fn findings(&self) -> &[Finding] {
         &self.findings
     }
@@ -333,7 +333,7 @@ fn faults_of_rows(rows: &[&HolderRow]) -> Vec<RollFault> {
 
 type Grouped<'a> = Vec<(&'a UnitAddress, Vec<(usize, &'a HolderRow)>)>;
 
-/// The rows of each unit, units in order.
+/// Groups the rows by unit, sorted by address.
 fn group_by_unit<'a>(rows: &[&'a HolderRow], faults: &mut Vec<RollFault>) -> Grouped<'a> {
     // Collected in row order, because sorting is quick if the roll is sorted already.
     let mut units: Grouped<'a> = Vec::with_capacity(rows.len());
@@ -397,7 +397,7 @@ fn unit(rows: &[(usize, &HolderRow)], positions: &HashMap<Key<'_>, usize>) -> Op
         .filter_map(|(_, row)| Some((*positions.get(&Key::of(row))?, row.share.clone())))
         .collect();
     holders.sort();
-    // A vector begins with room for four, and most units have one right holder.
+    // The vector starts with a capacity of four, but most units have only one right holder.
     holders.shrink_to_fit();
 
     let certificates: BTreeSet<&String> =

@@ -10,39 +10,40 @@ use super::mask::masked_name;
 use super::order;
 use super::row::{UnitAddress, UnitUse};
 
-/// A fact of a unit that differs. Only its name: a certificate, a share or a number is not public.
+/// A field of a unit that has changed. Values are omitted, because certificate numbers, shares and
+/// ID numbers are private.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Facet {
-    /// 用途.
+    /// The unit's use (用途).
     Use,
-    /// 专有面积.
+    /// The floor area (专有面积).
     Area,
-    /// 面积依据.
+    /// The source of the area (面积依据).
     AreaBasis,
-    /// 权证号.
+    /// The title certificate number (权证号).
     Certificate,
-    /// Who holds it: name or number.
+    /// A holder's name or ID number.
     Holders,
-    /// 份额.
+    /// An ownership share (份额).
     Share,
-    /// 建设单位持有.
+    /// Whether the developer holds the unit (建设单位持有).
     Developer,
-    /// 表决代表.
+    /// The voting representative (表决代表).
     Representative,
-    /// 监护人 of a holder.
+    /// A holder's guardian (监护人).
     Guardian,
 }
 
-/// A unit in one version, as published.
+/// The public details of a unit in one version of the roll.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Shown {
-    /// 用途.
+    /// The unit's use (用途).
     #[serde(rename = "use")]
     pub purpose: UnitUse,
     /// In 0.01 m².
     pub area: u64,
-    /// `王**`, sorted, joined by `、`.
+    /// The masked names, such as `王**`, sorted and joined by `、`.
     pub name: String,
 }
 
@@ -51,22 +52,23 @@ pub struct Shown {
 pub struct Change {
     /// The unit.
     pub address: UnitAddress,
-    /// In the older version; `None`: added.
+    /// The old details, or `None` if the unit was added.
     pub before: Option<Shown>,
-    /// In the newer version; `None`: removed.
+    /// The new details, or `None` if the unit was removed.
     pub after: Option<Shown>,
-    /// What differs; empty if the unit was added or removed.
+    /// The changed fields. Empty if the unit was added or removed.
     pub facets: BTreeSet<Facet>,
 }
 
 impl Roll {
-    /// The differences from `older`, by building, stair and room. If there are none, both have the
-    /// same voters, provided that they count by the same rule.
+    /// Lists the changes since `older`, sorted by address. If there are none and the counting rule
+    /// is the same, both rolls have the same voters.
     pub fn changes_since(&self, older: &Self) -> Vec<Change> {
         let mut old = older.units.iter().peekable();
         let mut new = self.units.iter().peekable();
         let mut changes = Vec::new();
-        // Both lists are in order.
+
+        // Both lists are sorted by address, so they can be merged in one pass.
         while let Some(address) = [old.peek(), new.peek()]
             .into_iter()
             .flatten()
@@ -76,15 +78,20 @@ impl Roll {
             let before = old.next_if(|unit| unit.address == *address);
             let after = new.next_if(|unit| unit.address == *address);
             let facets = match (before, after) {
-                (Some(before), Some(after)) if older.to_plain(before) == self.to_plain(after) => {
+                (Some(before), Some(after))
+                    if older.resolve_holders(before) == self.resolve_holders(after) =>
+                {
                     continue;
                 }
-                (Some(before), Some(after)) => facets(&older.facts(before), &self.facts(after)),
+                (Some(before), Some(after)) => {
+                    facets(&older.comparable_fields(before), &self.comparable_fields(after))
+                }
                 _ => BTreeSet::new(),
             };
             if facets.is_empty() && before.is_some() && after.is_some() {
                 continue;
             }
+
             let before = before.map(|unit| older.shown(unit));
             let after = after.map(|unit| self.shown(unit));
             changes.push(Change { address: address.clone(), before, after, facets });
@@ -100,41 +107,46 @@ impl Roll {
         Shown { purpose: unit.purpose, area: unit.area, name: names.join("、") }
     }
 
-    /// A unit with its right holders resolved, comparable across versions. Most units are
-    /// unchanged, and this is cheaper than their facts.
-    fn to_plain(&self, unit: &Unit) -> (Unit, Vec<Option<&super::Holder>>) {
+    /// Resolves a unit's holders so that it can be compared across versions. Most units are
+    /// unchanged, and this is cheaper than comparing each field as text.
+    fn resolve_holders(&self, unit: &Unit) -> (Unit, Vec<Option<&super::Holder>>) {
         let holders = unit.holders.iter().map(|(holder, _)| self.holders.get(*holder)).collect();
         let mut unit = unit.clone();
         unit.holders.iter_mut().for_each(|(holder, _)| *holder = 0);
         (unit, holders)
     }
 
-    /// All facts of a unit as texts to compare, with holders by identity instead of position.
-    fn facts(&self, unit: &Unit) -> [(Facet, String); 9] {
-        let each = |of: &dyn Fn(&super::Holder, &Option<String>) -> String| {
+    /// Formats each field of a unit for comparison, identifying holders by name and ID number.
+    fn comparable_fields(&self, unit: &Unit) -> [(Facet, String); 9] {
+        let for_holders = |describe: &dyn Fn(&super::Holder, &Option<String>) -> String| {
             let holders = unit
                 .holders
                 .iter()
                 .filter_map(|(holder, share)| Some((self.holders.get(*holder)?, share)));
-            let mut texts: Vec<String> = holders.map(|(holder, share)| of(holder, share)).collect();
+            let mut texts: Vec<String> =
+                holders.map(|(holder, share)| describe(holder, share)).collect();
             texts.sort();
             format!("{texts:?}")
         };
-        let who = |holder: &super::Holder| {
+        let identify = |holder: &super::Holder| {
             let number =
                 holder.identity.as_ref().map(|identity| (identity.kind, identity.number.as_str()));
             format!("{:?} {number:?}", holder.name)
         };
+
         [
             (Facet::Use, format!("{:?}", unit.purpose)),
             (Facet::Area, unit.area.to_string()),
             (Facet::AreaBasis, format!("{:?}", unit.area_basis)),
             (Facet::Certificate, format!("{:?}", unit.certificates)),
-            (Facet::Holders, each(&|holder, _| who(holder))),
-            (Facet::Share, each(&|holder, share| format!("{} {share:?}", who(holder)))),
+            (Facet::Holders, for_holders(&|holder, _| identify(holder))),
+            (Facet::Share, for_holders(&|holder, share| format!("{} {share:?}", identify(holder)))),
             (Facet::Developer, format!("{:?}", unit.developer)),
             (Facet::Representative, format!("{:?}", unit.representative)),
-            (Facet::Guardian, each(&|holder, _| format!("{} {:?}", who(holder), holder.guardian))),
+            (
+                Facet::Guardian,
+                for_holders(&|holder, _| format!("{} {:?}", identify(holder), holder.guardian)),
+            ),
         ]
     }
 }
@@ -146,7 +158,8 @@ fn facets(before: &[(Facet, String); 9], after: &[(Facet, String); 9]) -> BTreeS
         .filter(|(before, after)| before != after)
         .map(|((facet, _), _)| *facet);
     let mut facets: BTreeSet<Facet> = pairs.collect();
-    // Other holders have other shares and guardians: one change, not three.
+
+    // A change of holders implies new shares and guardians, so report it only once.
     if facets.contains(&Facet::Holders) {
         facets.remove(&Facet::Share);
         facets.remove(&Facet::Guardian);

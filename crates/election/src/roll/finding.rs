@@ -37,7 +37,7 @@ pub enum RollFault {
         /// The earlier row.
         first: usize,
     },
-    /// One number with two names, or as a person's and an organisation's: one of the rows is wrong.
+    /// The same ID number appears with different names, or for both a person and an organisation.
     #[error("row {row}: the identity number of row {first}, but another name or kind")]
     IdentityDiffers {
         /// The later row.
@@ -50,8 +50,8 @@ pub enum RollFault {
     TotalTooLarge,
 }
 
-/// A finding that the preparatory group 筹备组 should look at; none was decided silently. Voters
-/// are numbers from 1.
+/// An issue for the preparatory group (筹备组) to review. Voters are identified by number, starting at
+/// 1.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "finding", rename_all = "snake_case")]
 pub enum Finding {
@@ -61,16 +61,16 @@ pub enum Finding {
     PartialOverlap {
         /// The two voters, the smaller number first.
         voters: [u32; 2],
-        /// Names of those they share.
+        /// The names of the shared right holders.
         shared: Vec<String>,
     },
-    /// A right holder without a number: not merged, even with one of the same name.
+    /// A right holder has no ID number, so they were not merged with any namesake.
     Unidentified {
         /// The voter.
         voter: u32,
         /// The name.
         name: String,
-        /// Other voters with a holder of exactly this name; the first ten at most.
+        /// Up to ten other voters who have a holder with exactly this name.
         same_name: Vec<u32>,
     },
     /// A co-owned unit without a named representative.
@@ -78,22 +78,21 @@ pub enum Finding {
         /// The voter.
         voter: u32,
     },
-    /// Units of one voter name different representatives; there can be one only.
+    /// A voter's units name different representatives, but only one is allowed.
     RepresentativesDiffer {
         /// The voter.
         voter: u32,
         /// The names, sorted.
         names: Vec<String>,
     },
-    /// Units marked unsold stand under more than one number: which one is the developer?
+    /// Unsold units are listed under more than one ID number, so the developer is ambiguous.
     SeveralDevelopers {
         /// The names, sorted.
         names: Vec<String>,
     },
-    /// Right holders of units that do not count as area, and of nothing else: no vote under this
-    /// rule.
+    /// These right holders cannot vote, because none of their units count under the rule set.
     OnlyUncountedUnits {
-        /// Building, stair and room of each.
+        /// The units' addresses.
         units: Vec<String>,
         /// Names of the holders.
         names: Vec<String>,

@@ -1,10 +1,9 @@
-//! Names as public lists show them.
+//! Masks names for public lists.
 
 use super::row::IdentityKind;
 
-/// 王小明 → `王**`: the first character and always two stars, so that not even the length shows.
-/// The name of an organisation is public and stays whole (个人信息保护法 4 protects natural
-/// persons).
+/// Masks a name, so that 王小明 becomes `王**`. There are always two stars, to hide its length.
+/// Organisations are not masked, because 个人信息保护法 4 protects only individuals.
 pub fn masked_name(name: &str, kind: Option<IdentityKind>) -> String {
     if kind == Some(IdentityKind::Organisation) {
         return name.to_owned();

@@ -1,11 +1,12 @@
 //! The owners' roll 业主名册: who may vote, and with what weight.
 //!
-//! Why three things and not one: the law counts neither rows nor flats. A *unit* 专有部分 has one
-//! or several *right holders* 权利人; a *voter* 表决权人 is one set of right holders with all of
-//! its units (建筑物区分所有权司法解释 9: several units of one buyer are one person). An election
-//! was annulled because fifteen flats of one owner had counted as fifteen people. So identical sets
-//! of right holders merge. A set that only overlaps with another stays separate and is listed for a
-//! decision. A right holder without a number is never merged.
+//! The law counts voters rather than rows or flats, so the roll has three concepts. A *unit* (专有部分)
+//! has one or more *right holders* (权利人). A *voter* (表决权人) is one set of right holders with all of
+//! their units (建筑物区分所有权司法解释 9). A real election was annulled because one owner's fifteen flats
+//! were counted as fifteen people.
+//!
+//! Identical sets of right holders are therefore merged. Sets that only overlap stay separate and
+//! are flagged for review. Right holders without an ID number are never merged.
 
 mod build;
 mod changes;

@@ -1,4 +1,4 @@
-//! The order of units: by building, stair, room, and numbers in them by value (2 before 10).
+//! Sorts units naturally by building, stairwell and room, so that 2 comes before 10.
 
 use std::cmp::Ordering;
 
@@ -6,18 +6,19 @@ use yepiao_crypto::hash::Digest;
 
 use super::row::UnitAddress;
 
-/// A run of digits by length and then digits, or a run of other characters.
+/// A run of digits or of other characters. Numbers compare by length first, then by their digits.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Part<'t> {
     Number(usize, &'t str),
     Text(&'t str),
 }
 
-/// Orders addresses as people do. Addresses that only differ in leading zeros keep an order by
-/// their texts.
+/// Compares addresses in natural order. Addresses that differ only in leading zeros are compared as
+/// text.
 pub(super) fn compare(one: &UnitAddress, other: &UnitAddress) -> Ordering {
-    let [one, other] =
-        [one, other].map(|address| [&address.building, &address.stair, &address.room]);
+    let one = [&one.building, &one.stair, &one.room];
+    let other = [&other.building, &other.stair, &other.room];
+
     let mut natural = one
         .iter()
         .zip(other)
@@ -27,9 +28,8 @@ pub(super) fn compare(one: &UnitAddress, other: &UnitAddress) -> Ordering {
 }
 
 impl UnitAddress {
-    /// A text of hexadecimal digits that orders units as people count, in any collation of a
-    /// database. Different addresses have different texts. At most 2,000 bytes for parts of 40
-    /// characters.
+    /// Returns a unique hexadecimal key that sorts units in natural order under any database
+    /// collation. It is at most 2,000 bytes if each address part has up to 40 characters.
     pub fn sort_key(&self) -> String {
         let texts = [&self.building, &self.stair, &self.room];
         let mut bytes = Vec::new();
@@ -41,7 +41,7 @@ impl UnitAddress {
                         bytes.extend(u16::try_from(length).unwrap_or(u16::MAX).to_be_bytes());
                         bytes.extend(digits.bytes());
                     }
-                    // No character of an address has the byte 0.
+                    // Addresses never contain a zero byte, so it is a safe terminator.
                     Part::Text(run) => {
                         bytes.push(2);
                         bytes.extend(run.bytes());
@@ -51,7 +51,8 @@ impl UnitAddress {
             }
             bytes.push(0);
         }
-        // Leading zeros apart.
+
+        // The hash distinguishes addresses that differ only in leading zeros.
         let digest = Digest::of_parts(
             &texts.map(|text| Digest::of(text.as_bytes()).0).each_ref().map(<[u8; 32]>::as_slice),
         );
@@ -84,7 +85,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn sort_text_and_sort_key_give_the_same_order(
+        fn sort_keys_are_unique_and_follow_natural_order(
             first in proptest::array::uniform3("[0-9A甲-]{0,5}"),
             second in proptest::array::uniform3("[0-9A甲-]{0,5}"),
         ) {

@@ -1,4 +1,4 @@
-//! The public parts of a roll: the digest of the whole, and a list without personal data.
+//! The public parts of a roll: its digest and a masked voter list.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::{Digest, Hasher};
@@ -13,19 +13,19 @@ use crate::weight::Weight;
 /// Length of the salt of a roll's digest.
 pub const SALT_BYTES: usize = 32;
 
-/// Totals under both readings of the parking rule, and which one is frozen (指导规则 25).
+/// The roll totals with and without parking spaces, and which of them applies (指导规则 25).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Totals {
     /// Whether parking counts in this poll.
     pub parking_counts: bool,
-    /// If parking counted, in people and 0.01 m².
+    /// The total including parking spaces.
     pub with_parking: Weight,
-    /// If it did not.
+    /// The total excluding parking spaces.
     pub without_parking: Weight,
 }
 
-/// The roll as it is published 名册公示: canonical JSON by [`to_jcs`].
+/// The published roll (名册公示). Serialise it with [`to_jcs`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MaskedRoll {
@@ -39,13 +39,13 @@ pub struct MaskedRoll {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MaskedVoter {
-    /// From 1.
+    /// The voter's number, starting at 1.
     pub number: u32,
-    /// `王**`; several right holders joined by `、`.
+    /// The masked names, such as `王**`, joined by `、`.
     pub name: String,
     /// The voter's weight by area, in 0.01 m².
     pub area: u64,
-    /// All units, also those that do not count.
+    /// All of the voter's units, including those without voting rights.
     pub units: Vec<MaskedUnit>,
 }
 
@@ -53,19 +53,19 @@ pub struct MaskedVoter {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MaskedUnit {
-    /// Where.
+    /// The unit's address.
     pub address: UnitAddress,
-    /// 用途.
+    /// The unit's use (用途).
     #[serde(rename = "use")]
     pub purpose: UnitUse,
-    /// In 0.01 m².
+    /// The floor area in 0.01 m².
     pub area: u64,
     /// Whether the area is part of the voter's weight.
     pub counts: bool,
 }
 
-/// Digests `,"NAME":[…]` one element at a time: the whole text of a large roll would double its
-/// memory.
+/// Hashes `,"NAME":[…]` one element at a time, because serialising a large roll at once would
+/// double its memory use.
 fn digest_list<T: Serialize>(hasher: &mut Hasher, name: &str, list: &[T]) -> Result<(), JsonFault> {
     hasher.update(format!(r#","{name}":["#).as_bytes());
     for (position, element) in list.iter().enumerate() {
@@ -84,8 +84,8 @@ impl MaskedRoll {
         Ok(Digest::of(&to_jcs(self)?))
     }
 
-    /// How many households 户 there are: homes and shops. A parking space or a storage room is
-    /// nobody's household.
+    /// The number of households (户). Homes and shops count, but parking spaces and storage rooms do
+    /// not.
     pub fn households(&self) -> usize {
         let units = self.voters.iter().flat_map(|voter| &voter.units);
         units.filter(|unit| matches!(unit.purpose, UnitUse::Residential | UnitUse::Shop)).count()
@@ -93,12 +93,13 @@ impl MaskedRoll {
 }
 
 impl Roll {
-    /// SHA-256(salt ‖ canonical full roll): binds the names and numbers that are not published. The
-    /// salt, drawn afresh and kept with the roll, prevents guessing them (protocol.md Part I
-    /// section 4).
+    /// Computes SHA-256(salt ‖ canonical full roll), which commits to the unpublished names and ID
+    /// numbers. The random salt is stored with the roll and prevents guessing attacks (protocol.md
+    /// Part I section 4).
     pub fn digest(&self, salt: &[u8; SALT_BYTES]) -> Result<Digest, JsonFault> {
         let mut hasher = Hasher::default();
         hasher.update(salt);
+
         // The fields that decide who votes with what weight, sorted by name. Findings are derived
         // from them.
         hasher.update(br#"{"counting":"#);
@@ -110,8 +111,8 @@ impl Roll {
         Ok(hasher.finish())
     }
 
-    /// Both totals. A set of right holders that has nothing but parking is a voter only where
-    /// parking counts.
+    /// Computes the totals with and without parking. Owners who have only parking spaces are voters
+    /// only if parking counts.
     pub fn totals(&self) -> Totals {
         let with = |parking_as_area| self.total_by(Counting { parking_as_area });
         Totals {
@@ -133,6 +134,7 @@ impl Roll {
         let holders = voter.holders.iter().filter_map(|holder| self.holders.get(*holder));
         let names: Vec<String> =
             holders.map(|holder| masked_name(&holder.name, holder.kind())).collect();
+
         let mut units = Vec::with_capacity(voter.units.len());
         units.extend(voter.units.iter().filter_map(|unit| self.units.get(*unit)).map(|unit| {
             MaskedUnit {
@@ -142,8 +144,9 @@ impl Roll {
                 counts: self.counting.counts(unit.purpose),
             }
         }));
-        // Only undelivered units: their buyers are no voters yet, and the developer is not named in
-        // the rows.
+
+        // If all of the developer's units are sold but undelivered, the rows name only the buyers,
+        // so use a generic name.
         let name = if names.is_empty() { "建设单位".to_owned() } else { names.join("、") };
         MaskedVoter { number: voter.number, name, area: voter.area, units }
     }

@@ -1,37 +1,37 @@
 //! The rows that a roll is built from: one for each unit and right holder.
 //!
-//! There is no phone number: it does not say who owns what, it changes while the roll is frozen,
-//! and data that is not needed is not kept (个人信息保护法 6, 19).
+//! Rows have no phone numbers, because those do not affect ownership and can change while the roll
+//! is frozen. The law also forbids keeping unnecessary data (个人信息保护法 6, 19).
 
 use serde::{Deserialize, Serialize};
 
-/// Where a unit is: 楼栋, 单元, 房号. The texts as announced, `stair` empty where there is none.
+/// A unit's address, spelled as it was announced.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct UnitAddress {
-    /// 楼栋.
+    /// The building (楼栋).
     pub building: String,
-    /// 单元.
+    /// The stairwell (单元), or empty if there is none.
     pub stair: String,
-    /// 房号.
+    /// The flat number (房号).
     pub room: String,
 }
 
-/// 用途 of a unit.
+/// The unit's use (用途).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum UnitUse {
-    /// 住宅.
+    /// A home (住宅).
     Residential,
-    /// 商铺.
+    /// A shop (商铺).
     Shop,
-    /// 车位: counts as area only where the rule set says so (指导规则 25).
+    /// A parking space (车位). Its area counts only if the rule set says so (指导规则 25).
     Parking,
-    /// 储藏: a room with an area of its own, which counts.
+    /// A storage room (储藏) with its own area, which always counts.
     Storage,
 }
 
-/// Where the area comes from, the better first (建筑物区分所有权司法解释 8).
+/// The source of a unit's area, from most to least authoritative (建筑物区分所有权司法解释 8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AreaBasis {
@@ -47,7 +47,7 @@ pub enum AreaBasis {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeveloperHolding {
-    /// 未售.
+    /// The unit has not been sold (未售).
     Unsold,
     /// 未交付: sold, but not handed over; the row may name the buyer.
     Undelivered,
@@ -57,18 +57,18 @@ pub enum DeveloperHolding {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum IdentityKind {
-    /// 居民身份证, passport and the like: of a natural person.
+    /// An individual's ID card (居民身份证), passport or similar document.
     Person,
-    /// 统一社会信用代码: of a company or other organisation.
+    /// An organisation's unified social credit code (统一社会信用代码).
     Organisation,
 }
 
-/// The number by which a right holder is one and the same in several rows. The reader of the
-/// spreadsheet has brought it into one form (no spaces, half-width, upper-case X).
+/// The ID number that identifies a right holder across rows. The importer normalises it to
+/// half-width characters with no spaces and an upper-case X.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Identity {
-    /// A person's or an organisation's.
+    /// Whether the number belongs to a person or an organisation.
     pub kind: IdentityKind,
     /// The number itself.
     pub number: String,
@@ -86,25 +86,25 @@ impl std::fmt::Debug for Identity {
 pub struct HolderRow {
     /// The unit.
     pub address: UnitAddress,
-    /// 用途.
+    /// The unit's use (用途).
     pub purpose: UnitUse,
-    /// 专有面积 in 0.01 m².
+    /// The floor area (专有面积) in 0.01 m².
     pub area: u64,
-    /// 面积依据.
+    /// The source of the area (面积依据).
     pub area_basis: AreaBasis,
-    /// 权证号, empty if there is none yet.
+    /// The title certificate number (权证号), or empty if none has been issued.
     pub certificate: String,
-    /// 权利人姓名.
+    /// The right holder's name (权利人姓名).
     pub name: String,
-    /// 证件号码; without it this holder is never merged with another.
+    /// The ID number (证件号码). Holders without one are never merged.
     pub identity: Option<Identity>,
-    /// 份额 as written.
+    /// The ownership share (份额), as it was entered.
     pub share: Option<String>,
-    /// 建设单位持有.
+    /// Why the developer holds the unit (建设单位持有), if it does.
     pub developer: Option<DeveloperHolding>,
-    /// 表决代表: who votes for a unit of several holders (指导规则 25).
+    /// The person who votes for a co-owned unit (表决代表, 指导规则 25).
     pub representative: Option<String>,
-    /// 监护人 of a minor or of a person without capacity (民法典 19-23).
+    /// The guardian (监护人) of a minor or a person without legal capacity (民法典 19-23).
     pub guardian: Option<String>,
 }
 

@@ -6,8 +6,8 @@
 use super::order::compare;
 use super::row::UnitAddress;
 
-/// The share of each unit in fen, in the order given. Of equal remainders the earlier address gets
-/// the fen. Without any area all shares are 0.
+/// Returns each unit's share in fen, in input order. Ties between remainders go to the earlier
+/// address. If the total area is zero, all shares are 0.
 pub fn shares(amount: u64, units: &[(&UnitAddress, u64)]) -> Vec<u64> {
     let total = units.iter().map(|(_, area)| u128::from(*area)).fold(0, u128::saturating_add);
     let divide = |(address, area): &(_, u64)| {
@@ -23,6 +23,7 @@ pub fn shares(amount: u64, units: &[(&UnitAddress, u64)]) -> Vec<u64> {
     else {
         return vec![0; units.len()];
     };
+
     let left = shares.iter().fold(amount, |left, (floor, ..)| left.saturating_sub(*floor));
     let mut ranked: Vec<_> = shares.iter_mut().collect();
     ranked.sort_by(|(_, first, one), (_, second, other)| {
@@ -31,5 +32,6 @@ pub fn shares(amount: u64, units: &[(&UnitAddress, u64)]) -> Vec<u64> {
     for (share, ..) in ranked.into_iter().take(usize::try_from(left).unwrap_or(usize::MAX)) {
         *share = share.saturating_add(1);
     }
+
     shares.into_iter().map(|(share, ..)| share).collect()
 }

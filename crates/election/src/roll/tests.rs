@@ -1,4 +1,4 @@
-//! Rolls by hand: each test is a story of who owns what.
+//! Tests how different ownership arrangements are grouped into voters.
 
 use proptest::prelude::*;
 
@@ -56,12 +56,13 @@ fn voters(roll: &Roll) -> Vec<(u32, u64, Vec<String>)> {
 }
 
 #[test]
-fn several_units_of_one_owner_are_one_person() {
+fn owner_of_several_units_is_one_voter() {
     let rows = [
         row("10-1-101", 5000, "李四", person("B")),
         row("2-1-1001", 7066, "张三", person("A")),
         row("2-1-301", 5300, "张三", person("A")),
     ];
+
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
     assert_eq!(
         voters(&roll),
@@ -75,7 +76,7 @@ fn several_units_of_one_owner_are_one_person() {
 }
 
 #[test]
-fn a_co_owned_unit_is_one_person_and_overlaps_stay_apart() {
+fn co_owners_are_one_voter_but_partial_overlaps_are_not_merged() {
     let couple = |at: &str, name, number| HolderRow {
         representative: Some("张三".into()),
         ..row(at, 9000, name, person(number))
@@ -83,11 +84,12 @@ fn a_co_owned_unit_is_one_person_and_overlaps_stay_apart() {
     let rows = [
         couple("1-1-101", "张三", "A"),
         couple("1-1-101", "李四", "B"),
-        // The same two in the other order: the same voter.
+        // The same couple is one voter, whatever order they are listed in.
         couple("1-1-102", "李四", "B"),
         couple("1-1-102", "张三", "A"),
         row("1-1-201", 8000, "张三", person("A")),
     ];
+
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
     assert_eq!(roll.total(), Weight { people: 2, area: 26_000 });
     assert_eq!(roll.voters()[0].representative.as_deref(), Some("张三"));
@@ -127,7 +129,7 @@ fn overlaps_list_all_pairs_up_to_ten_voters_and_adjacent_pairs_beyond() {
 }
 
 #[test]
-fn a_pair_among_many_is_found_by_its_other_co_owner_and_names_both() {
+fn overlap_in_a_large_group_is_reported_when_a_second_owner_is_shared() {
     let mut rows = share_with_agency(20);
     rows.push(row("1-1-17", 8000, "王3", person("3")));
     let found = list_overlaps(&rows);
@@ -161,6 +163,7 @@ fn co_owners_need_one_representative() {
         holder("1-1-103", "王五", "C", Some("赵六")),
         holder("1-1-103", "赵六", "D", Some("赵六")),
     ];
+
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
     let names = vec!["王五".into(), "赵六".into()];
     assert_eq!(
@@ -174,7 +177,7 @@ fn co_owners_need_one_representative() {
 }
 
 #[test]
-fn all_units_of_the_developer_are_one_person() {
+fn developer_is_one_voter_for_all_its_units() {
     let rows = [
         developer("1-1-101", 9000, "示范房地产", "D", DeveloperHolding::Unsold),
         developer("1-1-102", 8000, "示范房地产", "D", DeveloperHolding::Unsold),
@@ -183,13 +186,14 @@ fn all_units_of_the_developer_are_one_person() {
             developer: Some(DeveloperHolding::Undelivered),
             ..row("1-1-103", 7000, "张三", person("A"))
         },
-        // The developer's own flat, without a mark.
+        // The developer owns this flat too, but it is not marked as unsold.
         HolderRow {
             developer: None,
             ..developer("1-1-104", 6000, "示范房地产", "D", DeveloperHolding::Unsold)
         },
         row("1-1-105", 5000, "张三", person("A")),
     ];
+
     let roll = Roll::build(&rows, NO_PARKING).unwrap();
     assert_eq!(roll.total(), Weight { people: 2, area: 35_000 });
     assert!(roll.voters()[0].developer && roll.voters()[0].area == 30_000);
@@ -219,12 +223,13 @@ fn holders_without_id_numbers_are_never_merged() {
 }
 
 #[test]
-fn parking_counts_by_the_rule_and_both_totals_are_known() {
+fn totals_are_computed_with_and_without_parking() {
     let rows = [
         row("1-1-101", 9000, "张三", person("A")),
         parking("地库--B002", 1256, "张三", "A"),
         parking("地库--B003", 1300, "李四", "B"),
     ];
+
     let without = Roll::build(&rows, NO_PARKING).unwrap();
     assert_eq!(without.total(), Weight { people: 1, area: 9000 });
     let only = Finding::OnlyUncountedUnits {
@@ -232,8 +237,10 @@ fn parking_counts_by_the_rule_and_both_totals_are_known() {
         names: vec!["李四".into()],
     };
     assert_eq!(without.findings(), [only]);
+
     let with = Roll::build(&rows, PARKING).unwrap();
     assert_eq!(with.total(), Weight { people: 2, area: 11_556 });
+
     for (roll, parking_counts) in [(&without, false), (&with, true)] {
         let totals =
             Totals { parking_counts, with_parking: with.total(), without_parking: without.total() };
@@ -243,7 +250,7 @@ fn parking_counts_by_the_rule_and_both_totals_are_known() {
 }
 
 #[test]
-fn every_wrong_row_is_named() {
+fn reports_every_invalid_row() {
     let company = Some(Identity { kind: IdentityKind::Organisation, number: "C".into() });
     let rows = [
         row("1-1-101", 0, "张三", person("A")),
@@ -268,6 +275,7 @@ fn every_wrong_row_is_named() {
             RollFault::UnitDiffers { row: 6, first: 5, what: "use" },
         ]
     );
+
     let huge = [row("1-1-101", u64::MAX, "张三", person("A"))];
     assert_eq!(Roll::build(&huge, NO_PARKING).unwrap_err(), [RollFault::TotalTooLarge]);
     assert_eq!(Roll::build(&[], NO_PARKING).unwrap().total(), Weight::ZERO);
@@ -302,6 +310,7 @@ fn published_roll_and_its_digest_are_stable() {
         )
     );
     assert_eq!(from_jcs::<MaskedRoll>(&masked).unwrap(), roll.masked());
+
     let digest = roll.digest(&[7; SALT_BYTES]).unwrap();
     assert_ne!(digest, roll.digest(&[8; SALT_BYTES]).unwrap());
     let mut other = rows.clone();
@@ -323,6 +332,7 @@ fn roll_changes_are_listed_without_id_numbers() {
     new[3].share = Some("100%".into());
     new.push(row("1-1-104", 5000, "孙七", person("E1")));
     new.remove(2);
+
     let build = |rows: &[HolderRow]| Roll::build(rows, NO_PARKING).unwrap();
     let old = build(&old);
     let new = build(&new);
@@ -346,6 +356,7 @@ fn roll_changes_are_listed_without_id_numbers() {
         ]
     );
     assert_eq!(new.changes_since(&new), []);
+
     let shown = serde_json::to_string(&new.changes_since(&old)).unwrap();
     for secret in ["A1", "B1", "B2", "C1", "张三", "李四", "孙七"] {
         assert!(!shown.contains(secret), "{secret} in {shown}");
@@ -437,7 +448,7 @@ proptest! {
             yepiao_crypto::hash::Digest::of(text.as_bytes())
         });
         prop_assert_eq!(&Roll::build(&shuffled, NO_PARKING).unwrap(), &roll);
-        // Every counting area is one voter's, once.
+        // Each eligible unit's area is counted exactly once.
         let counted: u64 = roll.units().iter().filter(
             |unit| NO_PARKING.counts(unit.purpose)
         ).map(|unit| unit.area).sum();
@@ -447,7 +458,7 @@ proptest! {
     }
 }
 
-/// Small estates: units with one or two of a few holders.
+/// Generates small communities in which each unit has one or two of five possible holders.
 fn rows() -> impl Strategy<Value = Vec<HolderRow>> {
     let unit = (1_u64..5000, 0_usize..5, 0_usize..5, 0_u8..6);
     proptest::collection::vec(unit, 0..12).prop_map(|units| {

@@ -1,4 +1,4 @@
-//! Changes single rules of a rule set for one poll.
+//! Overrides individual rules for one poll.
 //!
 //! The result is a complete text rather than a diff, so that one text with one digest is frozen and
 //! a reader needs nothing else. A statutory rule (basis `L`) accepts only values that comply with
@@ -10,44 +10,44 @@ use serde_json::Value;
 use super::cited::json;
 use super::{Basis, Latitude};
 
-/// The line below the name of a rule that was changed.
+/// The TOML comment that marks an overridden rule.
 pub(super) const CHOSEN: &str = "# Chosen for this poll.";
 
-/// Another value for one key.
+/// An override for one rule.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Adjustment {
-    /// E.g. `roll_publish_days`.
+    /// The rule's key, such as `roll_publish_days`.
     pub key: String,
-    /// As TOML would have it; dates as texts.
+    /// The new value, structured as in TOML, with dates as strings.
     pub value: Value,
-    /// How sure the source is; never [`Basis::L`].
+    /// How reliable the source is. It cannot be [`Basis::L`].
     pub basis: Basis,
-    /// Where it comes from.
+    /// The source of the value.
     pub source: String,
 }
 
-/// Why a change is refused; each with the position of the adjustment.
+/// Why an adjustment was rejected. The number is the adjustment's index.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum AdjustFault {
     /// No such key.
     #[error("adjustment {0}: there is no such rule")]
     Unknown(usize),
-    /// The value breaks the statute, or claims to be the statute's.
+    /// The value violates the statute, or claims a statutory basis.
     #[error("adjustment {0}: this rule is fixed by law")]
     Fixed(usize),
     /// The same key twice.
     #[error("adjustment {0}: the rule appears twice")]
     Twice(usize),
-    /// A value that no rule has.
+    /// The value has a type or structure that no rule accepts.
     #[error("adjustment {0}: the value is not valid for any rule")]
     Value(usize),
-    /// The profile is no rule set.
+    /// The profile is not a valid rule set.
     #[error("the profile is not a valid rule set")]
     Profile,
 }
 
-/// The text of `profile` with other values. [`super::RuleSet::parse`] checks afterwards whether
-/// they are allowed.
+/// Applies the adjustments to the text of `profile`. Validate the result with
+/// [`super::RuleSet::parse`].
 pub fn adjusted(profile: &str, adjustments: &[Adjustment]) -> Result<String, AdjustFault> {
     let table: toml::Table = profile.parse().map_err(|_| AdjustFault::Profile)?;
     let mut text = profile.to_owned();
@@ -55,6 +55,7 @@ pub fn adjusted(profile: &str, adjustments: &[Adjustment]) -> Result<String, Adj
         let key = adjustment.key.as_str();
         let rule =
             table.get(key).and_then(toml::Value::as_table).ok_or(AdjustFault::Unknown(position))?;
+
         let by_statute = rule.get("basis").and_then(toml::Value::as_str) == Some("L");
         let law = rule.get("value").filter(|_| by_statute).map(json);
         let is_law = law.as_ref() == Some(&adjustment.value);
@@ -88,18 +89,19 @@ pub fn adjusted(profile: &str, adjustments: &[Adjustment]) -> Result<String, Adj
 pub(super) fn replaced(text: &str, key: &str, section: &str) -> String {
     let mut result = String::with_capacity(text.len());
     let head = format!("[{key}]");
-    let below = format!("[{key}.");
+    let subsection_prefix = format!("[{key}.");
     let mut inside = false;
     let mut written = false;
+
     for line in text.lines() {
         if line.starts_with('[') {
-            inside = line.trim_end() == head || line.starts_with(&below);
+            inside = line.trim_end() == head || line.starts_with(&subsection_prefix);
             if inside && !written {
                 result.push_str(section);
                 written = true;
             }
         }
-        // Comments and empty lines in front of the next section stay.
+        // Preserve the comments and blank lines before the next section.
         if !inside || line.is_empty() || line.starts_with('#') {
             result.push_str(line);
             result.push('\n');
@@ -113,7 +115,7 @@ pub(super) fn replaced(text: &str, key: &str, section: &str) -> String {
 fn write(value: &Value, dates: bool, text: &mut String) -> Option<()> {
     match value {
         Value::Null => return None,
-        Value::Bool(truth) => text.push_str(if *truth { "true" } else { "false" }),
+        Value::Bool(flag) => text.push_str(if *flag { "true" } else { "false" }),
         Value::Number(number) => text.push_str(&number.as_i64()?.to_string()),
         Value::String(date) if dates && is_date(date) => text.push_str(date),
         Value::String(plain) => text.push_str(&quoted(plain)),
@@ -146,7 +148,7 @@ fn quoted(text: &str) -> String {
     Value::String(text.replace('\u{7f}', " ")).to_string()
 }
 
-/// `2027-01-01`.
+/// Whether the text looks like `2027-01-01`.
 fn is_date(text: &str) -> bool {
     text.len() == 10
         && text
@@ -162,7 +164,7 @@ mod tests {
     use super::*;
     use crate::rules::{BuiltIn, RuleSet};
 
-    fn one(key: &str, value: Value) -> Adjustment {
+    fn adjustment(key: &str, value: Value) -> Adjustment {
         Adjustment {
             key: key.into(),
             value,
@@ -183,15 +185,17 @@ mod tests {
                 "holidays": [{ "name": "2027-01-01", "from": "2027-01-01", "to": "2027-01-02" }],
             });
             let changes = [
-                one("roll_publish_days", days),
-                one("calendar", year),
-                one("candidate_vote", json!("each")),
-                one("parking_as_area", json!(true)),
+                adjustment("roll_publish_days", days),
+                adjustment("calendar", year),
+                adjustment("candidate_vote", json!("each")),
+                adjustment("parking_as_area", json!(true)),
             ];
+
             let text = adjusted(profile, &changes).unwrap();
             let after = RuleSet::parse(text.as_bytes())
                 .unwrap_or_else(|faults| panic!("{faults:?}\n{text}"));
             assert_ne!(before.digest(), after.digest());
+
             let old = before.rules().clone();
             let new = after.rules().clone();
             assert_eq!((new.roll_publish_days.value.count, new.parking_as_area.value), (10, true));
@@ -205,6 +209,7 @@ mod tests {
                 ..new
             };
             assert_eq!(rest, old);
+
             // Comments stay where they were.
             for comment in profile.lines().filter(|line| line.starts_with('#')) {
                 assert!(text.contains(comment), "{comment}");
@@ -217,25 +222,26 @@ mod tests {
         let profile = BuiltIn::National.text();
         let fault = |changes: &[Adjustment]| adjusted(profile, changes).unwrap_err();
         let days = json!({ "count": 14, "unit": "days" });
-        assert_eq!(fault(&[one("notice_days", days.clone())]), AdjustFault::Fixed(0));
-        let statute = Adjustment { basis: Basis::L, ..one("roll_publish_days", days.clone()) };
+        assert_eq!(fault(&[adjustment("notice_days", days.clone())]), AdjustFault::Fixed(0));
+        let statute =
+            Adjustment { basis: Basis::L, ..adjustment("roll_publish_days", days.clone()) };
         assert_eq!(fault(&[statute]), AdjustFault::Fixed(0));
         for key in ["schema", "id", "quorum", "calendar.value", ""] {
-            assert_eq!(fault(&[one(key, json!(1))]), AdjustFault::Unknown(0), "{key}");
+            assert_eq!(fault(&[adjustment(key, json!(1))]), AdjustFault::Unknown(0), "{key}");
         }
-        let twice = one("roll_publish_days", days);
+        let twice = adjustment("roll_publish_days", days);
         assert_eq!(fault(&[twice.clone(), twice]), AdjustFault::Twice(1));
         for value in
             [json!(null), json!(1.5), json!({ "a b": 1 }), json!([null]), json!({ "x\n[id]": 1 })]
         {
-            assert_eq!(fault(&[one("proxy_cap", value)]), AdjustFault::Value(0));
+            assert_eq!(fault(&[adjustment("proxy_cap", value)]), AdjustFault::Value(0));
         }
     }
 
     #[test]
     fn adjustment_text_cannot_inject_toml() {
         for text in ["\"\"\"", "\\", "a\"\n[seats]\nvalue = 1", "\u{7f}\u{0}\u{1f}", "'''", "# x"] {
-            let change = Adjustment { source: text.into(), ..one("proxy_cap", json!(5)) };
+            let change = Adjustment { source: text.into(), ..adjustment("proxy_cap", json!(5)) };
             let text = adjusted(BuiltIn::National.text(), &[change]).unwrap();
             let set = RuleSet::parse(text.as_bytes()).unwrap();
             assert_eq!(

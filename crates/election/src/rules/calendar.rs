@@ -30,12 +30,12 @@ pub struct Calendar {
     pub years: Vec<i16>,
     /// Holidays 放假.
     pub holidays: Vec<Holiday>,
-    /// Saturdays and Sundays that are worked 调休上班.
+    /// Saturdays and Sundays that are official working days (调休上班).
     #[serde(deserialize_with = "dates")]
     pub working_weekends: Vec<Date>,
 }
 
-/// Days off in a row.
+/// A public holiday of one or more consecutive days.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Holiday {
@@ -91,7 +91,7 @@ impl Calendar {
         Ok(self.offset()?.to_datetime(time).date())
     }
 
-    /// 24:00 of a local date, in UTC milliseconds: the first moment that is too late.
+    /// The exclusive end (24:00) of a local date, in Unix milliseconds.
     pub fn end_of(&self, date: Date) -> Result<i64, CalendarFault> {
         let next = date.tomorrow().map_err(|_| CalendarFault::OutOfRange)?.at(0, 0, 0, 0);
         let time = self.offset()?.to_timestamp(next).map_err(|_| CalendarFault::OutOfRange)?;
@@ -102,12 +102,13 @@ impl Calendar {
     /// before.
     pub fn end_at(&self, utc_ms: i64) -> Result<(Date, i64), CalendarFault> {
         let day = self.date_at(utc_ms.saturating_sub(1))?;
-        // Days have 24 hours here.
+        // The UTC offset is fixed, so every day has 24 hours.
         let begins = self.end_of(day)?.saturating_sub(DAY_MS);
         Ok((day, utc_ms.saturating_sub(begins).div_euclid(60_000)))
     }
 
-    /// The same in Chinese and English: `2026年4月19日 24:00`, `2026-04-19 24:00`.
+    /// Formats a deadline in Chinese and English, such as `2026年4月19日 24:00` and `2026-04-19
+    /// 24:00`.
     pub fn end_in_words(&self, utc_ms: i64) -> Result<[String; 2], CalendarFault> {
         let (day, minutes) = self.end_at(utc_ms)?;
         let time = format!("{:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60));
@@ -117,7 +118,8 @@ impl Calendar {
         ])
     }
 
-    /// The last day of a period that begins on `start`, moved out of rest days as article 203 says.
+    /// Returns the last day of a period that begins on `start`. If that is a rest day, it moves to
+    /// the next working day (article 203).
     pub fn last_day(&self, start: Date, period: Period) -> Result<Date, CalendarFault> {
         let mut day = start;
         let mut left = period.count;
@@ -127,6 +129,7 @@ impl Calendar {
                 left = left.saturating_sub(1);
             }
         }
+
         while self.is_rest_day(day)? {
             day = day.tomorrow().map_err(|_| CalendarFault::OutOfRange)?;
         }
@@ -156,7 +159,7 @@ impl Calendar {
             .find(|holiday| usual < last && start < holiday.to && holiday.from < last)
     }
 
-    /// Whether a day is 法定休假日.
+    /// Whether a day is a statutory rest day (法定休假日).
     pub fn is_rest_day(&self, day: Date) -> Result<bool, CalendarFault> {
         if !self.years.contains(&day.year()) {
             return Err(CalendarFault::NoTable(day.year()));
@@ -180,15 +183,17 @@ impl Calendar {
                 self.utc_offset_minutes
             ));
         }
+
         for Holiday { name, from, to } in &self.holidays {
             if from > to {
                 return Err(format!("holidays: {name} ends before it begins"));
             }
-            // A holiday of New Year may begin in the year before.
+            // The New Year holiday may begin in the previous year.
             if !self.years.contains(&from.year()) && !self.years.contains(&to.year()) {
                 return Err(format!("holidays: {name} lies in no year of `years`"));
             }
         }
+
         for day in &self.working_weekends {
             let holiday =
                 self.holidays.iter().any(|holiday| holiday.from <= *day && *day <= holiday.to);
@@ -206,21 +211,25 @@ pub(super) fn is_weekend(day: Date) -> bool {
     matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday)
 }
 
-/// TOML's local date, and nothing with a time or zone.
-fn civil<E: de::Error>(value: toml::value::Datetime) -> Result<Date, E> {
+/// Converts a TOML local date, rejecting values with a time or offset.
+fn to_civil_date<E: de::Error>(value: toml::value::Datetime) -> Result<Date, E> {
     let wrong = || E::custom(format!("`{value}` is not a date, e.g. 2026-10-01"));
     let toml::value::Datetime { date: Some(date), time: None, offset: None } = value else {
         return Err(wrong());
     };
+
     let number = |part: u8| i8::try_from(part).map_err(|_| wrong());
     let year = i16::try_from(date.year).map_err(|_| wrong())?;
     Date::new(year, number(date.month)?, number(date.day)?).map_err(|_| wrong())
 }
 
 fn date<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Date, D::Error> {
-    civil(toml::value::Datetime::deserialize(deserializer)?)
+    to_civil_date(toml::value::Datetime::deserialize(deserializer)?)
 }
 
 fn dates<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Date>, D::Error> {
-    Vec::<toml::value::Datetime>::deserialize(deserializer)?.into_iter().map(civil).collect()
+    Vec::<toml::value::Datetime>::deserialize(deserializer)?
+        .into_iter()
+        .map(to_civil_date)
+        .collect()
 }

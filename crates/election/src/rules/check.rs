@@ -1,10 +1,9 @@
-//! Checks the values of a rule set beyond their types: bounds, and variants that are refused
-//! although other places use them.
+//! Validates a rule set's values, and explains why some options used elsewhere are not supported.
 
 use super::profile::{Rules, RulesFault};
 use super::values::{Basis, DayUnit, Period, Seats};
 
-/// The longest period that any rule could mean.
+/// The longest period that any rule may specify.
 const MAX_DAYS: u16 = 366;
 
 /// The parser's message. If a variant is refused on purpose, the reason is added.
@@ -22,14 +21,14 @@ pub(super) fn reason(key: &str, message: &str) -> String {
     format!("{message}: {because}")
 }
 
-/// Every rule that the values break.
+/// Returns all validation faults.
 pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
     let mut faults = Faults(Vec::new());
-    faults.unless(rules.schema == 1, "schema", "only 1 is known");
+    faults.require(rules.schema == 1, "schema", "only 1 is known");
     let id = !rules.id.is_empty()
         && rules.id.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-');
-    faults.unless(id, "id", "only a-z, 0-9 and - are allowed, and at least one");
-    faults.unless(!rules.name.trim().is_empty(), "name", "must not be empty");
+    faults.require(id, "id", "only a-z, 0-9 and - are allowed, and at least one");
+    faults.require(!rules.name.trim().is_empty(), "name", "must not be empty");
     sources(rules, &mut faults);
 
     faults.period("prep_limit_days", rules.prep_limit_days.value, 1, MAX_DAYS, "");
@@ -46,7 +45,7 @@ pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
     faults.period("result_comment_days", rules.result_comment_days.value, 1, MAX_DAYS, "");
     faults.period("filing_days", rules.filing_days.value, 1, 30, "物业管理条例 16: within 30 days");
     let days = rules.filing_days.value.unit == DayUnit::Days;
-    faults.unless(
+    faults.require(
         days,
         "filing_days.value.unit",
         "only days: 物业管理条例 16 knows no working days",
@@ -54,14 +53,14 @@ pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
 
     let window = rules.vote_window_days.value;
     let ordered = 1 <= window.min && window.min <= window.max && window.max <= MAX_DAYS;
-    faults.unless(ordered, "vote_window_days.value", "1 <= min <= max <= 366 is needed");
-    faults.unless(
+    faults.require(ordered, "vote_window_days.value", "1 <= min <= max <= 366 is needed");
+    faults.require(
         rules.extension.value.max_days <= MAX_DAYS,
         "extension.value.max_days",
         "0 to 366 is allowed",
     );
     seats(rules.seats.value, &mut faults);
-    faults.unless(
+    faults.require(
         (1..=100).contains(&rules.proxy_cap.value),
         "proxy_cap.value",
         "1 to 100 is allowed",
@@ -72,37 +71,39 @@ pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
         .iter()
         .enumerate()
         .any(|(index, level)| levels.iter().take(index).any(|other| other == level));
-    faults.unless(
+    faults.require(
         !levels.is_empty() && !repeated,
         "identity_level.value",
         "at least one level, each once",
     );
+
     let retention = rules.retention_years.value;
-    faults.unless(retention.after_result >= 3, "retention_years.value.after_result", "at least 3");
+    faults.require(retention.after_result >= 3, "retention_years.value.after_result", "at least 3");
     if let Err(reason) = rules.calendar.value.check() {
-        faults.unless(false, "calendar.value", &reason);
+        faults.require(false, "calendar.value", &reason);
     }
     faults.0
 }
 
 fn seats(seats: Seats, faults: &mut Faults) {
     let odd = |number: u16| number.rem_euclid(2) == 1;
-    let plain = odd(seats.min)
+    let is_range_valid = odd(seats.min)
         && odd(seats.max)
         && 5 <= seats.min
         && seats.min <= seats.max
         && seats.max <= 11;
-    faults.unless(
-        plain,
+    faults.require(
+        is_range_valid,
         "seats.value",
         "min and max must be odd and 5 <= min <= max <= 11 (指导规则 31)",
     );
-    let small = match (seats.small_households, seats.small_seats) {
+
+    let is_exception_valid = match (seats.small_households, seats.small_seats) {
         (0, 0) => true,
         (households, few) => households > 0 && odd(few) && 3 <= few && few < seats.min,
     };
-    faults.unless(
-        small,
+    faults.require(
+        is_exception_valid,
         "seats.value.small_seats",
         "odd, at least 3 and below min, or 0 together with small_households",
     );
@@ -111,11 +112,11 @@ fn seats(seats: Seats, faults: &mut Faults) {
 /// Checks that every value has a source.
 fn sources(rules: &Rules, faults: &mut Faults) {
     for (key, _, source) in grounds(rules) {
-        faults.unless(!source.trim().is_empty(), &format!("{key}.source"), "must not be empty");
+        faults.require(!source.trim().is_empty(), &format!("{key}.source"), "must not be empty");
     }
 }
 
-/// Every key with how sure its value is, and where it comes from.
+/// Lists every rule's key, basis and source.
 pub(super) fn grounds(rules: &Rules) -> Vec<(&'static str, Basis, &str)> {
     macro_rules! each {
         ($($key:ident),*) => {
@@ -157,8 +158,8 @@ pub(super) fn grounds(rules: &Rules) -> Vec<(&'static str, Basis, &str)> {
 struct Faults(Vec<RulesFault>);
 
 impl Faults {
-    fn unless(&mut self, good: bool, key: &str, reason: &str) {
-        if !good {
+    fn require(&mut self, is_valid: bool, key: &str, reason: &str) {
+        if !is_valid {
             self.0.push(RulesFault { key: key.into(), reason: reason.into() });
         }
     }

@@ -1,30 +1,31 @@
-//! Lists the rules of a rule set, each with its source, to be shown to everybody.
+//! Lists a rule set's rules and their sources for public display.
 
 use serde_json::Value;
 
 /// A rule.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cited {
-    /// E.g. `roll_publish_days`.
+    /// The rule's key, such as `roll_publish_days`.
     pub key: String,
-    /// The value; dates as texts.
+    /// The value, with dates as strings.
     pub value: Value,
     /// `L`: read in the statute itself; `S`: from a secondary source; `A`: assumed.
     pub basis: String,
-    /// Statute and article, local rule, or the reason of an assumption.
+    /// The statute and article, the local rule, or the reason for an assumption.
     pub source: String,
 }
 
-/// All rules of a rule set's text, in its order. `None` if the text is not a rule set.
+/// Lists the rules in file order. Returns `None` if the text cannot be parsed.
 pub fn cited(text: &str) -> Option<Vec<Cited>> {
     let table: toml::Table = text.parse().ok()?;
-    let mut rules: Vec<Cited> = table.iter().filter_map(|(key, rule)| rule_of(key, rule)).collect();
+    let mut rules: Vec<Cited> =
+        table.iter().filter_map(|(key, rule)| parse_rule(key, rule)).collect();
     let line = |key: &str| text.lines().position(|line| line.trim_end() == format!("[{key}]"));
     rules.sort_by_cached_key(|rule| line(&rule.key));
     Some(rules)
 }
 
-fn rule_of(key: &str, rule: &toml::Value) -> Option<Cited> {
+fn parse_rule(key: &str, rule: &toml::Value) -> Option<Cited> {
     let text = |name: &str| rule.get(name).and_then(toml::Value::as_str).map(str::to_owned);
     Some(Cited {
         key: key.to_owned(),
@@ -38,7 +39,7 @@ pub(super) fn json(value: &toml::Value) -> Value {
     match value {
         toml::Value::String(text) => Value::from(text.as_str()),
         toml::Value::Integer(number) => Value::from(*number),
-        toml::Value::Boolean(truth) => Value::from(*truth),
+        toml::Value::Boolean(flag) => Value::from(*flag),
         toml::Value::Array(values) => values.iter().map(json).collect(),
         toml::Value::Table(fields) => {
             fields.iter().map(|(name, value)| (name.clone(), json(value))).collect()
@@ -55,7 +56,7 @@ mod tests {
     use crate::rules::BuiltIn;
 
     #[test]
-    fn every_rule_is_there_with_its_source() {
+    fn lists_every_rule_with_its_source() {
         for set in BuiltIn::ALL {
             let rules = cited(set.text()).unwrap();
             assert_eq!(rules.first().unwrap().key, "chair_body");

@@ -1,10 +1,10 @@
 //! Adds the holidays of later years to a rule set, from a file of the same form as the rule set's
 //! own table.
 //!
-//! Why a file: the State Council announces the holidays of a year in the November before it, and a
-//! service that was installed earlier has to work in January. The table is added to the text of a
-//! rule set before that text is frozen, so the record contains all data that its dates were
-//! computed from, with its source. A frozen rule set is not changed.
+//! The State Council announces each year's holidays in the previous November, so existing
+//! installations need a way to add them. The table is merged into a rule set before it is frozen,
+//! so that the record contains all the data behind its dates, with sources. Frozen rule sets are
+//! never changed.
 
 use std::ops::RangeInclusive;
 
@@ -28,7 +28,7 @@ pub struct HolidayTable {
     source: String,
 }
 
-/// The file: the section `[calendar]` of a rule set, and nothing else.
+/// A holiday file, which contains only a rule set's `[calendar]` section.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
@@ -36,8 +36,7 @@ struct File {
 }
 
 impl HolidayTable {
-    /// Reads the bytes of a file, and tries the table on every rule set that comes with the
-    /// program.
+    /// Parses a holiday file and checks that it can be merged into each [`BuiltIn`] rule set.
     pub fn parse(bytes: &[u8]) -> Result<Self, RulesFault> {
         let fault = |key: &str, reason: String| RulesFault { key: key.to_owned(), reason };
         let text = std::str::from_utf8(bytes)
@@ -107,8 +106,8 @@ impl HolidayTable {
         Ok(table)
     }
 
-    /// A table of what the State Council announced. It is not checked until it is put into a rule
-    /// set.
+    /// Creates a table from a State Council announcement. It is validated only when it is merged
+    /// into a rule set.
     #[cfg(feature = "service")]
     #[doc(hidden)]
     pub const fn announced(value: Calendar, source: String) -> Self {
@@ -126,83 +125,94 @@ impl HolidayTable {
     /// Merges this table into the text of a rule set. The text is unchanged if it already contains
     /// the table.
     pub fn joined(&self, text: &str) -> Result<String, RulesFault> {
-        self.put_into(text, |_| true)
+        self.merge_into(text, |_| true)
     }
 
-    /// The same, but only for years that the text lacks: dates chosen for other years stay.
+    /// Like [`Self::joined`], but adds only missing years and leaves existing ones unchanged.
     pub fn completed(&self, text: &str) -> Result<String, RulesFault> {
-        self.put_into(text, |known| !known)
+        self.merge_into(text, |known| !known)
     }
 
-    /// Merges the years that `taken` selects. Its argument says whether the text already has the
+    /// Merges the years that `should_merge` selects. Its argument says whether the text already has the
     /// year.
-    fn put_into(&self, text: &str, taken: fn(bool) -> bool) -> Result<String, RulesFault> {
+    fn merge_into(&self, text: &str, should_merge: fn(bool) -> bool) -> Result<String, RulesFault> {
         let set = RuleSet::parse(text.as_bytes());
-        let set = set
-            .map_err(|faults| faults.into_iter().next().unwrap_or_else(|| broken("no rule set")))?;
-        let own = &set.rules().calendar;
-        if own.value.utc_offset_minutes != self.value.utc_offset_minutes {
+        let set = set.map_err(|faults| {
+            faults.into_iter().next().unwrap_or_else(|| document_fault("no rule set"))
+        })?;
+        let existing = &set.rules().calendar;
+        if existing.value.utc_offset_minutes != self.value.utc_offset_minutes {
             let reason = format!(
                 "{}: the rule sets have {}",
-                self.value.utc_offset_minutes, own.value.utc_offset_minutes
+                self.value.utc_offset_minutes, existing.value.utc_offset_minutes
             );
             return Err(RulesFault { key: "calendar.value.utc_offset_minutes".into(), reason });
         }
 
-        let value = self.over(&own.value, |year| {
-            self.value.years.contains(&year) && taken(own.value.years.contains(&year))
+        let value = self.overlay(&existing.value, |year| {
+            self.value.years.contains(&year) && should_merge(existing.value.years.contains(&year))
         });
-        if value == own.value {
+        if value == existing.value {
             return Ok(text.to_owned());
         }
 
-        let basis = if own.basis == Basis::A { Basis::A } else { self.basis };
-        let source = format!("{}; {}", own.source, self.source);
-        let change = Adjustment { key: "calendar".into(), value: written(&value), basis, source };
-        adjusted(text, &[change]).map_err(|fault| broken(&fault.to_string()))
+        let basis = if existing.basis == Basis::A { Basis::A } else { self.basis };
+        let source = format!("{}; {}", existing.source, self.source);
+        let change =
+            Adjustment { key: "calendar".into(), value: calendar_to_json(&value), basis, source };
+        adjusted(text, &[change]).map_err(|fault| document_fault(&fault.to_string()))
     }
 
     /// Merges this table into another one; for the selected years this one wins. Sorted by time, so
     /// that equal tables have equal texts.
-    fn over(&self, own: &Calendar, ours: impl Fn(i16) -> bool) -> Calendar {
-        let mut years = own.years.clone();
-        years.extend(self.value.years.iter().filter(|year| ours(**year)));
+    fn overlay(&self, existing: &Calendar, is_selected: impl Fn(i16) -> bool) -> Calendar {
+        let mut years = existing.years.clone();
+        years.extend(self.value.years.iter().filter(|year| is_selected(**year)));
         years.sort_unstable();
         years.dedup();
-        let kept = own.holidays.iter().filter(|holiday| !touches(holiday, &ours));
+
+        let kept = existing.holidays.iter().filter(|holiday| !touches(holiday, &is_selected));
         let mut holidays: Vec<Holiday> = kept
-            .chain(self.value.holidays.iter().filter(|holiday| touches(holiday, &ours)))
+            .chain(self.value.holidays.iter().filter(|holiday| touches(holiday, &is_selected)))
             .cloned()
             .collect();
         holidays.sort_by_key(|holiday| (holiday.from, holiday.to));
-        let kept = own.working_weekends.iter().filter(|day| !ours(day.year()));
+
+        let kept = existing.working_weekends.iter().filter(|day| !is_selected(day.year()));
         let mut working_weekends: Vec<_> = kept
-            .chain(self.value.working_weekends.iter().filter(|day| belongs(**day, &ours)))
+            .chain(self.value.working_weekends.iter().filter(|day| belongs(**day, &is_selected)))
             .copied()
             .collect();
         working_weekends.sort_unstable();
         working_weekends.dedup();
-        Calendar { utc_offset_minutes: own.utc_offset_minutes, years, holidays, working_weekends }
+
+        Calendar {
+            utc_offset_minutes: existing.utc_offset_minutes,
+            years,
+            holidays,
+            working_weekends,
+        }
     }
 }
 
 /// Whether a holiday falls in a selected year. The New Year holiday may begin in December.
-fn touches(holiday: &Holiday, ours: impl Fn(i16) -> bool) -> bool {
-    ours(holiday.from.year()) || ours(holiday.to.year())
+fn touches(holiday: &Holiday, is_selected: impl Fn(i16) -> bool) -> bool {
+    is_selected(holiday.from.year()) || is_selected(holiday.to.year())
 }
 
 /// Whether a working weekend day belongs to a selected year. One that makes up for the New Year
 /// holiday may fall in December.
-fn belongs(day: Date, ours: impl Fn(i16) -> bool) -> bool {
-    ours(day.year()) || day.month() == 12 && day.year().checked_add(1).is_some_and(ours)
+fn belongs(day: Date, is_selected: impl Fn(i16) -> bool) -> bool {
+    is_selected(day.year())
+        || day.month() == 12 && day.year().checked_add(1).is_some_and(is_selected)
 }
 
-fn broken(reason: &str) -> RulesFault {
+fn document_fault(reason: &str) -> RulesFault {
     RulesFault { key: ".".into(), reason: reason.to_owned() }
 }
 
 /// Converts a calendar to the value of an adjustment.
-fn written(calendar: &Calendar) -> Value {
+fn calendar_to_json(calendar: &Calendar) -> Value {
     let holiday = |Holiday { name, from, to }: &Holiday| {
         json!({
             "name": name,
@@ -225,7 +235,7 @@ mod tests {
     use super::*;
     use crate::rules::{CalendarFault, DayUnit, Period};
 
-    /// A year that nobody has announced, so that nobody takes these days for true.
+    /// Uses a distant year so that nobody mistakes these dates for real holidays.
     const FILE: &str = "[calendar]\nbasis = \"S\"\nsource = \"某年放假安排的通知\"\n[calendar.value]\nutc_offset_minutes = 480\n\
         years = [2090]\nworking_weekends = [2090-01-07]\nholidays = [\n\
         { name = \"元旦\", from = 2089-12-31, to = 2090-01-02 },\n{ name = \"春节\", from = 2090-01-30, to = 2090-02-05 },\n]\n";
@@ -235,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn both_rule_sets_know_2027_and_say_what_to_do_about_a_missing_year() {
+    fn built_in_calendars_cover_2027_and_explain_missing_years() {
         for built_in in BuiltIn::ALL {
             let calendar = calendar(built_in.text());
             // The Spring Festival lasts until Saturday the 13th, and the Sunday after it is worked.
@@ -271,13 +281,15 @@ mod tests {
                 before.working_weekends,
                 after.working_weekends[..before.working_weekends.len()]
             );
+
             let set = RuleSet::parse(text.as_bytes()).unwrap();
             let source = &set.rules().calendar.source;
             assert!(
                 source.contains("2026年") && source.ends_with("; 某年放假安排的通知"),
                 "{source}"
             );
-            // Joined twice it is the same, and nothing is lacking then.
+
+            // Merging the same table again changes nothing.
             assert_eq!(table.joined(&text).unwrap(), text);
             assert_eq!(table.completed(&text).unwrap(), text);
             assert_eq!(table.completed(built_in.text()).unwrap(), text);
@@ -286,14 +298,15 @@ mod tests {
 
     #[test]
     fn a_new_table_replaces_the_holidays_of_its_year() {
-        let own = &BuiltIn::National;
-        let before = calendar(own.text());
+        let existing = &BuiltIn::National;
+        let before = calendar(existing.text());
         let year = before.years[0];
         let file = FILE.replace("2090", &year.to_string()).replace("2089", &(year - 1).to_string());
         // 2026-01-07 is a Wednesday.
         let file =
             file.replace(&format!("working_weekends = [{year}-01-07]"), "working_weekends = []");
-        let text = HolidayTable::parse(file.as_bytes()).unwrap().joined(own.text()).unwrap();
+
+        let text = HolidayTable::parse(file.as_bytes()).unwrap().joined(existing.text()).unwrap();
         let after = calendar(&text);
         let holidays_of_others =
             before.holidays.iter().filter(|holiday| holiday.to.year() != year).count();
@@ -304,10 +317,11 @@ mod tests {
             (holidays_of_others + 2, weekends_of_others)
         );
         assert_eq!(after.years, before.years);
-        // Unless somebody chose what is there.
+
+        // `completed` does not overwrite an existing year.
         assert_eq!(
-            HolidayTable::parse(file.as_bytes()).unwrap().completed(own.text()).unwrap(),
-            own.text()
+            HolidayTable::parse(file.as_bytes()).unwrap().completed(existing.text()).unwrap(),
+            existing.text()
         );
     }
 
@@ -323,6 +337,7 @@ mod tests {
             .replace("[2090]", &format!("[{}]", year + 1))
             .replace("2090", &(year + 1).to_string());
         let file = file.replace("2089", &year.to_string());
+
         let after = calendar(
             &HolidayTable::parse(file.as_bytes())
                 .unwrap()

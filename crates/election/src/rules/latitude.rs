@@ -6,12 +6,12 @@ use serde_json::Value;
 
 use super::values::{Alternates, Channel, DayUnit, NonResponse, Period, Seats};
 
-/// How a statute binds a rule.
+/// How far a poll may deviate from a statutory rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Latitude {
-    /// A minimum number of days.
+    /// The statute sets a minimum period, so a longer one is allowed.
     Longer,
-    /// A deadline.
+    /// The statute sets a deadline, so an earlier one is allowed.
     Shorter,
     /// The minimum and maximum number of seats.
     SeatsWithin,
@@ -19,9 +19,9 @@ pub enum Latitude {
     FewerAlternates,
     /// The maximum number of owners per proxy.
     FewerPrincipals,
-    /// Voting here is allowed, not required.
+    /// A poll may use the government platform instead of this service.
     OfficialPlatform,
-    /// The statute's count stays, and 议事规则 may ask for a second one beside it.
+    /// The rules of procedure (议事规则) may add a second tally alongside the statutory one.
     SecondTally,
     /// Nothing else can be chosen.
     Fixed,
@@ -47,39 +47,40 @@ impl Latitude {
 
     /// Whether `chosen` complies with the statutory value `law`.
     pub(super) fn allows(self, law: &Value, chosen: &Value) -> bool {
-        let values = (law, chosen);
         match self {
-            Self::Longer => holds(values, |law: Period, chosen| is_never_shorter(chosen, law)),
-            Self::Shorter => holds(values, |law: Period, chosen| is_never_shorter(law, chosen)),
-            // The rule set's reader says which number is missing.
+            Self::Longer => {
+                complies(law, chosen, |law: Period, chosen| is_never_shorter(chosen, law))
+            }
+            Self::Shorter => {
+                complies(law, chosen, |law: Period, chosen| is_never_shorter(law, chosen))
+            }
+            // Let an incomplete value through, so that the parser can report which field is
+            // missing.
             Self::SeatsWithin if chosen.is_object() && Seats::deserialize(chosen).is_err() => true,
-            Self::SeatsWithin => holds(values, |law: Seats, chosen| {
+            Self::SeatsWithin => complies(law, chosen, |law: Seats, chosen| {
                 let is_small_lawful = chosen.small_seats == 0
                     || chosen.small_seats >= law.small_seats
                         && chosen.small_households <= law.small_households;
                 law.min <= chosen.min && chosen.max <= law.max && is_small_lawful
             }),
-            // Two seats tell the three values apart.
+            // With two seats, each of the three rules gives a different limit.
             Self::FewerAlternates => {
-                holds(values, |law: Alternates, chosen| chosen.most(2) <= law.most(2))
+                complies(law, chosen, |law: Alternates, chosen| chosen.most(2) <= law.most(2))
             }
-            Self::FewerPrincipals => holds(values, |law: u16, chosen| chosen <= law),
+            Self::FewerPrincipals => complies(law, chosen, |law: u16, chosen| chosen <= law),
             Self::OfficialPlatform => {
-                holds(values, |_, chosen: Channel| chosen == Channel::OfficialOnly)
+                complies(law, chosen, |_, chosen: Channel| chosen == Channel::OfficialOnly)
             }
-            Self::SecondTally => {
-                holds(values, |_, chosen: NonResponse| chosen == NonResponse::FollowsMajority)
-            }
+            Self::SecondTally => complies(law, chosen, |_, chosen: NonResponse| {
+                chosen == NonResponse::FollowsMajority
+            }),
             Self::Fixed => false,
         }
     }
 }
 
-/// False if one of the values is not of the rule's type.
-fn holds<T: DeserializeOwned>(
-    (law, chosen): (&Value, &Value),
-    test: impl Fn(T, T) -> bool,
-) -> bool {
+/// Deserialises both values and applies `test`. Returns false if either has the wrong type.
+fn complies<T: DeserializeOwned>(law: &Value, chosen: &Value, test: impl Fn(T, T) -> bool) -> bool {
     T::deserialize(law)
         .ok()
         .zip(T::deserialize(chosen).ok())

@@ -1,11 +1,11 @@
-//! The rule set of a poll: the rules that differ by place, as data with a source for every value,
-//! frozen with the election.
+//! A poll's rule set: the rules that vary by jurisdiction, each with its source. It is frozen with
+//! the election.
 //!
-//! Why data: national law fixes the fractions (they are code, in [`super::outcome`], and no file
-//! can change them); cities fix days, channels and ranks, and change them. A rule set is a TOML
-//! text. The opening has the digest of its exact bytes (protocol.md Part I section 4), so the rules
-//! of a count cannot be changed afterwards. Each value says how sure its source is, and an assumed
-//! value must be shown as assumed.
+//! National law fixes the voting thresholds, so they are hard-coded in [`super::outcome`]. Cities
+//! set and revise the time limits, channels and ranking methods, so those are stored as TOML. The
+//! opening includes the digest of that file (protocol.md Part I section 4), which prevents the
+//! rules from changing afterwards. Each value records how reliable its source is, and assumptions
+//! must be displayed as such.
 
 mod adjust;
 mod calendar;

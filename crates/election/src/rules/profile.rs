@@ -11,11 +11,11 @@ use super::values::{
     Revote, Ruled, Seats, TieRule, Window,
 };
 
-/// The values, every one with its source. All keys are required, no other is allowed.
+/// All rules, each with its source. Every key is required, and unknown keys are rejected.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rules {
-    /// Version of these keys: 1.
+    /// The schema version, which must be 1.
     pub schema: u32,
     /// Short name, e.g. `jilin-changchun`.
     pub id: String,
@@ -23,7 +23,7 @@ pub struct Rules {
     pub name: String,
     /// Who chairs the preparatory group.
     pub chair_body: Ruled<ChairBody>,
-    /// Within how many days the preparatory group finishes.
+    /// The time limit for the preparatory group's work.
     pub prep_limit_days: Ruled<Period>,
     /// The minimum display period of the roll.
     pub roll_publish_days: Ruled<Period>,
@@ -33,35 +33,35 @@ pub struct Rules {
     pub notice_days: Ruled<Period>,
     /// How long the vote is open.
     pub vote_window_days: Ruled<Window>,
-    /// By how much it may be extended.
+    /// How long voting may be extended.
     pub extension: Ruled<Extension>,
-    /// Within how many days of the count the result is published.
+    /// The time limit for publishing the result after the count.
     pub result_publish_days: Ruled<Period>,
     /// The minimum period for comments on the result.
     pub result_comment_days: Ruled<Period>,
-    /// Within how many days the result is filed 备案.
+    /// The time limit for filing the result (备案).
     pub filing_days: Ruled<Period>,
     /// Seats of the committee.
     pub seats: Ruled<Seats>,
     /// Alternates of the committee.
     pub alternates: Ruled<Alternates>,
-    /// How the ballot asks for candidates.
+    /// The voting method for candidates.
     pub candidate_vote: Ruled<CandidateVote>,
-    /// The order of those who passed.
+    /// How candidates with a majority are ranked.
     pub ranking: Ruled<Ranking>,
     /// How a tie is decided.
     pub tie: Ruled<TieRule>,
     /// How owners who did not vote are counted.
     pub non_response: Ruled<NonResponse>,
-    /// Whether blank and invalid ballots take part.
+    /// Whether blank and invalid ballots count towards turnout.
     pub blank_or_invalid: Ruled<BlankBallots>,
     /// Whether parking counts as area.
     pub parking_as_area: Ruled<bool>,
-    /// How voters merge.
+    /// How right holders are grouped into voters.
     pub merge_owner: Ruled<MergeOwner>,
     /// Where votes may be cast.
     pub channel: Ruled<Channel>,
-    /// Which channel wins.
+    /// Which ballot counts if someone votes both electronically and on paper.
     pub conflict: Ruled<Conflict>,
     /// Whether voting again is possible.
     pub revote: Ruled<Revote>,
@@ -80,7 +80,7 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// The keys whose values are only assumed: to be shown as that, never as law.
+    /// The keys of the rules that are assumptions. These must never be presented as law.
     pub fn assumed(&self) -> Vec<&'static str> {
         let grounds = check::grounds(self).into_iter();
         grounds.filter(|(_, basis, _)| *basis == Basis::A).map(|(key, ..)| key).collect()
@@ -93,11 +93,11 @@ impl Rules {
     }
 }
 
-/// Why a text is not a valid rule set. `key` is the path in the text, `.` the whole.
+/// Why a rule set is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{key}: {reason}")]
 pub struct RulesFault {
-    /// Which key.
+    /// The path of the invalid key, or `.` for the whole document.
     pub key: String,
     /// What is wrong, and what would be allowed.
     pub reason: String,
@@ -111,18 +111,20 @@ pub struct RuleSet {
 }
 
 impl RuleSet {
-    /// Reads the exact bytes of a `rules.toml`. Returns every rule that a readable text breaks.
+    /// Parses the exact bytes of a `rules.toml`. If the file is well formed but invalid, returns
+    /// all of its faults.
     pub fn parse(bytes: &[u8]) -> Result<Self, Vec<RulesFault>> {
-        let whole = |reason: String| vec![RulesFault { key: ".".into(), reason }];
-        let text =
-            std::str::from_utf8(bytes).map_err(|error| whole(format!("not UTF-8: {error}")))?;
+        let document_fault = |reason: String| vec![RulesFault { key: ".".into(), reason }];
+        let text = std::str::from_utf8(bytes)
+            .map_err(|error| document_fault(format!("not UTF-8: {error}")))?;
         let document = toml::Deserializer::parse(text)
-            .map_err(|error| whole(error.to_string().trim_end().to_owned()))?;
+            .map_err(|error| document_fault(error.to_string().trim_end().to_owned()))?;
         let rules: Rules = serde_path_to_error::deserialize(document).map_err(|error| {
             let key = error.path().to_string();
             let reason = check::reason(&key, error.inner().message());
             vec![RulesFault { key, reason }]
         })?;
+
         let faults = check::faults(&rules);
         if faults.is_empty() { Ok(Self { rules, digest: Digest::of(bytes) }) } else { Err(faults) }
     }
@@ -138,20 +140,20 @@ impl RuleSet {
     }
 }
 
-/// Two of the rule sets that come with the program. The service knows more places, by their ids.
+/// Two of the built-in rule sets. The service looks up other jurisdictions by ID.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BuiltIn {
     /// National law, and defaults where it is silent.
     National,
-    /// 长春市, 吉林省.
+    /// Changchun, Jilin Province.
     JilinChangchun,
 }
 
 impl BuiltIn {
-    /// All of them.
+    /// Both variants.
     pub const ALL: [Self; 2] = [Self::National, Self::JilinChangchun];
 
-    /// The text. It is frozen, digested and put into the record unchanged.
+    /// The TOML text, which is hashed and copied into the record unchanged.
     pub const fn text(self) -> &'static str {
         match self {
             Self::National => include_str!("national.toml"),

@@ -1,4 +1,4 @@
-//! The built-in rule sets, what is refused, and days.
+//! Tests the built-in rule sets, rule validation and date calculations.
 
 use jiff::civil::{Date, date};
 use yepiao_crypto::hash::Digest;
@@ -9,7 +9,7 @@ fn national() -> RuleSet {
     RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap()
 }
 
-/// The faults after one change of the national text.
+/// Makes one replacement in the national rule set and returns the resulting faults.
 fn faults(from: &str, to: &str) -> Vec<String> {
     let text = BuiltIn::National.text();
     assert!(text.contains(from), "{from}");
@@ -144,7 +144,7 @@ fn a_period_ends_as_the_civil_code_says() {
     ] {
         assert_eq!(last_day(start, count, unit), Ok(last), "{why}");
     }
-    // A worked weekend day among working days: 7, 8, 9 (Saturday), 11 May.
+    // Saturday 9 May is a working day, so the three days are 7, 8 and 9 May.
     assert_eq!(last_day(date(2026, 5, 6), 3, WorkingDays), Ok(date(2026, 5, 9)));
     let last = *national().rules().calendar.value.years.last().unwrap();
     assert_eq!(last_day(date(last, 12, 20), 15, Days), Err(CalendarFault::NoTable(last + 1)));
@@ -173,7 +173,7 @@ fn alternate_limit_depends_on_the_rule_and_seat_count() {
     );
 }
 
-/// The rules in which a place differs from the national ones, as `key value basis article`.
+/// Lists a jurisdiction's differences from the national rules, as `key value basis article`.
 fn list_differences(place: &str) -> Vec<String> {
     let national = cited(BuiltIn::National.text()).unwrap();
     let show = |rule: &Cited| {
@@ -254,7 +254,7 @@ fn each_jurisdiction_has_the_expected_local_rules() {
 }
 
 #[test]
-fn only_a_holiday_that_moves_the_last_day_is_named() {
+fn holiday_is_reported_only_if_it_delays_the_deadline() {
     let set = national();
     let find = |start, count, unit| {
         set.rules()

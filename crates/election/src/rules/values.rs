@@ -1,50 +1,50 @@
-//! The kinds of values a rule set has. Their texts in TOML are the names in snake case.
+//! The value types used in a rule set. Variant names are written in snake case in TOML.
 
 use serde::{Deserialize, Serialize};
 
-/// How sure the source of a value is.
+/// How reliable the value's source is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Basis {
-    /// Read in the statute or judicial interpretation itself.
+    /// Taken directly from a statute or judicial interpretation.
     L,
     /// Found in a secondary source.
     S,
-    /// Assumed: to be shown as an assumption, never as law.
+    /// An assumption, which must never be presented as law.
     A,
 }
 
-/// A value with where it comes from.
+/// A value and its source.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Ruled<T> {
     /// The value.
     pub value: T,
-    /// How sure that is.
+    /// How reliable the value's source is.
     pub basis: Basis,
-    /// Statute and article, local rule, or the reason of an assumption.
+    /// The statute and article, the local rule, or the reason for an assumption.
     pub source: String,
 }
 
 #[cfg(feature = "service")]
 impl<T> Ruled<T> {
-    /// A value that follows from this one, and so has its source.
+    /// Wraps a derived value with the same basis and source.
     #[doc(hidden)]
     pub fn with_value<U>(&self, value: U) -> Ruled<U> {
         Ruled { value, basis: self.basis, source: self.source.clone() }
     }
 }
 
-/// Whose officer chairs the preparatory group 筹备组.
+/// The body that provides the chair of the preparatory group (筹备组).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ChairBody {
-    /// 社区居委会 or 街道.
+    /// Either the residents' committee or the subdistrict office.
     CommunityOrSubdistrict,
-    /// 社区居委会.
+    /// The residents' committee (社区居委会).
     Community,
-    /// 街道.
+    /// The subdistrict office (街道).
     Subdistrict,
-    /// Anyone whom the 街道 names.
+    /// Anyone appointed by the subdistrict office.
     NamedBySubdistrict,
 }
 
@@ -52,9 +52,9 @@ pub enum ChairBody {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DayUnit {
-    /// 日: every day.
+    /// Calendar days (日).
     Days,
-    /// 工作日.
+    /// Working days (工作日).
     WorkingDays,
 }
 
@@ -72,25 +72,25 @@ pub struct Period {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Window {
-    /// At least.
+    /// The minimum, inclusive.
     pub min: u16,
-    /// At most.
+    /// The maximum, inclusive.
     pub max: u16,
 }
 
-/// The one extension of the voting period, announced before its end.
+/// The rule for extending the voting period. It can be extended once, before the deadline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Extension {
-    /// Days at most; 0: no extension.
+    /// The maximum extension in days, or 0 if extensions are not allowed.
     pub max_days: u16,
     /// Whether the election of a committee may be extended.
     pub elections: bool,
 }
 
 impl Extension {
-    /// By how many days the voting may be extended; `election`: whether a committee is elected.
-    /// `None`: not at all.
+    /// Returns the maximum extension in days, or `None` if none is allowed. `election` is true if
+    /// the poll elects a committee.
     pub const fn days(self, election: bool) -> Option<u16> {
         if self.max_days > 0 && (self.elections || !election) { Some(self.max_days) } else { None }
     }
@@ -104,9 +104,9 @@ pub struct Seats {
     pub min: u16,
     /// The maximum, an odd number.
     pub max: u16,
-    /// Up to how many households `small_seats` are allowed; 0: never.
+    /// The maximum number of households for `small_seats` to apply, or 0 if it never applies.
     pub small_households: u16,
-    /// The number of seats then, odd; 0: none.
+    /// The odd number of seats allowed in a small community, or 0 if there is no such exception.
     pub small_seats: u16,
 }
 
@@ -118,7 +118,7 @@ pub enum Alternates {
     None,
     /// At most half of the seats, rounded down.
     HalfOfSeats,
-    /// At most as many as seats.
+    /// Up to one alternate per seat.
     AsManyAsSeats,
 }
 
@@ -141,7 +141,7 @@ pub enum Ranking {
     PeopleThenArea,
     /// By area, then people.
     AreaThenPeople,
-    /// By the sum of both shares of those who took part.
+    /// By the sum of the vote shares for people and area.
     SumOfRatios,
 }
 
@@ -149,9 +149,9 @@ pub enum Ranking {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TieRule {
-    /// A second poll among the tied.
+    /// A run-off between the tied candidates.
     Revote,
-    /// A lot that anyone can recompute from a published seed.
+    /// A random draw that anyone can reproduce from a published seed.
     Lot,
 }
 
@@ -161,22 +161,23 @@ pub enum TieRule {
 pub enum NonResponse {
     /// They did not take part.
     NotParticipating,
-    /// A second, separately labelled tally adds them to the majority: only if 议事规则 says so,
-    /// delivery is proven and the ballot warned of what silence means.
+    /// A separate, labelled tally counts them with the majority. This requires a provision in the
+    /// rules of procedure (议事规则), proof of delivery and a warning on the ballot.
     FollowsMajority,
 }
 
-/// Whether a blank or invalid ballot takes part. The other reading is published too.
+/// Whether blank and invalid ballots count towards turnout. The alternative result is published
+/// too.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BlankBallots {
-    /// It takes part and counts for nothing.
+    /// They count towards turnout, but not for any answer.
     Participates,
-    /// It does not take part.
+    /// They do not count towards turnout.
     DoesNotParticipate,
 }
 
-/// How voters merge.
+/// How right holders are grouped into voters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MergeOwner {
@@ -188,10 +189,10 @@ pub enum MergeOwner {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Channel {
-    /// Here and on paper.
+    /// Electronically through this service, and on paper.
     ElectronicAndPaper,
-    /// Electronically only on the government's platform: roll, paper and audit here, the official
-    /// result imported.
+    /// Electronic votes must use the government platform, and its result is imported. This service
+    /// handles the roll, paper ballots and audit.
     OfficialOnly,
 }
 
@@ -201,7 +202,7 @@ pub enum Channel {
 pub enum Conflict {
     /// The first valid one.
     FirstValid,
-    /// The paper.
+    /// The paper ballot.
     Paper,
 }
 
@@ -209,11 +210,11 @@ pub enum Conflict {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Revote {
-    /// No.
+    /// A ballot cannot be replaced.
     No,
-    /// Once.
+    /// A ballot can be replaced once.
     Once,
-    /// As often as wanted until the close.
+    /// A ballot can be replaced any number of times until voting closes.
     UntilClose,
 }
 
@@ -227,21 +228,21 @@ pub enum ProxyBan {
     Nobody,
 }
 
-/// How a voter may prove to be the voter, next to the slip.
+/// How voters can prove their identity, in addition to holding a slip.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Identification {
     /// A code sent to the phone on the roll.
     Sms,
-    /// A teller or canvasser who looked at an identity card.
+    /// A teller or canvasser checks an ID card.
     Witness,
     /// An official real-name service.
     Official,
-    /// The last four digits of the identity number: weak, labelled so.
+    /// The last four digits of the ID number. This method is labelled as weak.
     Digits,
 }
 
-/// The turnout shown while people vote; never the votes for an answer.
+/// The turnout information shown during voting. Partial results are never shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LiveTurnout {
@@ -261,12 +262,12 @@ pub struct Retention {
     pub after_result: u16,
 }
 
-/// How a ballot asks for the committee (protocol.md Part I section 3).
+/// The voting method for a committee election (protocol.md Part I section 3).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CandidateVote {
-    /// Choose at most as many as there are seats.
+    /// Voters choose up to one candidate per seat.
     UpToSeats,
-    /// 同意/反对/弃权 on each.
+    /// Voters vote for, vote against or abstain on each candidate.
     Each,
 }

@@ -21,6 +21,7 @@ pub(super) fn check_board<R: Read + Seek>(
     let head = BoardHead::from_leaves(files.key.name(), &leaves);
     Check::BoardRewritten
         .require(head.is_ok_and(|head| head.to_string() == checkpoint.text()), LEAVES)?;
+
     let (proved_from, first_number) =
         check_numbers(&leaves).ok_or_else(|| Check::EntryDropped.in_file(LEAVES))?;
     let Some(BoardLeaf::Entry { kind, posted_at, digest, .. }) =
@@ -28,6 +29,7 @@ pub(super) fn check_board<R: Read + Seek>(
     else {
         return Err(Check::EntryDropped.in_file(LEAVES));
     };
+
     let entry = match files.digest(ENTRY) {
         None => None,
         Some(found) if found != digest => {
@@ -35,6 +37,7 @@ pub(super) fn check_board<R: Read + Seek>(
         }
         Some(_) => Some(read_entry(files, number, &kind)?),
     };
+
     let attachments: Vec<String> =
         files.names().filter(|name| file::is_attachment(name)).map(str::to_owned).collect();
     for name in &attachments {
@@ -46,9 +49,10 @@ pub(super) fn check_board<R: Read + Seek>(
     }
 
     if let Some(entry) = &entry {
-        let is_consistent = is_dated(entry, posted_at) && is_balanced(&entry.accounts);
+        let is_consistent = has_matching_date(entry, posted_at) && is_balanced(&entry.accounts);
         Check::EntryContradicts.require(is_consistent, ENTRY)?;
     }
+
     Ok(CheckedBoard {
         leaves,
         proved_from,
@@ -79,10 +83,12 @@ fn check_numbers(leaves: &[BoardLeaf]) -> Option<(i64, i64)> {
                 highest = number;
             }
             BoardLeaf::Entry { number, .. } if number == expected => {
-                (highest, expected) = (number, number.saturating_add(1));
+                highest = number;
+                expected = number.saturating_add(1);
             }
             BoardLeaf::Restore { next, .. } if next >= expected => {
-                (expected, is_restored) = (next, true);
+                expected = next;
+                is_restored = true;
             }
             BoardLeaf::Start { .. } | BoardLeaf::Entry { .. } | BoardLeaf::Restore { .. } => {
                 return None;
@@ -97,11 +103,12 @@ fn read_entry<R: Read + Seek>(
     number: i64,
     kind: &str,
 ) -> Result<Entry, EvidenceFault> {
-    // Later versions may add members, so only the form of the whole is checked.
+    // Later versions may add fields, so check canonical form without the entry's schema.
     let json = from_jcs::<Value>(&files.read(ENTRY)?).ok().filter(Value::is_object);
     let entry: Entry = json
         .and_then(|json| serde_json::from_value(json).ok())
         .ok_or_else(|| Check::Malformed.in_file(ENTRY))?;
+
     if entry.number == number
         && entry.kind == kind
         && files.key.name().ends_with(&format!("/{}", entry.community))
@@ -112,7 +119,7 @@ fn read_entry<R: Read + Seek>(
     }
 }
 
-fn is_dated(entry: &Entry, posted_at: i64) -> bool {
+fn has_matching_date(entry: &Entry, posted_at: i64) -> bool {
     UTC_OFFSETS
         .into_iter()
         .filter_map(|offset| to_local_date(posted_at, offset))

@@ -1,4 +1,4 @@
-//! Checks the electorate by itself, and against the copies of the roll that the lines have.
+//! Checks that the electorate is consistent and matches the voter details stored in each response.
 
 use std::collections::{HashMap, HashSet};
 
@@ -32,7 +32,8 @@ pub(super) fn is_possible(electorate: &Voters, opening: &Opening) -> bool {
     })
 }
 
-/// A line may differ from its voter only if the roll changed while the list ran.
+/// A response's voter details may differ from the electorate only if the roll changed during the
+/// consultation.
 pub(super) fn agrees_with_lines(electorate: &Voters, list: &CheckedList) -> bool {
     if list.opening.purpose != Purpose::Petition {
         let is_roll_unchanged =
@@ -61,6 +62,6 @@ fn has_every_signer(electorate: &Voters, list: &CheckedList) -> bool {
         })
     };
 
-    // Releases that signed nothing used the newest roll even after the deadline.
+    // Releases from before signed evidence used the latest roll, even after the deadline.
     list.lines.iter().filter(|line| line.number > list.end.joined).all(has_signer)
 }

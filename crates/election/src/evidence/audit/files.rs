@@ -1,4 +1,4 @@
-//! Checks which files there are, and reads them.
+//! Checks that the right files are present, and reads them.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read, Seek, Write};
@@ -25,12 +25,14 @@ pub(super) struct Files<'c, R> {
 impl<'c, R: Read + Seek> Files<'c, R> {
     pub(super) fn open(container: &'c Container<R>) -> Result<Self, EvidenceFault> {
         check_structure(container.faults())?;
+
         let mut digests = BTreeMap::new();
         for name in container.names() {
             let mut hashing = Hashing(Hasher::default());
             unpack(container, name, &mut hashing)?;
             digests.insert(name.to_owned(), hashing.0.finish());
         }
+
         let mut bytes = Vec::new();
         unpack(container, file::MANIFEST, &mut bytes)?;
         let manifest =
@@ -39,6 +41,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         let (manifest, key) = manifest
             .zip(key.filter(|key| key.kind() == KeyKind::Note))
             .ok_or_else(|| Check::Malformed.in_file(file::MANIFEST))?;
+
         let files = Self { container, digests, manifest, key };
         files.check_names()?;
         Ok(files)
@@ -87,11 +90,12 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     pub(super) fn check_digests(&self) -> Result<(), EvidenceFault> {
         let expected = self.digest(file::MANIFEST).map(file::write_manifest_text);
         let note = self.read_note(file::MANIFEST_NOTE)?;
-        let is_of_form = split_lines(note.text()).is_some_and(|[format, digest]| {
+        let is_well_formed = split_lines(note.text()).is_some_and(|[format, digest]| {
             format == file::FORMAT && digest.parse::<Digest>().is_ok()
         });
-        Check::Malformed.require(is_of_form, file::MANIFEST_NOTE)?;
+        Check::Malformed.require(is_well_formed, file::MANIFEST_NOTE)?;
         Check::FileChanged.require(expected.as_deref() == Some(note.text()), file::MANIFEST)?;
+
         for (name, digest) in &self.manifest.files {
             Check::FileChanged.require(self.digest(name) == Some(*digest), name)?;
         }
@@ -136,11 +140,12 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         items.collect::<Option<Vec<T>>>().ok_or_else(|| Check::Malformed.in_file(name))
     }
 
-    /// Reads a note that the file's key signed, and nobody else.
+    /// Reads a note and checks that its only signature is from the community's key.
     pub(super) fn read_note(&self, name: &str) -> Result<Note, EvidenceFault> {
         let bytes = self.read(name)?;
         let note = Note::parse(&bytes).ok().ok_or_else(|| Check::Malformed.in_file(name))?;
-        // The empty line, and one signature.
+
+        // Expect a blank line followed by exactly one signature line.
         let line_count =
             bytes.iter().skip(note.text().len()).filter(|byte| **byte == b'\n').count();
         Check::Signature.require(line_count == 2 && note.verify_by(&self.key).is_ok(), name)?;
@@ -159,6 +164,7 @@ fn check_structure(faults: &[ContainerFault]) -> Result<(), EvidenceFault> {
     if let Some((name, _)) = entries.clone().find(|(_, fault)| *fault == EntryFault::Twice) {
         return Err(Check::FileDoubled.in_file(name));
     }
+
     let file = entries.map(|(name, _)| name.clone()).next();
     if faults.is_empty() {
         Ok(())

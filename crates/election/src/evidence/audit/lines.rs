@@ -1,4 +1,4 @@
-//! Checks that the service could have accepted each line.
+//! Checks that the service could have accepted each response.
 
 use std::collections::HashSet;
 
@@ -68,7 +68,7 @@ fn has_possible_source(line: &LineLeaf, list: &CheckedList) -> bool {
     let is_by_phone = line.way == Way::Phone;
     let has_possible_sender = match &line.sender {
         Some(sender) => is_by_phone && line.holders.contains(&sender.holder),
-        // Releases that signed nothing did not store the sender.
+        // Releases from before signed evidence did not store the sender.
         None => !is_by_phone || line.number <= list.end.joined,
     };
     has_possible_sender && line.entered_by.is_none() == is_by_phone && line.petition.is_none()

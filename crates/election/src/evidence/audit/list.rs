@@ -99,7 +99,7 @@ fn read_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<CheckedList, Eviden
     })
 }
 
-/// Checks that the lines have the numbers from 1 to `size` − 1, in this order.
+/// Checks that the responses are numbered consecutively from 1 to `size` − 1.
 fn check_numbers(lines: &[(i64, Digest)], size: i64, file: &str) -> Result<(), EvidenceFault> {
     let mut seen = BTreeSet::new();
     if let Some((number, _)) =
@@ -107,11 +107,13 @@ fn check_numbers(lines: &[(i64, Digest)], size: i64, file: &str) -> Result<(), E
     {
         return Err(Check::LineAdded.at_number(file, *number));
     }
+
     let present: BTreeSet<i64> =
         lines.iter().filter(|(_, hash)| *hash != MISSING_LINE).map(|(number, _)| *number).collect();
     if let Some(number) = (1..size).find(|number| !present.contains(number)) {
         return Err(Check::LineDropped.at_number(file, number));
     }
+
     match lines.iter().zip(1..).find(|((number, _), place)| number != place) {
         Some(((number, _), _)) => Err(Check::LineReordered.at_number(file, *number)),
         None => Ok(()),
@@ -145,6 +147,7 @@ fn check_lines<R: Read + Seek>(
     };
     let (found, lines): (Vec<(i64, Digest)>, Vec<LineLeaf>) =
         files.read_lines(LINES, parse)?.into_iter().unzip();
+
     check_numbers(&found, end.size, LINES)?;
     match found.iter().find(|(number, hash)| hashes.get(number) != Some(hash)) {
         Some((number, _)) => Err(Check::LineChanged.at_number(LINES, *number)),
@@ -159,7 +162,7 @@ fn check_voters<R: Read + Seek>(files: &Files<'_, R>, end: &End) -> Result<Voter
     Ok(voters)
 }
 
-/// Counts the lines again, compares the totals and the table, and adds the findings to `list`.
+/// Recounts the responses, checks the totals and the table, and adds the findings to `list`.
 fn check_count(list: &mut CheckedList, voters: &Voters, csv: &[u8]) -> Result<(), EvidenceFault> {
     Check::ImpossibleElectorate.require(electorate::is_possible(voters, &list.opening), VOTERS)?;
 

@@ -31,7 +31,7 @@ use crate::log::note::NoteKey;
 use crate::record::container::Container;
 use crate::stamp::Stamp;
 
-/// What is wrong with a file. The names are those of the specification.
+/// The checks that an evidence file can fail, named as in the specification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Check {
@@ -111,13 +111,13 @@ pub struct CheckedBoard {
     pub digest: Digest,
     /// Whether the entry was posted before `proved_from`.
     pub is_joined: bool,
-    /// `None` if it was taken down.
+    /// The entry, or `None` if it was taken down.
     pub entry: Option<Entry>,
     pub attachments: Vec<String>,
 }
 
 impl CheckedBoard {
-    /// When the service says that it was restored from a backup.
+    /// The times of the declared restores from backup.
     pub fn list_restores(&self) -> Vec<i64> {
         self.leaves
             .iter()
@@ -147,22 +147,22 @@ pub struct Entry {
 
 pub struct CheckedList {
     pub opening: Opening,
-    /// `None` if it was taken down.
+    /// The published wording, or `None` if it was taken down.
     pub wording: Option<Wording>,
     pub end: End,
     /// The digest of the signed tally.
     pub digest: Digest,
     pub hashes: LineHashes,
-    /// Sorted by number. Empty in the public form.
+    /// The responses, sorted by number. Empty in the public version.
     pub lines: Vec<LineLeaf>,
-    /// The status of each line by its number, if the list was counted again.
+    /// The status of each response by number, if there was a recount.
     pub statuses: Option<BTreeMap<i64, Status>>,
-    /// Present if the list was counted again.
+    /// How the responses were collected, if there was a recount.
     pub conduct: Option<Conduct>,
     /// False for a petition whose signers declared their own flats.
     pub has_roll: bool,
-    /// What the posted result discloses, if the file has its text. If people or area changed, the
-    /// text omits the number of roll versions, and `roll_versions` is 1.
+    /// The disclosure from the posted result, if its text is included. If the people or area
+    /// changed, the text omits the number of roll versions, and `roll_versions` is 1.
     pub disclosure: Option<Disclosure>,
 }
 

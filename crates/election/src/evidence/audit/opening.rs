@@ -1,4 +1,5 @@
-//! Checks a list's opening against its wording, and derives from them what other checks need.
+//! Checks a consultation's opening against its wording, and derives the labels and scope for other
+//! checks.
 
 use std::collections::HashSet;
 
@@ -30,7 +31,7 @@ pub(super) fn is_possible_opening(opening: &Opening, wording: Option<&Wording>) 
 
 fn fits_wording(opening: &Opening, wording: &Wording) -> bool {
     let option_counts = wording.questions.iter().map(|question| question.options.len());
-    // The verdict takes the first option for approval, whatever it is called.
+    // The verdict treats the first option as approval, so the labels must be in the standard order.
     let is_motion = |question: &QuestionWording| {
         question.text == wording.title && question.options == FAVOUR_AGAINST_ABSTAIN
     };
@@ -39,7 +40,7 @@ fn fits_wording(opening: &Opening, wording: &Wording) -> bool {
         && (opening.purpose != Purpose::SignedVote || wording.questions.iter().all(is_motion))
 }
 
-/// The words of a list that its table and its posted result quote.
+/// The title and questions quoted in a consultation's table and posted result.
 pub(super) struct Labels {
     pub(super) title: String,
     pub(super) questions: Vec<Question>,
@@ -56,8 +57,8 @@ impl Labels {
         Self { title: wording.title.clone(), questions: questions.collect() }
     }
 
-    /// What is quoted if the list ended while its title was taken down. The number of options must
-    /// have been checked, since the opening alone can claim any.
+    /// The labels used if the consultation ended while its title was taken down. Validate the
+    /// option counts first, because a forged opening could make them arbitrarily large.
     pub(super) fn placeholders(opening: &Opening) -> Self {
         let questions = opening.questions.iter().zip(1_usize..).map(|(shape, number)| {
             let allows_several = shape.allows_several;
@@ -73,7 +74,7 @@ impl Labels {
     }
 }
 
-/// The opening's extent, indexed so that a long one does not slow down the check of each flat.
+/// The consultation's scope, indexed so that each flat can be checked in constant time.
 pub(super) struct Scope<'o>(HashSet<(&'o str, Option<&'o str>)>);
 
 impl<'o> Scope<'o> {

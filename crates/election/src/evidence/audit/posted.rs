@@ -1,4 +1,4 @@
-//! Checks the result on the board by writing it again from the signed tally.
+//! Checks the posted result by regenerating it from the signed tally.
 
 use super::opening::Labels;
 use super::posted_figures::PostedText;
@@ -12,7 +12,7 @@ use crate::evidence::result::{Topic, write_cancellation, write_result};
 
 /// The board removes hints that begin like this from every text, even from a quoted question.
 const MODEL_HINT_START: &str = "【本文按范本起草";
-/// Who can take a text down.
+/// The roles that can take a text down.
 const ROLES: [&str; 7] = [
     "小区工作人员（负责人）",
     "小区工作人员（成员）",
@@ -37,8 +37,8 @@ pub(super) fn check_result(
     )?;
 
     let Some(entry) = &board.entry else { return Ok(None) };
-    let names_end = entry.names.iter().copied().eq(end.table.into_iter().chain([list.digest]));
-    Check::OtherEnd.require(names_end && entry.link == format!("lists/{}", end.list), END)?;
+    let cites_tally = entry.names.iter().copied().eq(end.table.into_iter().chain([list.digest]));
+    Check::OtherEnd.require(cites_tally && entry.link == format!("lists/{}", end.list), END)?;
 
     let text = PostedText(&entry.text);
     let disclosure = text.read_disclosure(&list.opening, end);
@@ -46,9 +46,9 @@ pub(super) fn check_result(
         Some(totals) => fits_totals(&disclosure, totals, list),
         None => fits_head_count(&disclosure, &text.read_head_count(), list),
     };
-    let is_written = |labels: &Labels| is_written_from(entry, list, labels, &disclosure);
+    let matches_text = |labels: &Labels| matches_generated_text(entry, list, labels, &disclosure);
     Check::EntryContradicts
-        .require(fits_figures && list_labels(entry, list).iter().any(is_written), ENTRY)?;
+        .require(fits_figures && list_labels(entry, list).iter().any(matches_text), ENTRY)?;
     Ok(Some(disclosure))
 }
 
@@ -59,7 +59,8 @@ fn count_responses(counts: &LineCounts) -> u64 {
     u64::try_from(sum).unwrap_or(u64::MAX)
 }
 
-/// Whether each line belongs to exactly one voter. Joined lines may be from a later roll.
+/// Whether each response belongs to exactly one voter. Responses stored before signing was
+/// introduced may use a later roll.
 const fn has_one_roll(disclosure: &Disclosure, list: &CheckedList) -> bool {
     disclosure.electorate.roll_versions == 0 && list.end.joined == 0
 }
@@ -96,7 +97,7 @@ fn fits_head_count(disclosure: &Disclosure, count: &HeadCount, list: &CheckedLis
         && disclosure.verdict_as_published.or(disclosure.verdict_by_own_lines).is_none()
 }
 
-/// The sets of words that the entry may quote.
+/// Lists the alternative sets of labels that the entry may quote.
 fn list_labels(entry: &Entry, list: &CheckedList) -> Vec<Labels> {
     let wording = list.wording.as_ref().filter(|wording| {
         let mut texts = wording
@@ -114,7 +115,7 @@ fn list_labels(entry: &Entry, list: &CheckedList) -> Vec<Labels> {
     }
 }
 
-/// Takes the quoted words from the entry itself, so that everything around them is still checked.
+/// Extracts the labels from the entry itself, so that the surrounding text can still be checked.
 fn read_labels(entry: &Entry, list: &CheckedList) -> Option<Labels> {
     let mut labels = Labels::placeholders(&list.opening);
     entry.title.split_once('：')?.1.clone_into(&mut labels.title);
@@ -137,7 +138,7 @@ fn read_labels(entry: &Entry, list: &CheckedList) -> Option<Labels> {
     Some(labels)
 }
 
-fn is_written_from(
+fn matches_generated_text(
     entry: &Entry,
     list: &CheckedList,
     labels: &Labels,

@@ -1,5 +1,5 @@
-//! Reads the figures that only a posted result states. Reading is lenient, because the caller
-//! writes the text again from these figures and requires the signed bytes.
+//! Extracts the figures that appear only in the posted result. Parsing can be lenient, because the
+//! caller regenerates the text from them and compares it with the signed original.
 
 use crate::evidence::disclosure::{
     Disclosure, EarlierChanges, ElectorateChanges, Ending, HeadCount, MIN_ANSWERS_SHOWN,

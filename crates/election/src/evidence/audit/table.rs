@@ -1,4 +1,4 @@
-//! Checks `table.csv` by writing each row again from the recount.
+//! Checks `table.csv` by regenerating each row from the recount.
 
 use std::collections::HashMap;
 
@@ -46,7 +46,8 @@ pub(super) fn agrees_with_count(
     }
 }
 
-/// Returns what follows the title and the headings. Without `labels`, they may quote any words.
+/// Checks and strips the title and headings. Without `labels`, any title and question labels are
+/// accepted.
 fn strip_head<'t>(text: &'t str, list: &CheckedList, labels: Option<&Labels>) -> Option<&'t str> {
     let title = match labels {
         Some(labels) => {
@@ -63,7 +64,7 @@ fn strip_head<'t>(text: &'t str, list: &CheckedList, labels: Option<&Labels>) ->
     rest.strip_prefix(write_headings(&headings).as_str())
 }
 
-/// Returns what follows the voters' rows.
+/// Checks and strips the voters' rows.
 fn strip_rows<'t>(
     mut text: &'t str,
     list: &CheckedList,
@@ -71,7 +72,7 @@ fn strip_rows<'t>(
     labels: Option<&Labels>,
     offset: Offset,
 ) -> Option<&'t str> {
-    // The options of a signed vote are known even without its wording.
+    // A recorded vote has fixed options, so they are known even without its wording.
     let fixed =
         (list.opening.purpose == Purpose::SignedVote).then(|| Labels::placeholders(&list.opening));
     let mut seen = SeenChoices::default();
@@ -93,7 +94,7 @@ fn strip_rows<'t>(
         };
 
         let mut expected = write_row(&row, &choices, date);
-        // A line does not say whether its sender's browser was remembered.
+        // A response does not record whether it came from a remembered browser, so try both.
         if !text.starts_with(expected.as_str()) && line.sender.is_some() {
             row.marks.push(LineMark::Remembered);
             expected = write_row(&row, &choices, date);
@@ -103,12 +104,12 @@ fn strip_rows<'t>(
     Some(text)
 }
 
-/// The words that a table has used so far, by question and answer.
+/// The labels seen so far in a table, keyed by question and answer.
 #[derive(Default)]
 struct SeenChoices(HashMap<(usize, Vec<usize>), String>);
 
 impl SeenChoices {
-    /// Reads the answers of the next row. Equal answers must have equal words in every row.
+    /// Reads the next row's answers. The same answer must have the same label in every row.
     fn read_choices(&mut self, text: &str, answers: &[Vec<usize>]) -> Option<Vec<String>> {
         let cells = read_cells(text, FIRST_ANSWER_COLUMN, answers.len())?;
         for (question, (chosen, cell)) in answers.iter().zip(&cells).enumerate() {

@@ -1,4 +1,4 @@
-//! Checks that the times in a file, and the restores that it declares, fit together.
+//! Checks that a file's timestamps and declared restores are consistent.
 
 use std::collections::HashSet;
 
@@ -53,7 +53,7 @@ pub(super) fn is_line_in_time(line: &LineLeaf, opening: &Opening, end: &End) -> 
     let is_recorded_in_time = if line.entered_by.is_none() {
         line.recorded_at == line.signed_at
     } else {
-        // Releases that signed nothing had no limit on late entry.
+        // Releases from before signed evidence had no time limit for late entry.
         let predates_limit = end.proved_from > opening.opens_at;
         line.signed_at <= line.recorded_at
             && (predates_limit

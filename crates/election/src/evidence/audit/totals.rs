@@ -1,4 +1,5 @@
-//! Checks the signed totals without the lines, which is all that the public form allows.
+//! Checks that the signed totals are consistent. This works without the responses, so it also
+//! applies to the public version.
 
 use super::{Check, EvidenceFault};
 use crate::evidence::count::{QuestionTotals, Totals, decide};
@@ -9,7 +10,7 @@ use crate::weight::Weight;
 pub(super) fn check_totals(opening: &Opening, end: &End) -> Result<(), EvidenceFault> {
     let Some(totals) = &end.totals else { return Ok(()) };
 
-    // After a change of the roll, one line can count for several voters.
+    // After a roll change, one response can count for several voters.
     let fewest_lines = totals.lapsed.saturating_add(totals.answered.people.min(1));
     Check::OtherTotals
         .require(fewest_lines < end.size.unsigned_abs() && is_consistent(opening, totals), END)?;

@@ -1,5 +1,5 @@
-//! Both archives from a log: what they hold, that they are the same every time, and what keeps them
-//! from being made.
+//! Tests that archives are derived deterministically from a valid log, and never from an invalid
+//! one.
 
 use std::collections::HashMap;
 
@@ -45,7 +45,7 @@ fn fault(world: &World, history: &History, ballots: &[Vec<u8>]) -> DeriveFault {
 }
 
 #[test]
-fn the_archives_hold_the_counting_ballots_in_the_order_of_the_log() {
+fn archives_contain_the_counted_ballots_in_log_order() {
     let world = World::new();
     let (_, history, ballots) = world.log();
     let first = run(&world, &history, &ballots).unwrap().into_inner();
@@ -84,12 +84,14 @@ fn derived_archives_can_be_decrypted_to_a_result() {
             tallies.each_ref().map(|t| make_share(&phi, &world.shares[owner - 1], t, &mut rng));
         pair.share(owner, &people, &area).unwrap();
     }
+
     let numbers = |rows: [&[u64]; 2]| {
         rows.map(|row| row.iter().map(|n| Count(*n)).collect::<Vec<_>>()).to_vec()
     };
     let [people, area] = pair.result().unwrap();
     assert_eq!(people.result, numbers([&[0, 3, 2, 0], &[2, 1, 0]]));
     assert_eq!(area.result, numbers([&[0, 51_000, 42_050, 0], &[21_000, 30_000, 0]]));
+
     for (bytes, event) in pair.into_inner().iter().zip(events) {
         let mut contents = Reader::new(&bytes[..]).filter_map(|entry| entry.content);
         let tallied =
@@ -118,8 +120,10 @@ fn refuses_to_derive_archives_from_an_invalid_log() {
         fault(&world, &History { closed: None, cancelled: None, ..history.clone() }, &ballots),
         DeriveFault::NotClosed
     ));
+
     let late = History { closed: Some(u64::MAX), ..history.clone() };
     assert!(matches!(fault(&world, &late, &ballots), DeriveFault::NotClosed));
+
     let faulty = log(&world, [world.open()]);
     assert!(matches!(
         fault(&world, &faulty, &[]),
@@ -131,13 +135,14 @@ fn refuses_to_derive_archives_from_an_invalid_log() {
         let history = History { opening: other, ..history.clone() };
         assert!(matches!(fault(&world, &history, &ballots), DeriveFault::OtherOpening));
     }
+
     let mut other_lists = World::new();
     other_lists.people = other_lists.area.split(|byte| *byte == b',').next().unwrap().to_vec();
     assert!(matches!(fault(&other_lists, &history, &ballots), DeriveFault::Pair(PairFault::Setup)));
     assert!(run(&world, &log(&world, []), &[]).is_ok(), "nobody voted");
 }
 
-/// What will not be opened is not added up.
+/// No tally is computed, because it would never be decrypted.
 #[test]
 fn archives_have_no_tally_when_cancelled_during_voting() {
     let world = World::new();
@@ -152,6 +157,7 @@ fn archives_have_no_tally_when_cancelled_during_voting() {
         let time = END - 10_000 + index * 1_000;
         replay.append(Leaf { index, nonce: Nonce([0; 16]), time, entry }).unwrap();
     }
+
     let pair = run(&world, &replay.finish(), &ballots).unwrap();
     for bytes in pair.into_inner() {
         let report = audit(&bytes[..], &mut |_| {});
@@ -162,7 +168,7 @@ fn archives_have_no_tally_when_cancelled_during_voting() {
 }
 
 #[test]
-fn every_ballot_is_checked_again() {
+fn derivation_rejects_missing_mismatched_or_forged_ballots() {
     let world = World::new();
     let good = world.ballot(0, 1);
     let other = world.ballot(1, 2);
@@ -170,6 +176,7 @@ fn every_ballot_is_checked_again() {
         credential: world.credential(voter),
         sha256: Digest::of(ballot),
     };
+
     let history = log(&world, [cast(0, &good), cast(1, &other)]);
     assert!(run(&world, &history, &[good.clone(), other.clone()]).is_ok());
     assert!(matches!(
@@ -177,7 +184,7 @@ fn every_ballot_is_checked_again() {
         DeriveFault::Missing { index: 2 }
     ));
 
-    // The store gives another ballot than was asked for.
+    // The store returns the wrong ballot.
     let wrong = derive(
         &world.files(),
         world.opening.digest().unwrap(),
@@ -187,13 +194,15 @@ fn every_ballot_is_checked_again() {
         vec![],
     );
     assert!(matches!(wrong, Err(DeriveFault::OtherBallot { index: 2 })));
-    // Logged for somebody else.
+
+    // The ballot is logged under another voter's credential.
     let stolen = log(&world, [cast(1, &good)]);
     assert!(matches!(
         fault(&world, &stolen, std::slice::from_ref(&good)),
         DeriveFault::OtherBallot { index: 1 }
     ));
-    // Logged, but not valid: signed by nobody.
+
+    // The ballot is logged, but was altered after it was signed.
     let forged = String::from_utf8(good)
         .unwrap()
         .replacen("\"response\":\"1", "\"response\":\"2", 1)
@@ -215,8 +224,9 @@ fn rejects_votes_from_unlisted_credentials() {
         fault(&world, &log(&world, [paper]), &[]),
         DeriveFault::NotListed { index: 1 }
     ));
+
     let ballot = Entry::Ballot { credential: stranger, sha256: Digest([0; 32]) };
-    // Also if it was voided later: nobody else may have been admitted at all.
+    // Voiding the ballot does not help, because it should never have been accepted.
     let void = Entry::Void { voided: 1, reason: "r".into(), authority: "a".into() };
     assert!(matches!(
         fault(&world, &log(&world, [ballot, void]), &[]),

@@ -1,4 +1,4 @@
-//! The one text of every leaf.
+//! Tests the canonical encoding of leaves.
 
 use yepiao_crypto::group::Point;
 use yepiao_crypto::hash::Digest;

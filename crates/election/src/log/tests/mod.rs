@@ -1,4 +1,4 @@
-//! Tests of the log's modules: against naive models and against programs that we did not write.
+//! Tests the log against simple reference models and independent implementations.
 
 mod derive;
 mod leaf;

@@ -1,4 +1,4 @@
-//! Signed notes against the specification's examples, another implementation, and forgers.
+//! Tests signed notes against published examples, another implementation and forged input.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -21,7 +21,7 @@ fn checkpoint() -> Checkpoint {
     Checkpoint { origin: ORIGIN.into(), size: 3, root: Digest([9; 32]) }
 }
 
-/// The example of Go's sumdb/note, the origin of the format: key, text and signature.
+/// The example comes from Go's sumdb/note package, where the format originated.
 #[test]
 fn parses_a_note_from_the_reference_implementation() {
     let key: NoteKey =
@@ -30,11 +30,13 @@ fn parses_a_note_from_the_reference_implementation() {
         key.to_string(),
         "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW"
     );
+
     let text = "If you think cryptography is the answer to your problem,\nthen you don't know what your problem is.\n";
     let line = "— PeterNeumann x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=\n";
     let note = Note::parse(format!("{text}\n{line}").as_bytes()).unwrap();
     assert_eq!(note.verify_by(&key).unwrap().time, None);
     assert_eq!((note.text(), note.to_string()), (text, format!("{text}\n{line}")));
+
     let altered =
         Note::parse(format!("{}\n{line}", text.replace("answer", "Answer")).as_bytes()).unwrap();
     assert_eq!(altered.verify_by(&key), Err(NoteFault::False { name: "PeterNeumann".into() }));
@@ -46,6 +48,7 @@ fn keys_parse_only_in_canonical_form() {
     assert_eq!(good.parse::<NoteKey>().unwrap().to_string(), good);
     let cosigner = signer("jiedao.example.cn/w1", KeyKind::Cosignature, 1).key().to_string();
     assert_eq!(cosigner.parse::<NoteKey>().unwrap().kind(), KeyKind::Cosignature);
+
     let (head, key) = good.rsplit_once('+').unwrap();
     let (name, id) = head.rsplit_once('+').unwrap();
     for (wrong, fault) in [
@@ -74,6 +77,7 @@ fn rejects_malformed_notes() {
     note.sign(&signer("x", KeyKind::Note, 1), 0);
     let good = note.to_string();
     assert_eq!(Note::parse(good.as_bytes()), Ok(note.clone()));
+
     let line = good.lines().last().unwrap();
     for (wrong, fault) in [
         (String::new(), NoteFault::Form),
@@ -96,6 +100,7 @@ fn rejects_malformed_notes() {
     ] {
         assert_eq!(Note::parse(wrong.as_bytes()), Err(fault), "{wrong:.80}");
     }
+
     assert_eq!(Note::parse(b"a\xff\n\n"), Err(NoteFault::NotText));
     assert_eq!(Note::new("a".into()), Err(NoteFault::Form));
     assert_eq!(Note::new("a\u{b}\n".into()), Err(NoteFault::NotText));
@@ -113,13 +118,14 @@ fn ignores_unknown_signers_but_rejects_invalid_signatures() {
     note.sign(&a, 1_795_375_819);
     note.sign(&b, 1_795_375_820);
     note.sign(&a, 1_795_375_821);
+
     let cosigners = [b.key().clone(), a.key().clone()];
     let (opened, by) = Checkpoint::open(&note, log.key(), &cosigners).unwrap();
     assert_eq!(opened, checkpoint());
     let by: Vec<_> = by.iter().map(|signed| (signed.key.name(), signed.time)).collect();
     assert_eq!(by, [("a.example.cn", Some(1_795_375_819)), ("b.example.cn", Some(1_795_375_820))]);
 
-    // Nobody the verifier knows; the same name with another key; the same key as another kind.
+    // Try an unknown name, a known name with a different key, and a known key of the wrong kind.
     let unsigned = |key: &NoteSigner| Err(NoteFault::Unsigned { name: key.key().name().into() });
     for stranger in [
         signer("c", KeyKind::Note, 1),
@@ -128,14 +134,15 @@ fn ignores_unknown_signers_but_rejects_invalid_signatures() {
     ] {
         assert_eq!(note.verify_by(stranger.key()), unsigned(&stranger));
     }
-    // Another text under the same lines.
+
+    // Change the text but keep the signatures.
     let altered = Note::parse(note.to_string().replace("\n3\n", "\n4\n").as_bytes()).unwrap();
     assert_eq!(altered.verify(&cosigners), Err(NoteFault::False { name: "a.example.cn".into() }));
     assert_eq!(altered.verify_by(log.key()), Err(NoteFault::False { name: ORIGIN.into() }));
 }
 
 #[test]
-fn a_cosignature_binds_its_time() {
+fn cosignature_is_invalid_if_its_timestamp_changes() {
     let cosigner = signer("a.example.cn", KeyKind::Cosignature, 3);
     let mut note = Note::new(checkpoint().to_string()).unwrap();
     note.sign(&cosigner, 1_795_375_819);
@@ -144,6 +151,7 @@ fn a_cosignature_binds_its_time() {
     let bytes = STANDARD.decode(signature).unwrap();
     assert_eq!(bytes.len(), 4 + 8 + 64);
     assert_eq!(bytes[4..12], 1_795_375_819_u64.to_be_bytes());
+
     for byte in 4..bytes.len() {
         let mut altered = bytes.clone();
         altered[byte] ^= 1;
@@ -151,7 +159,8 @@ fn a_cosignature_binds_its_time() {
             Note::parse(format!("{head} {}\n", STANDARD.encode(altered)).as_bytes()).unwrap();
         assert!(altered.verify_by(cosigner.key()).is_err(), "{byte}");
     }
-    // 2^63 and beyond are no times.
+
+    // Timestamps of 2^63 or more are invalid.
     let mut note = Note::new(checkpoint().to_string()).unwrap();
     note.sign(&cosigner, 1 << 63);
     assert!(note.verify_by(cosigner.key()).is_err());
@@ -168,6 +177,7 @@ fn checkpoints_parse_only_in_canonical_form() {
         Checkpoint::open(&note, log.key(), &[]).map(|(checkpoint, _)| checkpoint)
     };
     assert_eq!(open(good.clone()), Ok(checkpoint()));
+
     for wrong in [
         good.replace("\n3\n", "\n03\n"),
         good.replace("\n3\n", "\n+3\n"),
@@ -182,6 +192,7 @@ fn checkpoints_parse_only_in_canonical_form() {
     ] {
         assert_eq!(open(wrong.clone()), Err(CheckpointFault::Form), "{wrong}");
     }
+
     assert_eq!(
         open(good.replace("vote", "Vote")),
         Err(CheckpointFault::Origin(ORIGIN.replace("vote", "Vote")))
@@ -205,6 +216,7 @@ fn checkpoint_detects_a_truncated_or_altered_log() {
         at(5).agrees_with(&hashes[..4]),
         Err(CheckpointFault::Shortened { size: 5, length: 4 })
     );
+
     let mut other = hashes.clone();
     other[2] = leaf_hash(b"another");
     assert_eq!(at(2).agrees_with(&other), Ok(()));

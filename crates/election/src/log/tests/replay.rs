@@ -1,4 +1,4 @@
-//! What a log means: every rule by a story, and all of them against a naive model.
+//! Tests each log rule with an example, then all of them against a simple reference model.
 
 use std::collections::BTreeMap;
 
@@ -49,8 +49,8 @@ fn leaf(index: u64, time: u64, entry: Entry) -> Leaf {
     Leaf { index, nonce: Nonce([0; 16]), time, entry }
 }
 
-/// Reads a log whose leaves stand at their places; `Close`, `Sheet` and what comes after come at
-/// the end, all else early.
+/// Replays entries with consecutive indices. Entries from `Close` onwards are dated after the
+/// deadline, and earlier ones at time 0.
 fn read(rules: Rules, entries: impl IntoIterator<Item = Entry>) -> History {
     let mut replay = Replay::new(rules);
     let mut time = 0;
@@ -103,9 +103,10 @@ fn replay_determines_which_ballots_count() {
         sheet(),
         Entry::State { state: State::Final, reason: None },
     ];
+
     let history = read(rules, entries);
     assert_eq!(history.faults, []);
-    // The void of the last ballot gives the one before its force back.
+    // Voiding a voter's latest ballot makes their previous ballot count again.
     assert_eq!(counting(&history), [2, 4, 9]);
     assert_eq!(history.ballots.len(), 7);
     let papers = [(8, 3), (12, 5)].map(|(index, voter)| LoggedPaper {
@@ -166,9 +167,11 @@ fn rejects_entries_out_of_order() {
     ] {
         assert_eq!(problems(RULES, entries.clone()), faults, "{entries:?}");
     }
+
     let history = read(RULES, [open(), ballot(0, 1), Entry::Close, ballot(0, 2), void(1), sheet()]);
     assert_eq!(counting(&history), [1], "what came after the close changes nothing");
     assert!(history.sheet.is_some());
+
     let unfinished = read(RULES, [open(), ballot(0, 1)]);
     assert_eq!((unfinished.closed, unfinished.sheet, unfinished.timestamp()), (None, None, None));
     assert_eq!(counting(&unfinished), [1]);
@@ -182,7 +185,7 @@ fn void_entry_must_refer_to_a_ballot_that_is_not_yet_void() {
     let faults =
         [nothing(2, 0), (4, LogProblem::VoidAgain(1)), nothing(5, 3), nothing(6, 9), nothing(8, 7)];
     assert_eq!(problems(RULES, entries), faults);
-    // Not the future either.
+    // A ballot cannot be voided in advance.
     assert_eq!(
         problems(RULES, [open(), void(2), ballot(0, 1)]),
         [(1, LogProblem::NothingToVoid(2))]
@@ -202,6 +205,7 @@ fn voiding_and_cancelling_require_a_reason() {
     };
     let long = "长".repeat(1000);
     let longer = "长".repeat(1001);
+
     for (entry, field) in [
         (void("冒用\n本人没有投过", "筹备组组长"), None),
         (void(&long, "组长"), None),
@@ -243,6 +247,7 @@ fn replay_reports_the_status_of_each_ballot() {
         ballot(3, 6),
         void(8),
     ];
+
     let history = read(rules, entries);
     assert_eq!(history.faults, []);
     let fates: Vec<(u64, Fate)> =
@@ -279,7 +284,7 @@ fn rejects_voting_entries_after_cancellation() {
     let found: Vec<&LogProblem> = history.faults.iter().map(|fault| &fault.problem).collect();
     assert_eq!(found[..6], [&LogProblem::AfterCancel; 6]);
     assert_eq!(found[6..], [&LogProblem::State(State::Cancelled)]);
-    // What follows is as it was then.
+    // The rejected entries have no effect.
     assert_eq!(counting(&history), [1]);
     assert_eq!(history.closed, None);
     assert_eq!(
@@ -301,6 +306,7 @@ fn revoting_is_limited_by_the_rule_set() {
         assert_eq!(problems(rules, entries()), faults);
         assert_eq!(counting(&read(rules, entries())), counts);
     }
+
     let no = Rules { revote: RevoteRule::No, ..RULES };
     let history = read(no, [open(), ballot(0, 1), void(1), ballot(0, 2)]);
     assert_eq!(
@@ -308,7 +314,7 @@ fn revoting_is_limited_by_the_rule_set() {
         (0, vec![3]),
         "a void ballot is not reckoned"
     );
-    // The same bytes never again, not even after a void.
+    // An identical ballot is rejected even if the original was voided.
     assert_eq!(
         problems(RULES, [open(), ballot(0, 1), void(1), ballot(0, 1)]),
         [(3, LogProblem::SameBallot(1))]
@@ -320,25 +326,27 @@ fn conflict_rule_decides_between_paper_and_electronic_ballots() {
     let after = || [open(), ballot(0, 1), paper(0), ballot(0, 2)];
     assert_eq!(problems(RULES, after()), [(2, LogProblem::PaperAfterBallot(1))]);
     assert_eq!(counting(&read(RULES, after())), [3]);
+
     let prevails = Rules { conflict: ConflictRule::Paper, ..RULES };
     assert_eq!(problems(prevails, after()), [(3, LogProblem::BallotAfterPaper(2))]);
     assert!(counting(&read(prevails, after())).is_empty());
+
     for rules in [RULES, prevails] {
         assert_eq!(
             problems(rules, [open(), paper(0), ballot(0, 1)]),
             [(2, LogProblem::BallotAfterPaper(1))]
         );
         assert_eq!(problems(rules, [open(), paper(0), paper(0)]), [(2, LogProblem::PaperAgain(1))]);
-        // A ballot that is void does not keep paper away.
+        // A voided ballot does not block a paper ballot.
         assert_eq!(problems(rules, [open(), ballot(0, 1), void(1), paper(0)]), []);
     }
-    // Voiding what paper has removed already changes nothing and is no fault.
+    // Voiding a ballot that was superseded by paper is allowed and has no effect.
     assert_eq!(problems(prevails, [open(), ballot(0, 1), paper(0), void(1)]), []);
 }
 
 #[test]
 fn enforces_the_voting_schedule() {
-    let with = |extend_until, entries: &[(u64, Entry)]| {
+    let find_problems = |extend_until, entries: &[(u64, Entry)]| {
         let mut replay =
             Replay::new(Rules { schedule: Schedule { at: END, extend_until }, ..RULES });
         for (index, (time, entry)) in (0..).zip(entries) {
@@ -349,15 +357,23 @@ fn enforces_the_voting_schedule() {
         assert_eq!(history.extended, extended, "the new end is told");
         history.faults.into_iter().map(|fault| (fault.index, fault.problem)).collect::<Vec<_>>()
     };
+
     let last = END - 1;
     let extend = |until| Entry::Extend { until };
     assert_eq!(
-        with(None, &[(0, open()), (last, ballot(0, 1)), (END, paper(1)), (END, Entry::Close)]),
+        find_problems(
+            None,
+            &[(0, open()), (last, ballot(0, 1)), (END, paper(1)), (END, Entry::Close)]
+        ),
         []
     );
     let early = [(0, open()), (END, ballot(0, 1)), (last, Entry::Close)];
-    assert_eq!(with(None, &early), [(1, LogProblem::Late), (2, LogProblem::ClosedEarly)]);
-    assert_eq!(with(None, &[(0, open()), (0, extend(END + 1))]), [(1, LogProblem::Extend)]);
+    assert_eq!(find_problems(None, &early), [(1, LogProblem::Late), (2, LogProblem::ClosedEarly)]);
+    assert_eq!(
+        find_problems(None, &[(0, open()), (0, extend(END + 1))]),
+        [(1, LogProblem::Extend)]
+    );
+
     let latest = Some(END + 10);
     let good = [
         (0, open()),
@@ -366,24 +382,28 @@ fn enforces_the_voting_schedule() {
         (END + 9, ballot(0, 2)),
         (END + 8, Entry::Close),
     ];
-    assert_eq!(with(latest, &good), [(3, LogProblem::Late), (4, LogProblem::ClosedEarly)]);
+    assert_eq!(find_problems(latest, &good), [(3, LogProblem::Late), (4, LogProblem::ClosedEarly)]);
     for (time, until) in [(END, END + 1), (0, END), (0, END + 11), (0, 0)] {
-        assert_eq!(with(latest, &[(0, open()), (time, extend(until))]), [(1, LogProblem::Extend)]);
+        assert_eq!(
+            find_problems(latest, &[(0, open()), (time, extend(until))]),
+            [(1, LogProblem::Extend)]
+        );
     }
     assert_eq!(
-        with(latest, &[(0, open()), (0, extend(END + 1)), (0, extend(END + 2))]),
+        find_problems(latest, &[(0, open()), (0, extend(END + 1)), (0, extend(END + 2))]),
         [(2, LogProblem::Extend)]
     );
 }
 
 #[test]
-fn a_leaf_that_cannot_be_read_keeps_its_place() {
+fn malformed_leaf_keeps_its_position_in_the_tree() {
     let mut replay = Replay::new(RULES);
     let write = |index, entry| leaf(index, 0, entry).to_bytes().unwrap();
     replay.read(&write(0, open()));
     replay.read(b"{}");
     replay.read(&write(2, ballot(0, 1)));
     replay.read(&write(2, ballot(1, 2)));
+
     let history = replay.finish();
     assert_eq!(history.leaf_hashes.len(), 4);
     assert_eq!(history.leaf_hashes[1], tree::leaf_hash(b"{}"));
@@ -408,48 +428,52 @@ fn timestamp_is_none_beyond_the_archive_format_range() {
     assert_eq!(history((1 << 33) * 1000).timestamp(), None);
 }
 
-/// What happens to one voter, said without any bookkeeping: look at all that came before, each
-/// time.
+/// A reference model that rescans the whole log for each entry. Returns the indices of the counted
+/// ballots and of the invalid entries.
 fn model(rules: Rules, entries: &[Entry]) -> (Vec<u64>, Vec<u64>) {
-    let mut good: Vec<(u64, &Entry)> = Vec::new();
+    let mut accepted: Vec<(u64, &Entry)> = Vec::new();
     let mut faulty = Vec::new();
     for (index, entry) in (0..).zip(entries) {
         let is_void = |at: u64| {
-            good.iter().any(|(_, e)| matches!(e, Entry::Void { voided, .. } if *voided == at))
+            accepted.iter().any(|(_, e)| matches!(e, Entry::Void { voided, .. } if *voided == at))
         };
         let live = |who: &Encoding| {
             let own =
                 |e: &Entry| matches!(e, Entry::Ballot { credential, .. } if credential == who);
-            good.iter().filter(|(at, e)| own(e) && !is_void(*at)).count()
+            accepted.iter().filter(|(at, e)| own(e) && !is_void(*at)).count()
         };
         let on_paper = |who: &Encoding| {
-            good.iter().any(|(_, e)| matches!(e, Entry::Paper { credential } if credential == who))
+            accepted
+                .iter()
+                .any(|(_, e)| matches!(e, Entry::Paper { credential } if credential == who))
         };
-        let has = |kind: fn(&Entry) -> bool| good.iter().any(|(_, e)| kind(e));
+        let has = |kind: fn(&Entry) -> bool| accepted.iter().any(|(_, e)| kind(e));
         let cancelled = has(|e| matches!(e, Entry::State { state: State::Cancelled, .. }));
         let closed = cancelled || has(|e| matches!(e, Entry::Close));
+
         let admitted = match entry {
             _ if index == 0 => matches!(entry, Entry::Open { .. }),
             Entry::Open { .. } => false,
             Entry::Ballot { credential, sha256 } => {
-                let same = good.iter().any(
+                let same = accepted.iter().any(
                     |(_, e)| matches!(e, Entry::Ballot { sha256: other, .. } if other == sha256),
                 );
-                let room = match rules.revote {
+                let is_within_limit = match rules.revote {
                     RevoteRule::No => live(credential) == 0,
                     RevoteRule::Once => live(credential) <= 1,
                     RevoteRule::UntilClose => true,
                 };
-                !closed && !same && room && !on_paper(credential)
+                !closed && !same && is_within_limit && !on_paper(credential)
             }
             Entry::Paper { credential } => {
                 let sealed = rules.conflict == ConflictRule::FirstValid && live(credential) > 0;
                 !closed && !sealed && !on_paper(credential)
             }
             Entry::Void { voided, .. } => {
-                let there =
-                    good.iter().any(|(at, e)| at == voided && matches!(e, Entry::Ballot { .. }));
-                !closed && there && !is_void(*voided)
+                let is_ballot = accepted
+                    .iter()
+                    .any(|(at, e)| at == voided && matches!(e, Entry::Ballot { .. }));
+                !closed && is_ballot && !is_void(*voided)
             }
             Entry::Extend { .. } => false,
             Entry::Close => !closed,
@@ -459,19 +483,23 @@ fn model(rules: Rules, entries: &[Entry]) -> (Vec<u64>, Vec<u64>) {
             Entry::State { .. } => !cancelled,
             Entry::Notice { .. } | Entry::Objection { .. } => true,
         };
-        if admitted { good.push((index, entry)) } else { faulty.push(index) }
+        if admitted { accepted.push((index, entry)) } else { faulty.push(index) }
     }
+
     let mut last = BTreeMap::new();
-    for (index, entry) in &good {
+    for (index, entry) in &accepted {
         if let Entry::Ballot { credential, .. } = entry
-            && !good.iter().any(|(_, e)| matches!(e, Entry::Void { voided, .. } if voided == index))
-            && !good.iter().any(
+            && !accepted
+                .iter()
+                .any(|(_, e)| matches!(e, Entry::Void { voided, .. } if voided == index))
+            && !accepted.iter().any(
                 |(_, e)| matches!(e, Entry::Paper { credential: other } if other == credential),
             )
         {
             last.insert(*credential, *index);
         }
     }
+
     let mut counting: Vec<u64> = last.into_values().collect();
     counting.sort_unstable();
     (counting, faulty)
@@ -509,7 +537,8 @@ proptest! {
         if begun {
             entries.insert(0, open());
         }
-        // The times of this test leave no ballot late: only the order counts here.
+        // This test is only about ordering, so the times are chosen to keep ballots within the
+        // deadline.
         let rules = Rules { conflict, revote, ..RULES };
         let mut replay = Replay::new(rules);
         let mut closed = false;
@@ -518,6 +547,7 @@ proptest! {
             let time = if closed { END } else { 0 };
             replay.read(&leaf(index, time, entry.clone()).to_bytes().unwrap());
         }
+
         let tree = replay.tree().clone();
         let history = replay.finish();
         let faulty: Vec<u64> = history.faults.iter().map(|fault| fault.index).collect();

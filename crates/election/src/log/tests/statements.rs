@@ -1,4 +1,4 @@
-//! Receipt, opening and closing: each field altered, each fault by its name.
+//! Alters each field of the receipt, opening and closing statement, and checks the reported fault.
 
 use yepiao_crypto::group::{Encoding, Scalar};
 use yepiao_crypto::hash::Digest;
@@ -34,6 +34,7 @@ fn receipt_fields_must_match_the_leaf() {
     let service = world.receipt_signer();
     let key = world.opening.receipt_key().unwrap();
     let good = receipt(&world, &leaves[4]);
+
     let note = good.sign(&service).unwrap();
     let lines: Vec<&str> = note.text().lines().collect();
     assert_eq!(lines[..2], ["yepiao/receipt/v1", ORIGIN]);
@@ -67,17 +68,19 @@ fn receipt_fields_must_match_the_leaf() {
         lines[line] = to;
         assert_eq!(open(lines.join("\n") + "\n"), Err(fault), "{line} {to}");
     }
+
     assert!(matches!(open(note.text().replace("{\"", "{ \"")), Err(ReceiptFault::Json(_))));
     assert_eq!(open(format!("{}\n", note.text())), Err(ReceiptFault::Form));
     assert_eq!(receipt(&world, &leaves[11]).sign(&service), Err(ReceiptFault::NotABallot));
 
-    // Signed by the log's key, whose name is the same, or altered after signing.
+    // A receipt is rejected if it is signed with the log's key (which has the same name) or altered
+    // after signing.
     let by_log = receipt(&world, &leaves[4]).sign(&world.log_signer()).unwrap();
     let unsigned = NoteFault::Unsigned { name: ORIGIN.into() };
     assert_eq!(Receipt::open(&by_log, &key, election.phi()), Err(unsigned.into()));
     let altered = Note::parse(note.to_string().replace("\n4\n", "\n5\n").as_bytes()).unwrap();
-    let false_ = NoteFault::False { name: ORIGIN.into() };
-    assert_eq!(Receipt::open(&altered, &key, election.phi()), Err(false_.into()));
+    let bad_signature = NoteFault::False { name: ORIGIN.into() };
+    assert_eq!(Receipt::open(&altered, &key, election.phi()), Err(bad_signature.into()));
 }
 
 #[test]
@@ -91,12 +94,14 @@ fn receipt_verifies_only_against_a_log_that_contains_its_leaf() {
         size: size as u64,
         root: root(&hashes[..size]),
     };
+
     for size in 5..=hashes.len() {
         let proof = inclusion_proof(&hashes[..size], 4).unwrap();
         assert_eq!(receipt.verify_in(&at(size), &proof), Ok(()));
         let fork = Checkpoint { root: Digest([0; 32]), ..at(size) };
         assert_eq!(receipt.verify_in(&fork, &proof), Err(ReceiptFault::Proof(ProofFault::Root)));
     }
+
     assert_eq!(receipt.verify_in(&at(4), &[]), Err(ReceiptFault::TooEarly { index: 4, size: 4 }));
     let other = Checkpoint { origin: "b.example.cn/x".into(), ..at(5) };
     assert_eq!(
@@ -149,11 +154,13 @@ fn reports_which_part_of_an_opening_is_inconsistent() {
         let mut opening = world.opening.clone();
         alter(&mut opening);
         let mut faults = world.with_materials(|materials| opening.faults(&materials));
-        // Any change breaks the bond as well.
-        let bond = faults.iter().position(|fault| *fault == OpeningFault::NotBound).unwrap();
-        faults.remove(bond);
+        // Any change also breaks the binding to the election.
+        let binding_fault =
+            faults.iter().position(|fault| *fault == OpeningFault::NotBound).unwrap();
+        faults.remove(binding_fault);
         faults
     };
+
     let other = Digest::of(b"other");
     let digest = |named| vec![OpeningFault::Digest(named)];
     assert_eq!(faults(&|o| o.credentials.people = other), digest(Named::People));
@@ -165,6 +172,7 @@ fn reports_which_part_of_an_opening_is_inconsistent() {
     assert_eq!(faults(&|o| o.roll = other), []);
     assert_eq!(faults(&|o| o.credentials.made_by = Maker::Service), []);
     assert_eq!(faults(&|o| o.uuid.push('x')), [OpeningFault::Origin, OpeningFault::Uuid]);
+
     for origin in [
         "",
         "vote.example.cn",
@@ -176,6 +184,7 @@ fn reports_which_part_of_an_opening_is_inconsistent() {
         assert_eq!(faults(&|o| o.origin = origin.into()), [OpeningFault::Origin], "{origin}");
     }
     assert_eq!(faults(&|o| o.origin = "localhost:8080/oX3JHbEwRLoXJh1oX3JHbE".into()), []);
+
     assert_eq!(faults(&|o| o.keys.paper = o.keys.log), [OpeningFault::SameKey]);
     assert_eq!(faults(&|o| o.cosigners[0].key = o.keys.receipt), [OpeningFault::SameKey]);
     for name in ["", "a b", "a+b", ORIGIN] {
@@ -184,6 +193,7 @@ fn reports_which_part_of_an_opening_is_inconsistent() {
             [OpeningFault::CosignerName { index: 0 }]
         );
     }
+
     let twice = faults(&|o| o.cosigners.push(o.cosigners[0].clone()));
     assert_eq!(twice, [OpeningFault::SameKey, OpeningFault::CosignerName { index: 1 }]);
     assert_eq!(faults(&|o| o.cosigners.clear()), []);
@@ -220,13 +230,14 @@ fn credential_lists_must_match_each_other_and_the_roll() {
         };
         let people = parse(&people);
         let area = parse(&area);
-        let see = |m: Materials<'_>| {
+        let find_faults = |m: Materials<'_>| {
             let people = (&people, m.people.1);
             let area = (&area, m.area.1);
             world.opening.faults(&Materials { people, area, areas: &areas, ..m })
         };
-        world.with_materials(see)
+        world.with_materials(find_faults)
     };
+
     assert_eq!(faults(&|_, _, _| {}), []);
     assert_eq!(faults(&|_, _, areas| areas.reverse()), [], "the roll has another order");
     let unsorted = |list, index| OpeningFault::NotSorted { list, index };
@@ -239,6 +250,7 @@ fn credential_lists_must_match_each_other_and_the_roll() {
         faults(&|_, area, _| area.swap(3, 4)),
         [unsorted(Named::Area, 4), OpeningFault::OtherPoints]
     );
+
     assert_eq!(faults(&|people, _, _| people[2].1 = 2), [OpeningFault::NotOne { index: 2 }]);
     assert_eq!(faults(&|people, _, _| people[2].1 = 0), [OpeningFault::NotOne { index: 2 }]);
     assert_eq!(faults(&|people, _, _| people.truncate(4)), [OpeningFault::OtherPoints]);
@@ -283,6 +295,7 @@ fn closing_statement_parses_only_in_canonical_form() {
     );
     assert_eq!(text.parse(), Ok(statement.clone()));
     assert_eq!(statement.digest(), Digest::of(text.as_bytes()));
+
     for wrong in [
         text.replace("v1", "v2"),
         text.replace("|15|", "|015|"),
@@ -306,6 +319,7 @@ fn closing_requires_a_quorum_to_sign_the_same_statement() {
             owners.iter().map(|owner| sign(&world, &statement, *owner)).collect(),
         )
     };
+
     for enough in [&[1, 2, 3][..], &[4, 2, 1], &[1, 3, 4], &[1, 2, 3, 4]] {
         let closing = closing(enough);
         assert_eq!(closing.faults(&trustees, &statement), [], "{enough:?}");
@@ -313,6 +327,7 @@ fn closing_requires_a_quorum_to_sign_the_same_statement() {
         assert!(bytes.starts_with(br#"{"signatures":[{"challenge":""#));
         assert_eq!(Closing::parse(&bytes), Ok(closing));
     }
+
     let too_few = |found| ClosingFault::TooFew { item: 2, found, needed: 2 };
     assert_eq!(
         closing(&[]).faults(&trustees, &statement),
@@ -324,18 +339,22 @@ fn closing_requires_a_quorum_to_sign_the_same_statement() {
     );
     assert_eq!(closing(&[1, 4]).faults(&trustees, &statement), [too_few(1)]);
     assert_eq!(closing(&[1, 2, 2]).faults(&trustees, &statement), [ClosingFault::Order]);
+
     let mut unsorted = closing(&[1, 2, 3]);
     unsorted.signatures.swap(0, 1);
     assert_eq!(unsorted.faults(&trustees, &statement), [ClosingFault::Order]);
 
-    // Somebody else's signature, one of another statement, and a number that nobody has.
+    // Try another trustee's signature, a signature on another statement, and unknown trustee
+    // numbers.
     let mut stolen = closing(&[1, 2, 3]);
     stolen.signatures[2] = ClosingSignature { owner: 3, ..sign(&world, &statement, 4) };
     assert_eq!(stolen.faults(&trustees, &statement), [ClosingFault::Signature { owner: 3 }]);
+
     let other = Statement { people: Digest([3; 32]), ..statement.clone() };
     let mut replayed = closing(&[1, 2, 3]);
     replayed.signatures[0] = sign(&world, &other, 1);
     assert_eq!(replayed.faults(&trustees, &statement), [ClosingFault::Signature { owner: 1 }]);
+
     let mut nobody = closing(&[1, 2, 3]);
     for owner in [5, u32::MAX] {
         nobody.signatures.push(ClosingSignature { owner, ..sign(&world, &statement, 4) });
@@ -354,6 +373,7 @@ fn closing_requires_a_quorum_to_sign_the_same_statement() {
     ] {
         assert_eq!(closing(&[1, 2, 3]).faults(&trustees, &other), [ClosingFault::OtherStatement]);
     }
+
     let mut broken = closing(&[1, 2, 3]);
     broken.statement.push('|');
     assert_eq!(broken.faults(&trustees, &statement), [ClosingFault::Statement]);
@@ -395,7 +415,7 @@ fn closing_json_is_strict() {
             "{from} {to}"
         );
     }
-    // The form of the archives has another order of fields and is not this one.
+    // The archive format does not sort its fields, so it is not canonical here.
     #[derive(serde::Serialize)]
     struct Disordered {
         statement: String,

@@ -1,4 +1,4 @@
-//! The tree against the RFC's own words, another implementation, and altered proofs.
+//! Tests the Merkle tree against the RFC's definition, another implementation and altered proofs.
 
 use ct_merkle::mem_backed_tree::MemoryBackedTree;
 use proptest::prelude::*;
@@ -14,7 +14,7 @@ fn hashes(size: usize) -> Vec<Digest> {
     leaves(size).iter().map(|leaf| leaf_hash(leaf)).collect()
 }
 
-/// `MTH` of RFC 6962 section 2.1, word for word.
+/// A literal implementation of `MTH` from RFC 6962 section 2.1.
 fn naive_root(leaves: &[Vec<u8>]) -> Digest {
     match leaves {
         [] => Digest::of(b""),
@@ -104,7 +104,7 @@ fn invalid_proofs_report_the_specific_fault() {
     );
 }
 
-/// All proofs of all trees up to a size that has every shape of a border.
+/// Checks every proof in every tree of up to 35 leaves, to cover the different tree shapes.
 #[test]
 fn small_tree_proofs_match_another_implementation() {
     let hashes = hashes(35);
@@ -117,6 +117,7 @@ fn small_tree_proofs_match_another_implementation() {
         assert_eq!(theirs.root().as_bytes()[..], root.0);
         assert_eq!(naive_root(&leaves(size)), root);
         assert_eq!(frontier.size(), size as u64);
+
         for index in 0..size {
             let ours = inclusion_proof(&hashes[..size], index as u64).unwrap();
             assert_eq!(
@@ -128,6 +129,7 @@ fn small_tree_proofs_match_another_implementation() {
                 Ok(())
             );
         }
+
         for old in 1..=size {
             let ours = consistency_proof(&hashes[..size], old as u64).unwrap();
             if old < size {
@@ -153,6 +155,7 @@ fn proofs_from_ranges_match_proofs_from_leaves() {
             .map(|range| root(&all[range.start as usize..range.end as usize]))
             .collect()
     };
+
     for size in 1..=70_u64 {
         let leaves = &all[..size as usize];
         for index in 0..size {
@@ -171,6 +174,7 @@ fn proofs_from_ranges_match_proofs_from_leaves() {
         assert_eq!(consistency_ranges(0, size), None);
         assert_eq!(consistency_ranges(size + 1, size), None);
     }
+
     let mut tree = Frontier::default();
     for hash in &all {
         tree = Frontier::of_parts(tree.size(), tree.parts().to_vec()).unwrap();

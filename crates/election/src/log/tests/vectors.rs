@@ -1,8 +1,8 @@
-//! `tests/vectors/log-v1.json`: a whole log with fixed keys and everything signed about it, for
-//! programs in other languages.
+//! Generates `tests/vectors/log-v1.json` for other implementations. It contains a complete log with
+//! fixed keys, and all of its signed statements.
 //!
-//! If the file has to change, earlier receipts, checkpoints or records can no longer be read. That
-//! needs a new version in the tags, not a new file.
+//! A change to this file means that existing receipts, checkpoints or records can no longer be
+//! read. Add a new format version instead of regenerating it.
 
 use serde_json::{Value, json};
 use yepiao_crypto::group::Scalar;
@@ -108,8 +108,7 @@ fn vectors() -> Value {
     })
 }
 
-/// This layer writes no files, not even in tests: what the failure prints is the file's new
-/// content, should it have to change.
+/// This crate never writes files, even in tests, so a failure prints the generated content instead.
 #[test]
 fn log_vectors_are_up_to_date() {
     let made = format!("{:#}\n", vectors());

@@ -1,5 +1,5 @@
-//! A small poll with fixed keys: five voters, a Single trustee and a joint key of two out of three,
-//! one log with everything.
+//! A small poll with fixed keys. It has five voters, a Single trustee, a two-of-three joint key,
+//! and a log with every entry type.
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
@@ -42,13 +42,13 @@ pub(super) struct World {
     pub(super) area: Vec<u8>,
     pub(super) areas: Vec<u64>,
     pub(super) opening: Opening,
-    /// Secrets of owners 1 to 4.
+    /// The secret keys of trustees 1 to 4.
     pub(super) shares: Vec<Scalar>,
     /// Secrets of the credentials, in the order of the lists.
     pub(super) voters: Vec<Scalar>,
 }
 
-fn w(n: u64) -> Zeroizing<Scalar> {
+fn nonce_scalar(n: u64) -> Zeroizing<Scalar> {
     Zeroizing::new(Scalar::from_digest(Digest::of(format!("w{n}").as_bytes())))
 }
 
@@ -60,15 +60,16 @@ fn public(x: &Scalar) -> Encoding {
     Point::generator_times(x).encode()
 }
 
-/// A joint key of 2 out of `size`, as its members make it together, and their shares.
+/// Builds a joint key for `size` members with a threshold of 2, and returns it with their shares.
 fn joint_key(size: u64) -> (Pedersen, Vec<Scalar>) {
     let polynomials: Vec<[Scalar; 2]> =
         (1..=size).map(|i| [secret(&format!("a{i}")), secret(&format!("b{i}"))]).collect();
     let keys: Vec<Scalar> = (1..=size).map(|i| secret(&format!("sign{i}"))).collect();
     let signed = |key: &Scalar, message: String| {
-        let signature = signature::sign(key, &format!("sigmsg|{message}|"), &w(1));
+        let signature = signature::sign(key, &format!("sigmsg|{message}|"), &nonce_scalar(1));
         SignedMessage { message, signature }
     };
+
     let certs: Vec<SignedMessage> = (1..=size)
         .zip(&keys)
         .map(|(i, key)| {
@@ -82,18 +83,21 @@ fn joint_key(size: u64) -> (Pedersen, Vec<Scalar>) {
             )
         })
         .collect();
+
     let list = |[a, b]: &[Scalar; 2]| format!(r#"["{}","{}"]"#, public(a), public(b));
     let coefexps = polynomials
         .iter()
         .zip(&keys)
         .map(|(p, key)| signed(key, format!(r#"{{"coefexps":{}}}"#, list(p))))
         .collect();
+
     let all = String::from_utf8(to_canonical(&certs).unwrap()).unwrap();
     let sign_certs = |(p, key): (&[Scalar; 2], &Scalar)| {
         let message = format!(r#"certs_sig|{{"certs":{all},"coefexps":{}}}"#, list(p));
         signed(key, message).signature
     };
     let signatures = polynomials.iter().zip(&keys).map(sign_certs).collect();
+
     let share = |j: u64| polynomials.iter().map(|[a, b]| *a + *b * Scalar::from(j)).sum::<Scalar>();
     let shares: Vec<Scalar> = (1..=size).map(share).collect();
     let verification_keys = shares
@@ -101,7 +105,7 @@ fn joint_key(size: u64) -> (Pedersen, Vec<Scalar>) {
         .zip(&keys)
         .map(|(share, key)| TrusteeKey {
             signature: Some(signed(key, public(share).to_string()).signature),
-            ..TrusteeKey::single(share, &w(2))
+            ..TrusteeKey::single(share, &nonce_scalar(2))
         })
         .collect();
     (Pedersen { threshold: 2, certs, coefexps, signatures, verification_keys }, shares)
@@ -119,7 +123,7 @@ impl World {
         let (joint, mut shares) = joint_key(size);
         shares.insert(0, single);
         let trustees = to_canonical(&[
-            Item::Single(TrusteeKey::single(&single, &w(3))),
+            Item::Single(TrusteeKey::single(&single, &nonce_scalar(3))),
             Item::Pedersen(joint),
         ])
         .unwrap();
@@ -154,6 +158,7 @@ impl World {
             cosigners: vec![Cosigner { name: "jiedao.example.cn/w1".into(), key: key(5) }],
             closing: RULES.schedule,
         };
+
         let parameters = Parameters {
             version: 1,
             description: "业主委员会选举".into(),
@@ -169,6 +174,7 @@ impl World {
             credential_authority: Some(opening.authority().unwrap()),
             language: None,
         };
+
         Self {
             election: to_canonical(&parameters).unwrap(),
             trustees,
@@ -202,7 +208,7 @@ impl World {
         public(&self.voters[voter])
     }
 
-    /// A ballot; another `seed`, another ballot.
+    /// Builds a ballot. Different seeds produce different ballots.
     pub(super) fn ballot(&self, voter: usize, seed: u8) -> Vec<u8> {
         let election = self.election();
         let x = &self.voters[voter];
@@ -216,11 +222,11 @@ impl World {
         to_canonical(&sealed.sign(x, &mut ChaCha20Rng::from_seed([seed; 32])).unwrap()).unwrap()
     }
 
-    /// What the opening has to fit.
-    pub(super) fn with_materials<T>(&self, see: impl FnOnce(Materials<'_>) -> T) -> T {
+    /// Calls `inspect` with the materials that the opening is checked against.
+    pub(super) fn with_materials<T>(&self, inspect: impl FnOnce(Materials<'_>) -> T) -> T {
         let people = CredentialList::parse(&self.people).0;
         let area = CredentialList::parse(&self.area).0;
-        see(Materials {
+        inspect(Materials {
             election: &self.election(),
             trustees: Digest::of(&self.trustees),
             rules: Digest::of(b"rules"),
@@ -255,6 +261,7 @@ impl World {
             credential: self.credential(voter),
             sha256: Digest::of(&ballots[ballot]),
         };
+
         let sha256 = Digest::of(b"a document");
         let entries = [
             (END - 100_000, self.open()),
@@ -282,6 +289,7 @@ impl World {
                 Entry::State { state: State::Cancelled, reason: Some("只是示例".into()) },
             ),
         ];
+
         let mut replay = Replay::new(RULES);
         let mut leaves = Vec::new();
         for (index, (time, entry)) in (0..).zip(entries) {

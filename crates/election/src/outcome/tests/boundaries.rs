@@ -1,4 +1,4 @@
-//! Worked cases, and the exact boundaries of 民法典 278 with 1259.
+//! Tests real cases, and the exact thresholds set by articles 278 and 1259 of the Civil Code.
 
 use proptest::prelude::*;
 
@@ -6,8 +6,8 @@ use super::*;
 
 #[test]
 fn outcome_matches_chongqing_case_2022_yu_05_min_zhong_5659() {
-    // 3,936 households = 68.74 % and 340,575.45 m² = 70.53 % took part; the wholes are those that
-    // give these shares.
+    // Turnout was 3,936 households (68.74%) with 340,575.45 m² (70.53%). The roll totals are
+    // derived from these percentages.
     let total = w(5726, 48_288_026);
     let took_part = w(3936, 34_057_545);
     let favour = w(3179, 28_119_421);
@@ -20,6 +20,7 @@ fn outcome_matches_chongqing_case_2022_yu_05_min_zhong_5659() {
         (share(favour.people, took_part.people), share(favour.area, took_part.area)),
         (8077, 8256)
     );
+
     let rest = w(took_part.people - favour.people, took_part.area - favour.area);
     let matter =
         Matter::decide(Majority::Ordinary, votes(total, favour, rest, Weight::ZERO), TAKES_PART)
@@ -41,7 +42,7 @@ fn of_780_voters_520_must_take_part_and_261_approve() {
 }
 
 #[test]
-fn shanghai_421_to_414_becomes_407_to_414_when_15_flats_are_one_person() {
+fn counting_15_flats_as_one_voter_overturns_the_shanghai_result() {
     let area = |people| w(people, 400_000);
     let total = w(1000, 1_000_000);
     let as_15 = votes(total, area(421), area(414), Weight::ZERO);
@@ -50,6 +51,7 @@ fn shanghai_421_to_414_becomes_407_to_414_when_15_flats_are_one_person() {
         MatterVerdict::NoDecision,
         "the areas are equal"
     );
+
     let more = |favour: u64, total: u64| {
         votes(w(total, 1_000_000), w(favour, 500_000), w(414, 400_000), Weight::ZERO)
     };
@@ -87,12 +89,14 @@ fn an_empty_electorate_does_not_reach_quorum() {
 }
 
 #[test]
-fn blank_and_invalid_ballots_are_read_both_ways() {
-    // 520 of 780 with 20 blank and 10 void ones: without them too few took part.
+fn outcome_is_computed_with_and_without_blank_and_invalid_ballots() {
+    // The turnout of 520 out of 780 reaches the quorum only if the 20 blank and 10 invalid ballots
+    // count.
     let both = |people| w(people, people * 100);
     let mut case = votes(both(780), both(261), both(229), Weight::ZERO);
     case.turnout.blank = both(20);
     case.turnout.invalid = both(10);
+
     let by_rule = Matter::decide(Majority::Ordinary, case, TAKES_PART).unwrap().readings;
     assert_eq!(by_rule.by_rule.verdict, MatterVerdict::Carried);
     assert_eq!(by_rule.otherwise.verdict, MatterVerdict::TooFewTookPart);
@@ -120,7 +124,7 @@ fn impossible_totals_are_refused() {
 }
 
 #[test]
-fn paper_is_added_option_by_option() {
+fn paper_totals_are_added_to_each_option() {
     let total = w(780, 78_000);
     let mut paper = votes(total, w(60, 6000), w(10, 1000), w(1, 100));
     paper.turnout.invalid = w(2, 200);
@@ -144,11 +148,13 @@ fn non_voters_follow_the_majority_only_in_the_second_tally() {
         )
         .unwrap()
     };
+
     let matter = decide(261, 200, 50);
     assert_eq!(matter.readings.by_rule.verdict, MatterVerdict::TooFewTookPart);
     let (_, followed) = followed_matter(&matter, both(100)).unwrap().unwrap();
     assert_eq!((followed.verdict, followed.took_part), (MatterVerdict::Carried, both(611)));
     assert_eq!(matter.readings.by_rule.verdict, MatterVerdict::TooFewTookPart);
+
     let (_, against) = followed_matter(&decide(200, 261, 50), both(100)).unwrap().unwrap();
     assert_eq!(against.verdict, MatterVerdict::Rejected);
     assert_eq!(followed_matter(&decide(200, 200, 50), both(100)), Ok(None));
@@ -156,7 +162,7 @@ fn non_voters_follow_the_majority_only_in_the_second_tally() {
 }
 
 #[test]
-fn three_subjects_of_nine_need_three_quarters() {
+fn only_special_subjects_require_a_three_quarters_majority() {
     use Subject::{CommonParts, RaisingOfFund, Rebuilding};
     for special in [RaisingOfFund, Rebuilding, CommonParts] {
         assert_eq!(special.majority(), Majority::Special);
@@ -182,7 +188,7 @@ fn warns_about_too_many_candidates_and_few_paper_ballots() {
     assert_eq!([0, 1, 9, 10].map(few_paper_ballots_show_choices), [false, true, true, false]);
 }
 
-/// Areas of whole cities, to 10¹¹ and beyond.
+/// An upper limit that exceeds the floor area of a whole city.
 const LARGE: u64 = 500_000_000_000;
 
 proptest! {
@@ -213,7 +219,7 @@ proptest! {
     }
 
     #[test]
-    fn exactly_three_quarters_pass_and_one_less_do_not(quarter in 1..LARGE) {
+    fn exactly_three_quarters_passes_and_one_less_fails(quarter in 1..LARGE) {
         let took_part = w(4 * quarter, 4 * quarter);
         let carried = |people, area| {
             let rest = w(took_part.people - people, took_part.area - area);
@@ -242,7 +248,7 @@ proptest! {
     }
 
     #[test]
-    fn a_vote_in_favour_never_turns_carried_into_failed(case in small_case(), area in 1_u64..5) {
+    fn an_extra_vote_in_favour_never_defeats_a_proposal(case in small_case(), area in 1_u64..5) {
         let (total, favour, against, abstain) = case;
         for majority in [Majority::Ordinary, Majority::Special] {
             if verdict(majority, votes(total, favour, against, abstain)) != MatterVerdict::Carried {
@@ -250,7 +256,7 @@ proptest! {
             }
             let one = w(1, area);
             let more = votes(total.plus(one).unwrap(), favour.plus(one).unwrap(), against, abstain);
-            // Of somebody who abstained before: took part already.
+            // A voter switches from abstaining to voting in favour, so the turnout is unchanged.
             if abstain.people > 0 && abstain.area >= area {
                 let fewer = w(abstain.people - 1, abstain.area - area);
                 let changed = verdict(
@@ -259,13 +265,13 @@ proptest! {
                 );
                 prop_assert_eq!(changed, MatterVerdict::Carried);
             }
-            // Of somebody who had not voted, whether already on the roll or not.
+            // A new voter joins the roll and votes in favour.
             prop_assert_eq!(verdict(majority, more), MatterVerdict::Carried);
         }
     }
 }
 
-/// Total, 同意, 反对, 弃权 of a small estate.
+/// Generates a small community's roll total, votes in favour, votes against and abstentions.
 fn small_case() -> impl Strategy<Value = (Weight, Weight, Weight, Weight)> {
     let weight = || (0_u64..20, 0_u64..100).prop_map(|(people, area)| w(people, area));
     (weight(), weight(), weight(), weight()).prop_map(|(out, favour, against, abstain)| {

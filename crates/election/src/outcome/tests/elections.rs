@@ -48,21 +48,24 @@ fn candidates_are_ranked_according_to_the_rule_set() {
 #[test]
 fn ties_are_reported_and_not_broken() {
     let small = Committee { seats: 3, least: 3, alternates: 2, ..FIVE };
-    // Equal votes that do no harm: all three get a seat.
+    // The tie does not matter, because all three get a seat.
     let harmless = decide(small, &[(80, 800), (80, 800), (80, 800), (60, 600)]);
     assert_eq!((harmless.elected, harmless.alternates), (vec![0, 1, 2], vec![3]));
     assert_eq!((harmless.ties, harmless.verdict), (vec![], CommitteeVerdict::Complete));
-    // One seat and both places of alternates for three.
+
+    // Three candidates tie for one seat and two alternate places.
     let last_seat = decide(small, &[(90, 900), (85, 800), (80, 800), (80, 800), (80, 800)]);
     assert_eq!((last_seat.elected, last_seat.alternates), (vec![0, 1], vec![]));
     assert_eq!(last_seat.ties, [Tie { candidates: vec![2, 3, 4], seats: 1, alternates: 2 }]);
     assert_eq!(last_seat.verdict, CommitteeVerdict::Tied);
-    // Only the order among alternates is open.
+
+    // Only the order of the alternates is undecided.
     let order = decide(small, &[(90, 900), (85, 800), (80, 800), (70, 700), (70, 700), (60, 600)]);
     assert_eq!((order.elected, order.alternates), (vec![0, 1, 2], vec![3, 4]));
     assert_eq!(order.ties, [Tie { candidates: vec![3, 4], seats: 0, alternates: 2 }]);
     assert_eq!(order.verdict, CommitteeVerdict::Complete);
-    // The same people and another area is no tie.
+
+    // Area breaks a tie in the head count.
     assert_eq!(decide(small, &[(90, 900), (85, 800), (80, 801), (80, 800)]).ties, []);
 }
 
@@ -81,7 +84,7 @@ fn no_committee_is_formed_when_too_few_are_elected() {
 }
 
 #[test]
-fn without_two_thirds_nobody_is_elected() {
+fn nobody_is_elected_when_turnout_is_below_two_thirds() {
     let mut votes = election(w(66, 900), &[(66, 900)]);
     votes.turnout.total = EVERYONE;
     let reading = FIVE.decide(&votes).unwrap().by_rule;
@@ -103,7 +106,7 @@ fn impossible_elections_are_refused() {
 }
 
 #[test]
-fn blank_votes_take_part_and_lower_everyones_share() {
+fn blank_ballots_count_towards_turnout_and_lower_vote_shares() {
     let mut votes = election(w(80, 800), &[(45, 450)]);
     votes.turnout.total = EVERYONE;
     votes.turnout.blank = w(20, 200);
@@ -127,7 +130,7 @@ proptest! {
     #[test]
     fn the_published_order_gives_no_advantage(
         favour in proptest::collection::vec((40_u64..60, 400_u64..410), 0..9),
-        turn in 0_usize..9,
+        rotation in 0_usize..9,
         ranking in 0_usize..3,
     ) {
         let ranking = [
@@ -137,9 +140,10 @@ proptest! {
         ][ranking];
         let committee = Committee { seats: 3, least: 1, alternates: 2, ranking, ..FIVE };
         let total = w(80, 800);
-        let turn = turn.min(favour.len());
-        let mut turned = favour.clone();
-        turned.rotate_left(turn);
+        let rotation = rotation.min(favour.len());
+        let mut rotated = favour.clone();
+        rotated.rotate_left(rotation);
+
         let names = |reading: &CommitteeReading, shift: usize| {
             let back = |candidates: &[usize]| {
                 let mut names: Vec<usize> = candidates.iter().map(
@@ -153,9 +157,11 @@ proptest! {
             ).collect();
             (back(&reading.elected), back(&reading.alternates), ties, reading.verdict)
         };
+
         let first = committee.decide(&election(total, &favour)).unwrap().by_rule;
-        let second = committee.decide(&election(total, &turned)).unwrap().by_rule;
-        prop_assert_eq!(names(&first, 0), names(&second, turn));
+        let second = committee.decide(&election(total, &rotated)).unwrap().by_rule;
+        prop_assert_eq!(names(&first, 0), names(&second, rotation));
+
         // Seats are never given twice, and never to somebody without both majorities.
         prop_assert!(
             first.elected.len() + first.ties.iter().map(|tie| tie.seats).sum::<usize>() <= committee.seats

@@ -1,4 +1,5 @@
-//! The bound against every possible decision about the disputed ballots of small estates.
+//! Tests the materiality bound against every possible ruling on the disputed ballots in small
+//! communities.
 
 use proptest::prelude::*;
 
@@ -23,8 +24,10 @@ fn the_bound_is_exact_where_a_single_vote_matters() {
     let material = |matter: &Matter, removed, added| {
         material_to_matter(matter, disputed(both(removed), both(added))).unwrap()
     };
-    // One ballot less and too few took part.
+
+    // Removing one ballot loses the quorum.
     assert!(material(&matter(271, 249), 1, 0));
+
     // 560 took part, 291 approved: 21 fewer in favour (270 of 539) still pass, 22 fewer (269
     // of 538) do not.
     let safe = matter(291, 269);
@@ -32,11 +35,14 @@ fn the_bound_is_exact_where_a_single_vote_matters() {
     // 21 more against (291 of 581) still pass, 22 more (291 of 582) do not.
     assert!(!material(&safe, 0, 21) && material(&safe, 0, 22));
     assert!(!material(&safe, 10, 11) && material(&safe, 11, 11));
-    // 280 of 560 are not enough: one more is. 270 of 560: 20 fewer against and 1 more in favour.
+
+    // With 280 of 560, one more vote in favour is enough. With 270 of 560, it takes 10 fewer
+    // against and 11 more in favour.
     assert!(!material(&matter(280, 280), 0, 0) && material(&matter(280, 280), 0, 1));
     assert!(!material(&matter(270, 290), 10, 10) && material(&matter(270, 290), 10, 11));
-    // Taking away those against does not help where too few take part then.
+    // Removing votes against does not help if the quorum is then lost.
     assert!(!material(&matter(260, 261), 2, 0));
+
     let too_much = disputed(both(561), Weight::ZERO);
     assert_eq!(material_to_matter(&safe, too_much), Err(OutcomeFault::MoreThanRoll));
 }
@@ -57,7 +63,7 @@ fn a_seat_is_disputed_only_if_somebody_could_take_it() {
         .unwrap()
     };
     assert_eq!([material(0, 9), material(1, 9), material(2, 9), material(3, 9)], [false; 4]);
-    // Ten ballots: the second and the third could come level, and a tie is not broken.
+    // With ten disputed ballots, the second and third candidates could tie.
     assert_eq!(
         [material(0, 10), material(1, 10), material(2, 10), material(3, 10)],
         [false, true, true, false]
@@ -68,8 +74,7 @@ fn a_seat_is_disputed_only_if_somebody_could_take_it() {
     );
 }
 
-/// A voter of a small estate: area, what the ballot says (a bit for each candidate, or an option),
-/// and what became of the ballot.
+/// One voter's ballot. `choice` is either an option or a bit mask of candidates.
 #[derive(Debug, Clone, Copy)]
 struct Ballot {
     area: u64,
@@ -79,21 +84,21 @@ struct Ballot {
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum State {
-    NotIn,
+    NotCast,
     Counts,
-    /// Counts, and may have to go.
-    MayGo,
-    /// Does not count, and may have to.
-    MayCome,
+    /// Counted, but may have to be removed.
+    MayBeRemoved,
+    /// Not counted, but may have to be added.
+    MayBeAdded,
 }
 
-fn estate() -> impl Strategy<Value = Vec<Ballot>> {
+fn any_ballots() -> impl Strategy<Value = Vec<Ballot>> {
     let state = prop_oneof![
-        Just(State::NotIn),
+        Just(State::NotCast),
         Just(State::Counts),
         Just(State::Counts),
-        Just(State::MayGo),
-        Just(State::MayCome)
+        Just(State::MayBeRemoved),
+        Just(State::MayBeAdded)
     ];
     let ballot = (1_u64..6, 0_usize..8, state).prop_map(|(area, choice, state)| Ballot {
         area,
@@ -108,28 +113,28 @@ fn sum(ballots: &[Ballot], which: impl Fn(usize, &Ballot) -> bool) -> Weight {
     chosen.fold(Weight::ZERO, |sum, (_, ballot)| sum.plus(w(1, ballot.area)).unwrap())
 }
 
-/// Every way to decide about the disputed ballots, as sets of those that count; first the one that
-/// stands.
+/// Lists every possible ruling as a mask of the ballots that count, starting with the current
+/// count.
 fn decisions(ballots: &[Ballot]) -> Vec<Vec<bool>> {
-    let stands: Vec<bool> =
-        ballots.iter().map(|b| matches!(b.state, State::Counts | State::MayGo)).collect();
+    let current: Vec<bool> =
+        ballots.iter().map(|b| matches!(b.state, State::Counts | State::MayBeRemoved)).collect();
     let open: Vec<usize> = (0..ballots.len())
-        .filter(|i| matches!(ballots[*i].state, State::MayGo | State::MayCome))
+        .filter(|i| matches!(ballots[*i].state, State::MayBeRemoved | State::MayBeAdded))
         .collect();
-    let turned = |mask: usize| {
-        let mut counts = stands.clone();
+    let apply_ruling = |mask: usize| {
+        let mut counts = current.clone();
         for (_, index) in open.iter().enumerate().filter(|(bit, _)| mask >> bit & 1 == 1) {
             counts[*index] = !counts[*index];
         }
         counts
     };
-    (0..1_usize << open.len()).map(turned).collect()
+    (0..1_usize << open.len()).map(apply_ruling).collect()
 }
 
 fn all_disputed(ballots: &[Ballot]) -> Disputed {
     disputed(
-        sum(ballots, |_, b| b.state == State::MayGo),
-        sum(ballots, |_, b| b.state == State::MayCome),
+        sum(ballots, |_, b| b.state == State::MayBeRemoved),
+        sum(ballots, |_, b| b.state == State::MayBeAdded),
     )
 }
 
@@ -138,7 +143,7 @@ proptest! {
 
     #[test]
     fn immaterial_disputes_cannot_change_a_verdict(
-        ballots in estate(),
+        ballots in any_ballots(),
         special in any::<bool>()
     ) {
         let majority = if special { Majority::Special } else { Majority::Ordinary };
@@ -155,19 +160,20 @@ proptest! {
             );
             Matter::decide(majority, case, TAKES_PART).unwrap()
         };
+
         let decisions = decisions(&ballots);
-        let stands = decide(&decisions[0]);
-        if !material_to_matter(&stands, all_disputed(&ballots)).unwrap() {
+        let current = decide(&decisions[0]);
+        if !material_to_matter(&current, all_disputed(&ballots)).unwrap() {
             let carried = |matter: &Matter| matter.readings.by_rule.verdict == MatterVerdict::Carried;
             for other in &decisions {
-                prop_assert_eq!(carried(&decide(other)), carried(&stands));
+                prop_assert_eq!(carried(&decide(other)), carried(&current));
             }
         }
     }
 
     #[test]
     fn immaterial_disputes_cannot_change_a_seat(
-        ballots in estate(),
+        ballots in any_ballots(),
         ranking in 0_usize..3,
         seats in 1_usize..3
     ) {
@@ -187,27 +193,28 @@ proptest! {
             }
         };
         let decide = |votes: &CommitteeVotes| committee.decide(votes).unwrap().by_rule;
+
         let decisions = decisions(&ballots);
         let votes = case(&decisions[0]);
-        let stands = decide(&votes);
+        let current = decide(&votes);
         for candidate in 0..3 {
             if !material_to_candidate(
                 &committee,
                 &votes,
-                &stands,
+                &current,
                 candidate,
                 all_disputed(&ballots)
             ).unwrap() {
                 for other in &decisions {
                     let elected = decide(&case(other)).elected.contains(&candidate);
-                    prop_assert_eq!(elected, stands.elected.contains(&candidate));
+                    prop_assert_eq!(elected, current.elected.contains(&candidate));
                 }
             }
         }
     }
 
     #[test]
-    fn an_empty_dispute_is_never_material(ballots in estate()) {
+    fn an_empty_dispute_is_never_material(ballots in any_ballots()) {
         let of = |options: &[usize]| sum(
             &ballots,
             |_, b| b.state == State::Counts && options.contains(&b.choice)
@@ -217,40 +224,40 @@ proptest! {
         prop_assert_eq!(material_to_matter(&matter, Disputed::default()), Ok(false));
     }
 
-    /// One count alone, against every decision and every choice: the bound is not only safe but
-    /// exact where both counts are equal.
+    /// When all voters have the same area, the bound must match a brute-force search exactly.
     #[test]
     fn with_equal_areas_the_bound_is_exact(
         favour in 0_u64..8,
         rest in 0_u64..8,
-        out in 0_u64..8,
-        go in 0_u64..16,
-        come in 0_u64..8,
+        absent in 0_u64..8,
+        removed in 0_u64..16,
+        added in 0_u64..8,
         special in any::<bool>()
     ) {
         let majority = if special { Majority::Special } else { Majority::Ordinary };
         let both = |people| w(people, people * 7);
-        let total = both(favour + rest + out);
-        let go = go.min(favour + rest);
-        let come = come.min(out);
+        let total = both(favour + rest + absent);
+        let removed = removed.min(favour + rest);
+        let added = added.min(absent);
         let case = |favour, rest| Matter::decide(
             majority,
             votes(total, both(favour), both(rest), Weight::ZERO),
             TAKES_PART
         ).unwrap();
         let carried = |matter: &Matter| matter.readings.by_rule.verdict == MatterVerdict::Carried;
-        let stands = case(favour, rest);
+
+        let current = case(favour, rest);
         let mut changes = false;
-        for gone_for in 0..=go.min(favour) {
-            for gone_not in 0..=(go - gone_for).min(rest) {
-                for come_for in 0..=come {
-                    for come_not in 0..=(come - come_for) {
-                        let other = case(favour - gone_for + come_for, rest - gone_not + come_not);
-                        changes |= carried(&other) != carried(&stands);
+        for removed_yes in 0..=removed.min(favour) {
+            for removed_no in 0..=(removed - removed_yes).min(rest) {
+                for added_yes in 0..=added {
+                    for added_no in 0..=(added - added_yes) {
+                        let other = case(favour - removed_yes + added_yes, rest - removed_no + added_no);
+                        changes |= carried(&other) != carried(&current);
                     }
                 }
             }
         }
-        prop_assert_eq!(material_to_matter(&stands, disputed(both(go), both(come))), Ok(changes));
+        prop_assert_eq!(material_to_matter(&current, disputed(both(removed), both(added))), Ok(changes));
     }
 }

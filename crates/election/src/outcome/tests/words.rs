@@ -1,4 +1,4 @@
-//! The sentences, word by word.
+//! Tests the exact wording of the result sentences.
 
 use Language::{Chinese, English};
 
@@ -22,6 +22,7 @@ fn sentences_describe_participation() {
         assert_eq!(participation_sentence(Chinese, took_part, total), chinese);
         assert_eq!(participation_sentence(English, took_part, total), english);
     }
+
     let exact = participation_sentence(Chinese, w(520, 52_005), w(780, 78_000));
     assert!(exact.contains("，人数达到三分之二，面积超过三分之二，表决有效"), "{exact}");
     assert!(
@@ -37,40 +38,41 @@ fn sentences_describe_participation() {
 #[test]
 fn sentences_describe_the_outcome_of_a_matter() {
     let both = |people| w(people, people * 100);
-    let say = |language, majority, favour, against| {
+    let describe = |language, majority, favour, against| {
         let votes = votes(both(780), both(favour), both(against), Weight::ZERO);
         let matter = Matter::decide(majority, votes, TAKES_PART).unwrap();
         matter_sentence(language, "选聘物业", majority, votes.favour, &matter.readings.by_rule)
     };
+
     let ordinary = Majority::Ordinary;
     let special = Majority::Special;
     for (sentence, expected) in [
         (
-            say(Chinese, ordinary, 261, 259),
+            describe(Chinese, ordinary, 261, 259),
             "选聘物业：同意 261 人、面积 261.00 ㎡，都过半数，通过（民法典第二百七十八条）。",
         ),
         (
-            say(Chinese, ordinary, 260, 260),
+            describe(Chinese, ordinary, 260, 260),
             "选聘物业：同意 260 人、面积 260.00 ㎡，都恰为半数、未过半数，未形成有效决定（民法典第二百七十八条）。",
         ),
         (
-            say(Chinese, ordinary, 259, 261),
+            describe(Chinese, ordinary, 259, 261),
             "选聘物业：同意 259 人、面积 259.00 ㎡，都未过半数，未通过（民法典第二百七十八条）。",
         ),
         (
-            say(Chinese, special, 390, 130),
+            describe(Chinese, special, 390, 130),
             "选聘物业：同意 390 人、面积 390.00 ㎡，都达到四分之三，通过（民法典第二百七十八条）。",
         ),
         (
-            say(Chinese, ordinary, 261, 0),
+            describe(Chinese, ordinary, 261, 0),
             "选聘物业：同意 261 人、面积 261.00 ㎡，都过半数，未达参与比例，未形成有效决定（民法典第二百七十八条）。",
         ),
         (
-            say(English, special, 391, 129),
+            describe(English, special, 391, 129),
             "选聘物业: 391 owners with 391.00 m² in favour, both more than three quarters of those who took part: carried (Civil Code, article 278).",
         ),
         (
-            say(English, ordinary, 260, 260),
+            describe(English, ordinary, 260, 260),
             "选聘物业: 260 owners with 260.00 m² in favour, both exactly half, not more of those who took part: no effective decision (Civil Code, article 278).",
         ),
     ] {
@@ -84,9 +86,10 @@ fn sentences_describe_the_outcome_for_each_candidate() {
     let committee = Committee { seats: 3, least: 3, alternates: 2, ..FIVE };
     let votes = election(w(100, 1000), &favour);
     let reading = committee.decide(&votes).unwrap().by_rule;
-    let say = |reading: &CommitteeReading, candidate: usize| {
+    let describe = |reading: &CommitteeReading, candidate: usize| {
         candidate_sentence(Chinese, "张**", votes.favour[candidate], reading, candidate)
     };
+
     for (candidate, expected) in [
         (0, "张**得到 90 人、面积 9.00 ㎡同意，都过半数，当选（民法典第二百七十八条）。"),
         (3, "张**得到 70 人、面积 7.00 ㎡同意，都过半数，候补，次序待定（民法典第二百七十八条）。"),
@@ -99,11 +102,12 @@ fn sentences_describe_the_outcome_for_each_candidate() {
             "张**得到 55 人、面积 5.00 ㎡同意，人数过半数，面积恰为半数、未过半数，未当选（民法典第二百七十八条）。",
         ),
     ] {
-        assert_eq!(say(&reading, candidate), expected);
+        assert_eq!(describe(&reading, candidate), expected);
     }
+
     let two = Committee { seats: 2, least: 2, ..committee }.decide(&votes).unwrap().by_rule;
-    assert!(say(&two, 1).contains("得票相同，席位待定"));
-    assert!(say(&two, 3).contains("得票相同，候补待定"));
+    assert!(describe(&two, 1).contains("得票相同，席位待定"));
+    assert!(describe(&two, 3).contains("得票相同，候补待定"));
     assert_eq!(
         candidate_sentence(English, "Zhang**", votes.favour[0], &reading, 0),
         "Zhang**: 90 owners with 9.00 m² in favour, both more than half of those who took part: elected (Civil Code, article 278)."
@@ -127,7 +131,7 @@ fn sentences_describe_the_outcome_for_each_candidate() {
 }
 
 #[test]
-fn other_readings_are_labelled() {
+fn alternative_tallies_are_labelled() {
     assert!(reading_label(Chinese, Some(BlankBallots::Participates)).starts_with("对照"));
     assert!(reading_label(Chinese, None).starts_with("另计"));
     assert!(reading_label(English, None).starts_with("Counted apart"));
@@ -144,9 +148,10 @@ fn sentences_omit_fractions_when_nobody_voted() {
         participation_sentence(English, Weight::ZERO, all),
         "Nobody took part (of 780 owners with 780.00 m²): too few for an effective decision (Civil Code, article 278)."
     );
+
     let none = votes(all, Weight::ZERO, Weight::ZERO, Weight::ZERO);
     let matter = Matter::decide(Majority::Special, none, TAKES_PART).unwrap();
-    let say = |language| {
+    let describe = |language| {
         matter_sentence(
             language,
             "续筹资金",
@@ -155,9 +160,12 @@ fn sentences_omit_fractions_when_nobody_voted() {
             &matter.readings.by_rule,
         )
     };
-    assert_eq!(say(Chinese), "续筹资金：无人参加表决，未形成有效决定（民法典第二百七十八条）。");
     assert_eq!(
-        say(English),
+        describe(Chinese),
+        "续筹资金：无人参加表决，未形成有效决定（民法典第二百七十八条）。"
+    );
+    assert_eq!(
+        describe(English),
         "续筹资金: nobody took part, no effective decision (Civil Code, article 278)."
     );
     assert_eq!(

@@ -17,7 +17,7 @@ use super::member::Member;
 use crate::json::{self, JsonFault};
 use crate::trustees::SignedMessage;
 
-/// Why a sealed text cannot be opened, or is for another recipient.
+/// Why an encrypted message was rejected.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum EnvelopeFault {
     /// Not the canonical JSON of an encrypted text.
@@ -26,10 +26,10 @@ pub enum EnvelopeFault {
     /// It cannot be decrypted.
     #[error("{0}")]
     Encrypted(#[from] EncryptedFault),
-    /// It decrypts to a text of another form.
+    /// The decrypted content is malformed.
     #[error("the decrypted content has the wrong format")]
     Content,
-    /// Written for somebody else.
+    /// The message is addressed to someone else.
     #[error("written for another recipient")]
     Recipient,
     /// Not signed by the sender.
@@ -79,35 +79,37 @@ pub(super) fn is_signed(key: &Point, message: &str, proof: &Proof) -> bool {
     signature::verify(key, &signed_text(message), proof)
 }
 
-/// The canonical JSON of a public value as a text.
+/// Serialises a public value to a canonical JSON string.
 pub(super) fn text<T: Serialize>(value: &T) -> Result<String, JsonFault> {
     from_utf8(json::to_canonical(value)?)
 }
 
-/// JSON is UTF-8; the type does not say so.
+/// Converts serialised JSON, which is always valid UTF-8, to a string.
 fn from_utf8(bytes: Vec<u8>) -> Result<String, JsonFault> {
     String::from_utf8(bytes)
         .map_err(|_| JsonFault::Shape { path: ".".into(), reason: "not UTF-8".into() })
 }
 
-/// The canonical JSON of a secret as a text.
+/// Serialises a secret to a canonical JSON string.
 fn secret_text<T: Serialize>(value: &T) -> Result<String, JsonFault> {
     let mut bytes = json::to_canonical_secret(value)?;
     from_utf8(std::mem::take(&mut *bytes))
 }
 
-/// Seals the JSON of `secret` from `sender` for the owner of the encryption key `recipient`.
+/// Signs `secret` and encrypts it to `key`. `recipient` is the encoded key that the signed message
+/// is addressed to.
 pub(super) fn seal<T: Serialize, R: CryptoRng + ?Sized>(
     sender: &Member,
-    recipient: (&Point, Encoding),
+    key: &Point,
+    recipient: Encoding,
     secret: &T,
     rng: &mut R,
 ) -> Result<String, JsonFault> {
-    let (key, recipient) = recipient;
     let addressed = Addressed { recipient, message: secret_text(secret)? };
     let message = secret_text(&addressed)?;
     let signed = SecretSigned { signature: sign(sender, &message, rng), message };
     let plaintext = json::to_canonical_secret(&signed)?;
+
     let k = fresh(rng);
     let r = fresh(rng);
     let too_long =
@@ -115,12 +117,12 @@ pub(super) fn seal<T: Serialize, R: CryptoRng + ?Sized>(
     text(&Encrypted::new(key, &plaintext, &r, &k).ok_or_else(too_long)?)
 }
 
-/// Checks the form of a sealed text without opening it.
+/// Checks the format of an encrypted message without decrypting it.
 pub(super) fn check(sealed: &str) -> Result<(), EnvelopeFault> {
     json::from_canonical::<Encrypted>(sealed.as_bytes())?.check().map_err(EnvelopeFault::Encrypted)
 }
 
-/// Opens what the owner of the signing key `sender` sealed for `recipient`.
+/// Decrypts a message, and checks that `sender` signed it and addressed it to `recipient`.
 pub(super) fn open<T: Serialize + for<'de> Deserialize<'de>>(
     recipient: &Member,
     sender: &Point,
@@ -128,11 +130,13 @@ pub(super) fn open<T: Serialize + for<'de> Deserialize<'de>>(
 ) -> Result<T, EnvelopeFault> {
     let encrypted: Encrypted = json::from_canonical(sealed)?;
     let plaintext = encrypted.open(&recipient.dk)?;
+
     let content = |_| EnvelopeFault::Content;
     let signed: SecretSigned = json::from_canonical_secret(&plaintext).map_err(content)?;
     if !is_signed(sender, &signed.message, &signed.signature) {
         return Err(EnvelopeFault::Signature);
     }
+
     let addressed: Addressed =
         json::from_canonical_secret(signed.message.as_bytes()).map_err(content)?;
     if addressed.recipient != recipient.encryption {
@@ -150,13 +154,13 @@ mod tests {
     use crate::participants::ceremony::MemberSeed;
 
     #[test]
-    fn every_layer_is_checked() {
+    fn opening_checks_the_encryption_sender_recipient_and_content() {
         let rng = &mut ChaCha20Rng::from_seed([2; 32]);
         let [a, b, c] = [(); 3].map(|()| Member::new(&MemberSeed::random(rng)));
         let point = |encoding: &Encoding| encoding.decode().unwrap();
         let from_a = point(&a.verification);
         let to_b = point(&b.encryption);
-        let sealed = seal(&a, (&to_b, b.encryption), &"secret", rng).unwrap();
+        let sealed = seal(&a, &to_b, b.encryption, &"secret", rng).unwrap();
         assert_eq!(check(&sealed), Ok(()));
         assert_eq!(open::<String>(&b, &from_a, sealed.as_bytes()), Ok("secret".to_owned()));
 
@@ -166,10 +170,12 @@ mod tests {
         assert_eq!(opened(&c, &a, &sealed), EnvelopeFault::Encrypted(EncryptedFault::Tag));
         assert_eq!(opened(&b, &c, &sealed), EnvelopeFault::Signature);
         assert!(matches!(opened(&b, &a, &format!("{sealed}\n")), EnvelopeFault::Json(_)));
-        // Encrypted to b, addressed to c: what c would do who passes on what it received.
-        let passed_on = seal(&a, (&to_b, c.encryption), &"secret", rng).unwrap();
+
+        // Simulate c forwarding a message to b, so it is encrypted to b but addressed to c.
+        let passed_on = seal(&a, &to_b, c.encryption, &"secret", rng).unwrap();
         assert_eq!(opened(&b, &a, &passed_on), EnvelopeFault::Recipient);
-        let number = seal(&a, (&to_b, b.encryption), &7, rng).unwrap();
+
+        let number = seal(&a, &to_b, b.encryption, &7, rng).unwrap();
         assert_eq!(opened(&b, &a, &number), EnvelopeFault::Content);
         let bare = Encrypted::new(&to_b, b"\"secret\"", &fresh(rng), &fresh(rng)).unwrap();
         assert_eq!(opened(&b, &a, &text(&bare).unwrap()), EnvelopeFault::Content);

@@ -9,18 +9,18 @@ use crate::shape::ShapeFault;
 /// Why a ceremony cannot continue.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CeremonyFault {
-    /// No joint key has this shape.
+    /// The number of members or the threshold is invalid.
     #[error("{0}")]
     Shape(#[from] ShapeFault),
     /// There is no member with this number.
     #[error("there is no member {0}")]
     NoMember(usize),
-    /// Not one message from each member.
+    /// The number of messages differs from the number of members.
     #[error("{found} messages instead of {expected}")]
     Count {
-        /// How many there are.
+        /// The actual number.
         found: usize,
-        /// How many there must be.
+        /// The required number.
         expected: usize,
     },
     /// The member's own certificate is not among those given.
@@ -32,7 +32,7 @@ pub enum CeremonyFault {
     /// A value could not be written as JSON.
     #[error("{0}")]
     Write(#[from] JsonFault),
-    /// A member's message is wrong: written so by this member, or changed on its way.
+    /// A member's message is invalid. It may have been altered in transit.
     #[error("member {member}: {fault}")]
     Member {
         /// The member's number, from 1.
@@ -45,7 +45,7 @@ pub enum CeremonyFault {
 /// A fault of a member's message.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum MessageFault {
-    /// Not of its form.
+    /// The message is malformed.
     #[error("{0}")]
     Json(#[from] JsonFault),
     /// A certificate for another group, shape or position.
@@ -62,18 +62,18 @@ pub enum MessageFault {
     /// A certificate's key is the identity, whose secret everybody knows.
     #[error("certificate, {0} key: the identity")]
     KeyIdentity(&'static str),
-    /// A certificate's key is that of an earlier member.
+    /// A certificate reuses an earlier member's key.
     #[error("the certificate reuses a key from member {0}")]
     KeyTwice(usize),
     /// The certificate is not signed by its own key.
     #[error("the certificate is not signed by its own key")]
     CertificateSignature,
-    /// The polynomial has another degree than the threshold demands.
+    /// The polynomial's degree does not match the threshold.
     #[error("the polynomial has {found} coefficients instead of {expected}")]
     Degree {
-        /// How many there are.
+        /// The actual number.
         found: usize,
-        /// How many there must be.
+        /// The required number.
         expected: usize,
     },
     /// A public coefficient is not a point of the group.
@@ -84,33 +84,34 @@ pub enum MessageFault {
         /// The fault.
         fault: NotAPoint,
     },
-    /// A public coefficient is the identity: the secret one is 0, which chance does not draw.
+    /// A public coefficient is the identity. Its secret is therefore 0, which would not happen by
+    /// chance.
     #[error("coefficient {0}: the identity")]
     CoefficientIdentity(usize),
     /// The polynomial is not signed.
     #[error("the polynomial is not signed by the member")]
     CoefficientsSignature,
-    /// The member signed other certificates than these: it saw another ceremony.
+    /// The member signed different certificates, so it was shown a different ceremony.
     #[error("the member did not sign these certificates")]
     CertificatesSignature,
-    /// Not one secret for each member.
+    /// The number of secrets differs from the number of members.
     #[error("{found} secrets instead of {expected}")]
     SecretCount {
-        /// How many there are.
+        /// The actual number.
         found: usize,
-        /// How many there must be.
+        /// The required number.
         expected: usize,
     },
-    /// A member's polynomial, sealed for itself, cannot be opened.
+    /// A member's saved polynomial cannot be decrypted.
     #[error("the member's saved polynomial: {0}")]
     OwnPolynomial(EnvelopeFault),
-    /// A member's polynomial, sealed for itself, is not the one published.
+    /// A member's saved polynomial differs from the published one.
     #[error("the member's saved polynomial differs from the published one")]
     OwnPolynomialDiffers,
     /// A secret that a member sent cannot be opened.
     #[error("the secret for member {recipient}: {fault}")]
     Secret {
-        /// To whom it was sent.
+        /// The recipient's number.
         recipient: usize,
         /// The fault.
         fault: EnvelopeFault,
@@ -118,7 +119,7 @@ pub enum MessageFault {
     /// A secret that a member sent is not on the published polynomial.
     #[error("the secret for member {recipient} is not on the published polynomial")]
     SecretDiffers {
-        /// To whom it was sent.
+        /// The recipient's number.
         recipient: usize,
     },
     /// A member's share of the secret key is not encrypted properly.
@@ -127,7 +128,7 @@ pub enum MessageFault {
     /// A member's key does not follow from the polynomials.
     #[error("the key does not follow from the polynomials")]
     ShareKey,
-    /// A member's proof of knowing the share is false.
+    /// A member's proof of knowledge of the share is invalid.
     #[error("the proof of knowledge of the share is invalid")]
     ShareKnowledge,
     /// A member's key is not signed by its certificate.
@@ -136,13 +137,13 @@ pub enum MessageFault {
 }
 
 impl MessageFault {
-    /// The fault with its culprit.
+    /// Attributes the fault to a member.
     pub(super) fn of(self, member: usize) -> CeremonyFault {
         CeremonyFault::Member { member, fault: self }
     }
 }
 
-/// Demands one message from each member.
+/// Checks that there is exactly one message per member.
 pub(super) fn one_each(found: usize, expected: usize) -> Result<(), CeremonyFault> {
     if found == expected { Ok(()) } else { Err(CeremonyFault::Count { found, expected }) }
 }

@@ -1,4 +1,4 @@
-//! A member's seed and the two key pairs made of it.
+//! A member's seed and the two key pairs derived from it.
 
 use std::fmt;
 
@@ -20,14 +20,14 @@ pub struct MemberSeed(String);
 #[error("not a trustee's key: expected 22 letters or digits")]
 pub struct NotASeed;
 
-/// Characters of a seed.
+/// The length of a seed, in characters.
 const LENGTH: usize = 22;
 
 impl MemberSeed {
     /// Reads a seed's text.
     pub fn parse(text: &str) -> Result<Self, NotASeed> {
-        let good = text.len() == LENGTH && text.bytes().all(|byte| BASE58.contains(&byte));
-        good.then(|| Self(text.to_owned())).ok_or(NotASeed)
+        let is_valid = text.len() == LENGTH && text.bytes().all(|byte| BASE58.contains(&byte));
+        is_valid.then(|| Self(text.to_owned())).ok_or(NotASeed)
     }
 
     /// A fresh seed.
@@ -37,7 +37,7 @@ impl MemberSeed {
         Self(text)
     }
 
-    /// The text, for the member's eyes and file.
+    /// Reveals the seed so that the member can view or save it.
     pub fn expose(&self) -> &str {
         &self.0
     }
@@ -69,7 +69,8 @@ impl Member {
         };
         let sk = derive("sk");
         let dk = derive("dk");
-        let [verification, encryption] = [&sk, &dk].map(|key| Point::generator_times(key).encode());
+        let verification = Point::generator_times(&sk).encode();
+        let encryption = Point::generator_times(&dk).encode();
         Self { sk, dk, verification, encryption }
     }
 }

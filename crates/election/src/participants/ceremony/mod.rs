@@ -1,8 +1,8 @@
 //! The key ceremony: n members make a joint key. Any `threshold` of them can decrypt, fewer learn
 //! nothing (Pedersen, EUROCRYPT 1991).
 //!
-//! One file for each step, in this order. Every message is a line of JSON, byte for byte that of
-//! the independent tool (3.1 and later), so that members of one ceremony may use either program:
+//! Each step has its own file. Every message is one line of JSON in exactly the format of
+//! belenios-tool 3.1 and later, so each member can use either program:
 //!
 //! 1. [`Member::certify`]: each member publishes a certificate with two keys, for signing and for
 //!    receiving.
@@ -20,18 +20,18 @@
 //! Later [`Member::open`] opens the share (the `.dkey` file) for decrypting. A Single key needs no
 //! ceremony: [`SingleKey`].
 //!
-//! Why the only state between the steps is the seed and what was published: a trustee writes down
-//! 22 characters and may close the page between two steps. The types prove that a step was done:
-//! only [`Certificates`], which were checked, lead to [`Participant::deal`].
+//! The only state between steps is the seed and the published messages, so a trustee can write down
+//! 22 characters and close the page. The types enforce the order of the steps. For example,
+//! [`Participant::deal`] can only be reached through validated [`Certificates`].
 //!
-//! Why members repeat the administrator's checks, and do more: the administrator is the server. The
-//! independent tool leaves the signatures over the certificates to the final audit. Here a member
-//! adds up its share only after every other member has signed the same certificates, so that a
-//! server cannot run two ceremonies under one name. A fault names the member whose message it is;
-//! mathematics cannot show who else may have changed it on the way.
+//! The administrator is the server, so members repeat its checks and add their own. belenios-tool
+//! leaves the signatures over the certificates to the final audit. Here, a member computes its
+//! share only after all other members have signed the same certificates, which stops a server from
+//! running two ceremonies under one name. A fault names the sender of the invalid message, although
+//! someone else may have altered it in transit.
 //!
-//! Why threshold > n/2 ([`Shape`]): two different closing statements then need a member who signs
-//! both.
+//! The threshold must exceed n/2 ([`Shape`]), so that two different closing statements would
+//! require a member to sign both.
 //!
 //! Randomness is drawn in this order, 64 bytes for each scalar, big-endian, mod q, so that
 //! `tests/vectors/ceremony-v1.json` can fix it. A sealed message draws w (its signature), k (the
@@ -66,7 +66,7 @@ use zeroize::Zeroizing;
 
 pub use crate::shape::{Shape, ShapeFault};
 
-/// A fresh scalar that wipes itself.
+/// Generates a random scalar that is zeroed when dropped.
 fn fresh<R: CryptoRng + ?Sized>(rng: &mut R) -> Zeroizing<Scalar> {
     Zeroizing::new(Scalar::random(rng))
 }

@@ -1,4 +1,4 @@
-//! Opens a member's sealed share of the joint key, for decrypting.
+//! Decrypts a member's share of the joint key.
 
 use std::fmt;
 
@@ -15,7 +15,7 @@ use crate::trustees::{Certificate, Pedersen};
 pub struct Share {
     /// The member's number within the joint key, from 1.
     pub index: usize,
-    /// `S_j`: decrypts as a Single key does, [`crate::tally::make_share`].
+    /// The secret share `S_j`. Pass it to [`crate::tally::make_share`] like a Single key.
     pub secret: Zeroizing<Scalar>,
 }
 
@@ -34,10 +34,10 @@ pub enum OpenFault {
     /// The member's certified key is not a point of the group.
     #[error("certificate: {0}")]
     Key(NotAPoint),
-    /// The sealed share cannot be opened.
+    /// The share cannot be decrypted.
     #[error("{0}")]
     Envelope(#[from] EnvelopeFault),
-    /// The share is of another ceremony.
+    /// The share belongs to another ceremony.
     #[error("the share does not belong to this joint key")]
     OtherKey,
 }
@@ -53,6 +53,7 @@ impl Member {
             .position(|cert| is_own(self, &cert.message))
             .ok_or(OpenFault::NotAmong)?;
         let published = joint.verification_keys.get(position).ok_or(OpenFault::NotAmong)?;
+
         let sender = self.verification.decode().map_err(OpenFault::Key)?;
         let opened: DecryptionKey = envelope::open(self, &sender, share)?;
         let secret = Zeroizing::new(opened.decryption_key);

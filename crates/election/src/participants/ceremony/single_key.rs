@@ -10,8 +10,8 @@ use super::fresh;
 use crate::json::{self, JsonFault};
 use crate::trustees::TrusteeKey;
 
-/// The secret key x. Its file is a JSON string with the decimal number, the independent tool's
-/// `.privkey`.
+/// The secret key x. It is stored as a decimal number in a JSON string, like belenios-tool's
+/// `.privkey` file.
 pub struct SingleKey(Zeroizing<Scalar>);
 
 /// The bytes are not a JSON string with a decimal number from 1 to q − 1.
@@ -30,21 +30,21 @@ impl SingleKey {
         let secret = Zeroizing::new(
             json::from_canonical_secret::<Scalar>(bytes).map_err(|_| NotASingleKey)?,
         );
-        // Everybody knows the key 0.
+        // A key of zero is not secret.
         if *secret == Scalar::ZERO { Err(NotASingleKey) } else { Ok(Self(secret)) }
     }
 
-    /// The key's file.
+    /// Serialises the key for its file.
     pub fn to_json(&self) -> Result<Zeroizing<Vec<u8>>, JsonFault> {
         json::to_canonical_secret(&*self.0)
     }
 
-    /// x: decrypts by [`crate::tally::make_share`].
+    /// The secret key x, for use with [`crate::tally::make_share`].
     pub const fn secret(&self) -> &Zeroizing<Scalar> {
         &self.0
     }
 
-    /// The public part: X and the proof of knowing x.
+    /// The public key X, with a proof of knowledge of x.
     pub fn public<R: CryptoRng + ?Sized>(&self, rng: &mut R) -> TrusteeKey {
         TrusteeKey::single(&self.0, &fresh(rng))
     }

@@ -10,7 +10,7 @@ use crate::shape::Shape;
 use crate::trustees::{Certificate, Context};
 
 impl Member {
-    /// Step 1: the member's certificate as number `index` (from 1) of a joint key of this shape.
+    /// Step 1: creates the certificate for member `index` (starting at 1).
     pub fn certify<R: CryptoRng + ?Sized>(
         &self,
         shape: Shape,
@@ -20,6 +20,7 @@ impl Member {
         if !(1..=shape.members()).contains(&index) {
             return Err(CeremonyFault::NoMember(index));
         }
+
         let Self { verification, encryption, .. } = *self;
         let message = envelope::text(&Certificate {
             context: context(shape, index),
@@ -30,7 +31,7 @@ impl Member {
     }
 }
 
-/// The ceremony and the place in it that a certificate is for.
+/// Identifies the ceremony and the member that a certificate is for.
 pub(super) fn context(shape: Shape, index: usize) -> Context {
     Context { group: "Ed25519".into(), size: shape.members(), threshold: shape.threshold(), index }
 }

@@ -12,7 +12,7 @@ use crate::json;
 use crate::shape::Shape;
 use crate::trustees::{Certificate, SignedMessage};
 
-/// All certificates, checked.
+/// The validated certificates of all members.
 pub struct Certificates {
     shape: Shape,
     pub(super) signed: Vec<SignedMessage>,
@@ -39,24 +39,26 @@ impl Certificates {
     /// Step 2: checks the members' certificates, in the order of their numbers.
     pub fn read<B: AsRef<[u8]>>(shape: Shape, certificates: &[B]) -> Result<Self, CeremonyFault> {
         one_each(certificates.len(), shape.members())?;
+
         let mut checked = Self { shape, signed: Vec::new(), members: Vec::new() };
         for (member, bytes) in (1..).zip(certificates) {
             let (signed, keys) =
                 certificate(shape, member, bytes.as_ref()).map_err(|fault| fault.of(member))?;
             if let Some(earlier) = (1..)
                 .zip(&checked.members)
-                .find_map(|(number, other)| keys.meets(other).then_some(number))
+                .find_map(|(number, other)| keys.shares_key_with(other).then_some(number))
             {
                 return Err(MessageFault::KeyTwice(earlier).of(member));
             }
+
             checked.signed.push(signed);
             checked.members.push(keys);
         }
         Ok(checked)
     }
 
-    /// Step 2 for one certificate while others are missing, so that a wrong one is refused at once.
-    /// `others` are the certificates accepted before, with their members' numbers.
+    /// Runs the step 2 checks on one certificate, so that it can be rejected before the rest
+    /// arrive. `others` has the certificates accepted so far, with their member numbers.
     pub fn admit<'o>(
         shape: Shape,
         member: usize,
@@ -68,19 +70,19 @@ impl Certificates {
         };
         let (_, keys) = read(member, certificate)?;
         for (number, other) in others {
-            if keys.meets(&read(number, other)?.1) {
+            if keys.shares_key_with(&read(number, other)?.1) {
                 return Err(MessageFault::KeyTwice(number).of(member));
             }
         }
         Ok(())
     }
 
-    /// n and threshold.
+    /// The number of members and the threshold.
     pub const fn shape(&self) -> Shape {
         self.shape
     }
 
-    /// The member's place in the ceremony.
+    /// Finds the member's own certificate.
     pub fn participant<'a>(&'a self, member: &'a Member) -> Result<Participant<'a>, CeremonyFault> {
         let own = |keys: &Keys| {
             keys.verification_text == member.verification
@@ -116,13 +118,13 @@ impl Certificates {
 
 impl Keys {
     /// Whether two members share a key, in any role.
-    fn meets(&self, other: &Self) -> bool {
+    fn shares_key_with(&self, other: &Self) -> bool {
         let theirs = [other.verification_text, other.encryption_text];
         theirs.contains(&self.verification_text) || theirs.contains(&self.encryption_text)
     }
 }
 
-/// One certificate: canonical, for this place, with proper keys, signed by its own key.
+/// Parses a certificate and checks its encoding, context, keys and self-signature.
 fn certificate(
     shape: Shape,
     member: usize,
@@ -134,23 +136,25 @@ fn certificate(
     if found != context(shape, member) {
         return Err(MessageFault::Context);
     }
-    let proper = |key: &'static str, encoding: &Encoding| {
+
+    let decode_key = |key: &'static str, encoding: &Encoding| {
         let point = encoding.decode().map_err(|fault| MessageFault::Key { key, fault })?;
         if point.is_identity() { Err(MessageFault::KeyIdentity(key)) } else { Ok(point) }
     };
     let keys = Keys {
-        verification: proper("verification", &verification)?,
-        encryption: proper("encryption", &encryption)?,
+        verification: decode_key("verification", &verification)?,
+        encryption: decode_key("encryption", &encryption)?,
         encryption_text: encryption,
         verification_text: verification,
     };
+
     if !envelope::is_signed(&keys.verification, &signed.message, &signed.signature) {
         return Err(MessageFault::CertificateSignature);
     }
     Ok((signed, keys))
 }
 
-/// A member whose certificate is among all others.
+/// A member whose certificate is part of a validated set.
 #[derive(Clone, Copy)]
 pub struct Participant<'a> {
     pub(super) member: &'a Member,

@@ -13,13 +13,13 @@ use super::step2_check_certificates::Participant;
 use super::{envelope, fresh};
 use crate::trustees::{Coefficients, SignedMessage};
 
-/// A member's message of step 3, fields in the order they are written.
+/// A member's step 3 message. The fields are serialised in this order.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct DealtPolynomial {
-    /// The secret polynomial, sealed for the member itself.
+    /// The secret polynomial, encrypted to the member's own key.
     pub(super) polynomial: String,
-    /// `f_i(j)`, sealed for member j = 1..n.
+    /// `f_i(j)`, encrypted to each member j = 1..n.
     pub(super) secrets: Vec<String>,
     /// The public polynomial.
     pub(super) coefexps: SignedMessage,
@@ -45,7 +45,7 @@ impl Participant<'_> {
     /// Step 3: draws a polynomial of `threshold` coefficients, commits to it and sends every member
     /// its value.
     ///
-    /// Do this only once: the message that is published first counts.
+    /// Call this only once, because only the first published message counts.
     pub fn deal<R: CryptoRng + ?Sized>(&self, rng: &mut R) -> Result<String, CeremonyFault> {
         let Self { member, certificates, .. } = *self;
         let mut own = SecretPolynomial {
@@ -55,18 +55,20 @@ impl Participant<'_> {
         let public: Vec<Point> = own.polynomial.iter().map(Point::generator_times).collect();
         let coefexps = Encoding::of_all(&public);
 
-        let to_myself = (&Point::generator_times(&member.dk), member.encryption);
-        let polynomial = envelope::seal(member, to_myself, &own, rng)?;
+        let own_key = Point::generator_times(&member.dk);
+        let polynomial = envelope::seal(member, &own_key, member.encryption, &own, rng)?;
         let mut secrets = Vec::with_capacity(certificates.shape().members());
         for (at, (_, recipient)) in (1_u64..).zip(certificates.numbered()) {
             let secret = Secret { secret: *threshold::evaluate(&own.polynomial, at) };
             secrets.push(envelope::seal(
                 member,
-                (&recipient.encryption, recipient.encryption_text),
+                &recipient.encryption,
+                recipient.encryption_text,
                 &secret,
                 rng,
             )?);
         }
+
         let message = envelope::text(&Coefficients { coefexps: coefexps.clone() })?;
         let signed = envelope::signed(member, message, rng);
         let signature = envelope::sign(member, &certificates.text_with(&coefexps)?, rng);

@@ -1,5 +1,5 @@
-//! Step 4: the administrator checks the polynomials, as far as they are public, and sorts the
-//! sealed values by recipient.
+//! Step 4: the administrator checks the public parts of the polynomials and groups the encrypted
+//! secrets by recipient.
 
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::group::{Encoding, Point};
@@ -16,7 +16,7 @@ use crate::trustees::{Coefficients, SignedMessage};
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct MessagesToMember {
-    /// The member's own polynomial, as the member sealed it.
+    /// The member's own encrypted polynomial.
     pub(super) polynomial: String,
     /// The secrets for this member, from member i = 1..n.
     pub(super) secrets: Vec<String>,
@@ -27,17 +27,17 @@ pub(super) struct MessagesToMember {
 }
 
 impl Certificates {
-    /// Step 4 for one member's message while others are missing, so that a wrong one is refused at
-    /// once.
+    /// Runs the step 4 checks on one message, so that it can be rejected before the others arrive.
     pub fn admit_polynomial(&self, member: usize, polynomial: &[u8]) -> Result<(), CeremonyFault> {
         let found = self.numbered().find(|(number, _)| *number == member);
         let (_, keys) = found.ok_or(CeremonyFault::NoMember(member))?;
-        let dealt = sealed(self.shape().members(), polynomial).map_err(|fault| fault.of(member))?;
+        let dealt = parse_dealt_polynomial(self.shape().members(), polynomial)
+            .map_err(|fault| fault.of(member))?;
         self.public_polynomial(member, keys, &dealt.coefexps, &dealt.signature).map(drop)
     }
 
-    /// A member's public polynomial: canonical, of the right degree, made of proper points, signed,
-    /// and signed together with these certificates.
+    /// Parses a member's public polynomial. Checks its encoding, degree, points and signature, and
+    /// the signature that binds it to these certificates.
     pub(super) fn public_polynomial(
         &self,
         member: usize,
@@ -96,7 +96,7 @@ impl<'c> Polynomials<'c> {
 
         let mut checked = Self { certificates, dealt: Vec::new(), points: Vec::new() };
         for ((member, keys), bytes) in certificates.numbered().zip(polynomials) {
-            let dealt = sealed(certificates.shape().members(), bytes.as_ref())
+            let dealt = parse_dealt_polynomial(certificates.shape().members(), bytes.as_ref())
                 .map_err(|fault| fault.of(member))?;
             checked.points.push(certificates.public_polynomial(
                 member,
@@ -144,8 +144,8 @@ impl<'c> Polynomials<'c> {
     }
 }
 
-/// Parses a message of step 3 and checks the form of its sealed parts.
-fn sealed(members: usize, bytes: &[u8]) -> Result<DealtPolynomial, MessageFault> {
+/// Parses a step 3 message and checks the format of its encrypted parts.
+fn parse_dealt_polynomial(members: usize, bytes: &[u8]) -> Result<DealtPolynomial, MessageFault> {
     let dealt: DealtPolynomial = json::from_canonical(bytes)?;
     envelope::check(&dealt.polynomial).map_err(MessageFault::OwnPolynomial)?;
     let found = dealt.secrets.len();

@@ -14,11 +14,11 @@ use super::{envelope, fresh};
 use crate::json;
 use crate::trustees::TrusteeKey;
 
-/// A member's message of step 5, fields in the order they are written.
+/// A member's step 5 message. The fields are serialised in this order.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct MemberKey {
-    /// The share, sealed for the member itself: the `.dkey` file.
+    /// The share, encrypted to the member's own key (the `.dkey` file).
     pub(super) private_key: String,
     /// The share's public key.
     pub(super) public_key: TrusteeKey,
@@ -43,13 +43,20 @@ impl Participant<'_> {
         let received: MessagesToMember =
             json::from_canonical(message).map_err(CeremonyFault::Administrator)?;
         let share = self.add_up(&received)?;
-        let to_myself = (&Point::generator_times(&member.dk), member.encryption);
-        let private_key =
-            envelope::seal(member, to_myself, &DecryptionKey { decryption_key: *share }, rng)?;
+
+        let own_key = Point::generator_times(&member.dk);
+        let private_key = envelope::seal(
+            member,
+            &own_key,
+            member.encryption,
+            &DecryptionKey { decryption_key: *share },
+            rng,
+        )?;
         let public_key = TrusteeKey::single(&share, &fresh(rng));
         if Point::generator_times(&share).is_identity() {
             return Err(MessageFault::ShareKey.of(index));
         }
+
         let signature = Some(envelope::sign(member, &public_key.public_key.to_string(), rng));
         Ok(envelope::text(&MemberKey {
             private_key,
@@ -63,6 +70,7 @@ impl Participant<'_> {
         for found in [received.secrets.len(), received.coefexps.len(), received.signatures.len()] {
             one_each(found, expected)?;
         }
+
         let at = u64::try_from(index).map_err(|_| CeremonyFault::NoMember(index))?;
         let mut share = Zeroizing::new(Scalar::ZERO);
         let messages = received.secrets.iter().zip(&received.coefexps).zip(&received.signatures);
@@ -78,6 +86,7 @@ impl Participant<'_> {
                     return Err(MessageFault::OwnPolynomialDiffers.of(index));
                 }
             }
+
             let secret: Secret = envelope::open(member, &keys.verification, sealed.as_bytes())
                 .map_err(|fault| MessageFault::Secret { recipient: index, fault }.of(number))?;
             if Point::generator_times(&secret.secret)
@@ -85,6 +94,7 @@ impl Participant<'_> {
             {
                 return Err(MessageFault::SecretDiffers { recipient: index }.of(number));
             }
+
             *share = *share + secret.secret;
         }
         Ok(share)

@@ -13,16 +13,15 @@ use crate::trustees::{Pedersen, TrusteeKey, knowledge_text};
 /// The result of a ceremony: the joint key and the members' sealed shares.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AssembledKey {
-    /// The public part: an item of the list of trustees.
+    /// The public joint key, for the trustee list.
     pub joint: Pedersen,
-    /// Each member's sealed share, the `.dkey` file, in the order of their numbers. Kept until the
-    /// decryption.
+    /// The encrypted shares (`.dkey` files), in member order. They must be stored until the tally
+    /// is decrypted.
     pub shares: Vec<String>,
 }
 
 impl Polynomials<'_> {
-    /// Step 6 for one member's message while others are missing, so that a wrong one is refused at
-    /// once.
+    /// Runs the step 6 checks on one message, so that it can be rejected before the others arrive.
     pub fn admit_key(&self, member: usize, finished: &[u8]) -> Result<(), CeremonyFault> {
         let found =
             (1_u64..).zip(self.certificates.numbered()).find(|(_, (number, _))| *number == member);
@@ -34,6 +33,7 @@ impl Polynomials<'_> {
     /// Step 6: checks the members' messages of step 5, in the order of their numbers.
     pub fn assemble<B: AsRef<[u8]>>(&self, finished: &[B]) -> Result<AssembledKey, CeremonyFault> {
         one_each(finished.len(), self.certificates.shape().members())?;
+
         let joint = self.joint();
         let mut shares = Vec::with_capacity(finished.len());
         let mut verification_keys = Vec::with_capacity(finished.len());
@@ -46,6 +46,7 @@ impl Polynomials<'_> {
             shares.push(finished.private_key);
             verification_keys.push(finished.public_key);
         }
+
         let joint = Pedersen {
             threshold: self.certificates.shape().threshold(),
             certs: self.certificates.signed.clone(),
@@ -57,19 +58,21 @@ impl Polynomials<'_> {
     }
 }
 
-/// Checks a member's message of step 5: the key must follow from the polynomials, be known to the
-/// member and be signed.
+/// Checks a member's step 5 message. Its key must match the polynomials and have a valid proof of
+/// knowledge and signature.
 fn check(bytes: &[u8], expected: &Point, certificate: &Point) -> Result<MemberKey, MessageFault> {
     let finished: MemberKey = json::from_canonical(bytes)?;
     envelope::check(&finished.private_key).map_err(MessageFault::Share)?;
+
     let TrusteeKey { pok, public_key, signature: signed, .. } = &finished.public_key;
-    // The identity would be a key that everybody knows: the members' polynomials cancel out.
+    // If the polynomials cancel out, the key is the identity and its secret is public.
     if *public_key != expected.encode() || expected.is_identity() {
         return Err(MessageFault::ShareKey);
     }
     if !signature::verify(expected, &knowledge_text(public_key), pok) {
         return Err(MessageFault::ShareKnowledge);
     }
+
     let by_certificate = |proof| envelope::is_signed(certificate, &public_key.to_string(), proof);
     if !signed.as_ref().is_some_and(by_certificate) {
         return Err(MessageFault::ShareSignature);

@@ -14,22 +14,23 @@ use crate::strong::{self, Decryption, StrongFault, StrongProof};
 use crate::tally::{PartialDecryption, ShareFault, check_share, make_share};
 use crate::trustees::{Group, Trustees};
 
-/// A trustee's signature as it is sent: canonical JSON, fields in this order.
+/// The message that carries a trustee's signature. It is canonical JSON with the fields in this
+/// order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SignedStatement {
-    /// By the trustee whose number it bears.
+    /// The trustee's number and signature.
     pub signature: ClosingSignature,
-    /// C.
+    /// The closing statement C.
     pub statement: String,
 }
 
-/// A trustee's part of the decryption as it is sent: canonical JSON, fields in this order. One
-/// file, so that the shares of both archives and the strong proof arrive together or not at all.
+/// A trustee's partial decryption, as canonical JSON with the fields in this order. It is a single
+/// file so that both shares and the strong proof always arrive together.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Contribution {
-    /// C.
+    /// The closing statement C.
     pub statement: String,
     /// The trustee's number, from 1.
     pub owner: usize,
@@ -56,7 +57,7 @@ pub enum DecryptFault {
     /// No trustee of this poll has the key.
     #[error("this key does not belong to a trustee of this poll")]
     NotATrustee,
-    /// The trustees' signatures do not suffice.
+    /// The closing statement's signatures are invalid or insufficient.
     #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]
     Closing(Vec<ClosingFault>),
     /// The JSON is malformed or not canonical.
@@ -65,10 +66,10 @@ pub enum DecryptFault {
     /// The contribution is for another statement.
     #[error("made for another statement")]
     OtherStatement,
-    /// A share does not hold.
+    /// A decryption share is invalid.
     #[error("{0}")]
     Share(#[from] ShareFault),
-    /// The strong proof does not hold.
+    /// The strong proof is invalid.
     #[error("{0}")]
     Strong(#[from] StrongFault),
 }
@@ -150,7 +151,7 @@ impl Custody {
         let statement = request.statement.to_string();
         let contribution = Contribution { statement, owner, people, area, strong };
 
-        // Checked before it is returned, as every recipient will check it.
+        // Run the same check that every recipient will run.
         contribution.check(request)?;
         let bytes = json::to_canonical(&contribution)?;
         self.given = Some(String::from_utf8_lossy(&bytes).into_owned());

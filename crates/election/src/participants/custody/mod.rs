@@ -1,20 +1,19 @@
 //! A trustee's secret state for one poll: the key, the progress of the key ceremony, and the
 //! statement that was signed.
 //!
-//! It is one text of canonical JSON, which the caller encrypts ([`yepiao_crypto::age`]) and stores.
-//! One rule about storing is the caller's duty: a [`Custody`] that changed must be on the disk
-//! before anything made from it is sent (protocol.md Part I, 7).
+//! The state is a canonical JSON document, which the caller encrypts ([`yepiao_crypto::age`]) and
+//! stores. Whenever a [`Custody`] changes, the caller must save it to disk before sending any of
+//! its output (protocol.md Part I, 7).
 //!
-//! Why the lock is in the same file as the key: a copy of the key without its lock could sign a
-//! second statement, and decrypting two tallies that differ in one ballot opens that ballot by
-//! subtraction. A backup made before the signing is such a copy. No program can prevent that, so
-//! the trustee is told.
+//! The lock is stored in the same file as the key, because an unlocked copy could sign a second
+//! statement. Decrypting two tallies that differ by one ballot would reveal that ballot. Software
+//! cannot lock a backup made before signing, so the trustee is warned about this.
 //!
-//! Why one poll: trustees' keys are made anew for each poll (protocol.md Part I, 4), so a key that
-//! is locked to one φ signs for no other.
+//! Trustees generate new keys for each poll (protocol.md Part I, 4), so a key that is locked to one
+//! election never signs for another.
 //!
-//! Why the shares are stored: a tally is decrypted once. If the file is needed again, the same
-//! bytes are returned, and neither this program nor a later one computes them a second time.
+//! The decryption shares are stored so that a tally is decrypted only once. Later requests return
+//! the same bytes, even after an upgrade.
 
 mod decrypt;
 mod import;
@@ -49,7 +48,7 @@ pub struct Custody {
     secret: Secret,
     #[serde(skip_serializing_if = "Option::is_none")]
     lock: Option<Lock>,
-    /// The shares given, as their file.
+    /// The serialised partial decryption, once it has been computed.
     #[serde(skip_serializing_if = "Option::is_none")]
     given: Option<String>,
 }
@@ -59,7 +58,7 @@ pub struct Custody {
 enum Secret {
     /// The key x.
     Single(Scalar),
-    /// A place in a joint key.
+    /// Membership of a joint key.
     Member(Box<Seat>),
 }
 
@@ -68,7 +67,7 @@ enum Secret {
 #[serde(deny_unknown_fields)]
 struct Lock {
     phi: String,
-    /// H(C).
+    /// The digest of the closing statement, H(C).
     #[zeroize(skip)]
     statement: Digest,
 }
@@ -87,7 +86,7 @@ pub enum LockFault {
          or decrypt a second one"
     )]
     OtherStatement {
-        /// H(C) of what was signed.
+        /// The digest of the statement that was signed.
         signed: Digest,
     },
     /// The key was used in another poll.
@@ -101,7 +100,7 @@ pub enum KeyFault {
     /// The joint key is not finished.
     #[error("this trustee's key ceremony is not finished yet")]
     Unfinished,
-    /// The share kept does not open.
+    /// The stored share cannot be decrypted.
     #[error("{0}")]
     Open(#[from] OpenFault),
 }
@@ -112,7 +111,7 @@ impl Custody {
         Self::new(name, Secret::Single(**SingleKey::random(rng).secret()))
     }
 
-    /// A new place in a joint key, as member `index` (from 1). Makes the certificate of step 1.
+    /// Creates member `index` (starting at 1) of a joint key, along with its step 1 certificate.
     pub fn member<R: CryptoRng + ?Sized>(
         name: &str,
         shape: Shape,
@@ -126,18 +125,18 @@ impl Custody {
         Self { format: FORMAT.into(), name: name.into(), secret, lock: None, given: None }
     }
 
-    /// Reads the text.
+    /// Parses and validates a decrypted key file.
     pub fn parse(bytes: &[u8]) -> Result<Self, NotACustody> {
         let custody: Self = json::from_canonical_secret(bytes).map_err(|_| NotACustody)?;
         let usable = match &custody.secret {
-            // Everybody knows the key 0.
+            // A key of zero is not secret.
             Secret::Single(x) => *x != Scalar::ZERO,
             Secret::Member(seat) => seat.is_usable(),
         };
         if usable && custody.format == FORMAT { Ok(custody) } else { Err(NotACustody) }
     }
 
-    /// The text, a secret.
+    /// Serialises the state. The output is secret.
     pub fn to_json(&self) -> Result<Zeroizing<Vec<u8>>, JsonFault> {
         json::to_canonical_secret(self)
     }
@@ -158,7 +157,7 @@ impl Custody {
         }))
     }
 
-    /// The place in a joint key. `None` for a Single trustee.
+    /// The member's number and the joint key's size and threshold. `None` for a Single trustee.
     pub fn seat(&self) -> Option<(usize, Shape)> {
         let Secret::Member(seat) = &self.secret else { return None };
         Some((seat.index(), seat.shape()?))
@@ -166,8 +165,8 @@ impl Custody {
 
     /// Continues the key ceremony as far as the messages allow. `None` for a Single trustee.
     ///
-    /// Store the custody before sending anything in [`Progress::publish`]: a member who forgets
-    /// what it sent and draws again spoils the joint key.
+    /// Save the custody before sending anything in [`Progress::publish`]. If a member loses its
+    /// state and generates different messages, the ceremony fails.
     pub fn advance<R: CryptoRng + ?Sized>(
         &mut self,
         table: &Table,
@@ -177,7 +176,8 @@ impl Custody {
         Some(seat.advance(table, rng))
     }
 
-    /// The public key that belongs to what decrypts: a Single's X, or a member's vk_j.
+    /// The public key that matches the decryption key: X for a Single trustee, or `vk_j` for a
+    /// member.
     pub fn public_key(&self) -> Result<Encoding, KeyFault> {
         let x = self.key()?;
         Ok(Point::generator_times(&x).encode())
@@ -190,7 +190,7 @@ impl Custody {
         }
     }
 
-    /// H(C) that the key is locked to.
+    /// The digest of the statement that the key is locked to, if any.
     pub fn locked_to(&self) -> Option<Digest> {
         self.lock.as_ref().map(|lock| lock.statement)
     }
@@ -236,13 +236,15 @@ mod tests {
     }
 
     #[test]
-    fn a_key_is_locked_to_one_statement_for_good() {
+    fn key_stays_locked_to_its_first_statement() {
         let mut custody = Custody::single("王建国", &mut rng());
         let first = statement("phi", 7);
         let second = statement("phi", 8);
         let other = statement("psi", 7);
+
         assert_eq!(custody.locked_to(), None);
         assert_eq!(custody.lock(&first), Ok(true));
+
         for _ in 0..2 {
             assert_eq!(custody.lock(&first), Ok(false));
             assert_eq!(
@@ -251,7 +253,7 @@ mod tests {
             );
             assert_eq!(custody.lock(&other), Err(LockFault::OtherPoll));
             assert_eq!(custody.locked_to(), Some(first.digest()));
-            // The lock is in the text.
+            // The lock must survive serialisation.
             custody = Custody::parse(&custody.to_json().unwrap()).unwrap();
         }
     }
@@ -263,6 +265,7 @@ mod tests {
         let secret = custody.key().unwrap().to_string();
         assert!(json.contains(&secret));
         assert_eq!(format!("{custody:?}"), "Custody(…)");
+
         for wrong in [
             json.replace("v1", "v2"),
             json.replace(&secret, "0"),
@@ -272,6 +275,7 @@ mod tests {
         ] {
             assert_eq!(Custody::parse(wrong.as_bytes()).err(), Some(NotACustody), "{wrong}");
         }
+
         let Some(Item::Single(key)) = custody.single_item(&mut rng()) else { panic!("no single") };
         assert_eq!(
             (key.name.as_deref(), key.public_key),

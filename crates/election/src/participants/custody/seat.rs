@@ -1,5 +1,5 @@
-//! A member's progress in the key ceremony: takes the messages that are there and makes the next
-//! one.
+//! Tracks a member's progress through the key ceremony, and generates its next message from those
+//! received so far.
 //!
 //! There is no administrator: every member collects and checks all messages and computes the same
 //! joint key. In the independent tool the administrator does steps 2, 4 and 6 of
@@ -30,10 +30,10 @@ pub enum Step {
 }
 
 impl Step {
-    /// All of them in order.
+    /// All steps, in order.
     pub const ALL: [Self; 3] = [Self::Certificate, Self::Polynomial, Self::Key];
 
-    /// Its number for people, from 1.
+    /// The step number shown to users, starting at 1.
     pub const fn number(self) -> usize {
         match self {
             Self::Certificate => 1,
@@ -67,10 +67,10 @@ pub struct Progress {
     pub publish: Vec<(Step, String)>,
     /// The step that cannot be done yet, and the members whose messages it waits for.
     pub missing: Option<(Step, Vec<usize>)>,
-    /// SHA-256 of all certificates together, once they are complete. The members compare it: all
-    /// must see the same.
+    /// The SHA-256 of all certificates, once they have arrived. Members compare it to confirm that
+    /// they see the same ones.
     pub certificates: Option<Digest>,
-    /// The joint key, an item of the list of trustees as canonical JSON, once it is made.
+    /// The finished joint key, as a trustee list entry in canonical JSON.
     pub joint: Option<Vec<u8>>,
 }
 
@@ -86,7 +86,7 @@ pub enum SeatFault {
     /// Messages of an earlier step have changed since this member answered them.
     #[error("the step {0} messages have changed since you answered them; someone replaced one")]
     Exchanged(usize),
-    /// The own share does not open.
+    /// This member's share cannot be decrypted.
     #[error("{0}")]
     Open(#[from] OpenFault),
 }
@@ -108,8 +108,8 @@ pub(super) struct Seat {
     joint: Option<JointKey>,
 }
 
-/// A message with the digest of those that it answers. It is drawn once, and never for other
-/// messages.
+/// A reply, with the digest of the messages that it answers. It is generated only once, even if
+/// those messages change.
 #[derive(Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
 #[serde(deny_unknown_fields)]
 struct Answer {
@@ -121,9 +121,9 @@ struct Answer {
 #[derive(Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
 #[serde(deny_unknown_fields)]
 pub(super) struct JointKey {
-    /// The item of the list of trustees.
+    /// The joint key's entry in the trustee list.
     pub(super) item: String,
-    /// The sealed share, the `.dkey` file.
+    /// The encrypted share (the `.dkey` file).
     pub(super) share: String,
 }
 
@@ -150,8 +150,8 @@ impl Seat {
         })
     }
 
-    /// The place in a joint key that was made with another program. The caller has opened the
-    /// share.
+    /// Creates a member of a joint key that another program generated. The caller must have
+    /// verified the share.
     pub(super) fn finished(
         seed: &MemberSeed,
         index: usize,
@@ -208,8 +208,8 @@ impl Seat {
         let Ok(Item::Pedersen(item)) = json::from_canonical(joint.item.as_bytes()) else {
             return false;
         };
-        let kept = item.verification_keys.iter().map(|key| key.public_key.decode().ok());
-        usize::try_from(item.threshold) == Ok(threshold) && kept.eq(listed)
+        let stored = item.verification_keys.iter().map(|key| key.public_key.decode().ok());
+        usize::try_from(item.threshold) == Ok(threshold) && stored.eq(listed)
     }
 
     pub(super) fn advance<R: CryptoRng + ?Sized>(
@@ -218,12 +218,12 @@ impl Seat {
         rng: &mut R,
     ) -> Result<Progress, SeatFault> {
         let mut progress = Progress::default();
-        // Made with another program: this member's messages are not known here, and nothing is
-        // drawn again.
+        // An imported key is already complete, and has no ceremony messages to send.
         if let (Some(joint), None) = (&self.joint, &self.polynomial) {
             progress.joint = Some(joint.item.clone().into_bytes());
             return Ok(progress);
         }
+
         let no_member = || SeatFault::Ceremony(CeremonyFault::NoMember(self.index));
         let shape = self.shape().ok_or_else(no_member)?;
         let member = Member::new(&MemberSeed::parse(&self.seed).map_err(|_| no_member())?);
@@ -233,10 +233,12 @@ impl Seat {
         else {
             return Ok(progress);
         };
+
         let checked = Certificates::read(shape, &certificates)?;
         let participant = checked.participant(&member)?;
         let to = digest(&certificates);
         progress.certificates = Some(to);
+
         let polynomial = match &self.polynomial {
             Some(answer) if answer.to == to => answer.message.clone(),
             Some(_) => return Err(SeatFault::Exchanged(Step::Certificate.number())),
@@ -253,6 +255,7 @@ impl Seat {
         else {
             return Ok(progress);
         };
+
         let sorted = Polynomials::read(&checked, &polynomials)?;
         let to = digest(&polynomials);
         let key = match &self.key {
@@ -270,17 +273,19 @@ impl Seat {
         let Some(keys) = self.collect(table, Step::Key, &key, &mut progress)? else {
             return Ok(progress);
         };
+
         let assembled = sorted.assemble(&keys)?;
         let own = self
             .index
             .checked_sub(1)
             .and_then(|position| assembled.shares.get(position))
             .ok_or_else(no_member)?;
-        // Store nothing unless the share opens and belongs to this joint key.
+        // Check that the share decrypts and belongs to this joint key before storing it.
         member.open(own.as_bytes(), &assembled.joint)?;
+
         let item = item(assembled.joint)?;
         match &self.joint {
-            Some(kept) if kept.item.as_bytes() == item => {}
+            Some(stored) if stored.item.as_bytes() == item => {}
             Some(_) => return Err(SeatFault::Exchanged(Step::Key.number())),
             None => {
                 let text = String::from_utf8_lossy(&item).into_owned();
@@ -292,7 +297,8 @@ impl Seat {
         Ok(progress)
     }
 
-    /// All messages of a step with the own one among them, or `None` and who is missing.
+    /// Collects all messages for a step, including this member's. If any are missing, records their
+    /// senders in `progress` and returns `None`.
     fn collect<'a>(
         &self,
         table: &'a Table,
@@ -315,6 +321,7 @@ impl Seat {
                 None => missing.push(member),
             }
         }
+
         if missing.is_empty() {
             return Ok(Some(messages));
         }
@@ -327,8 +334,8 @@ fn item(joint: Pedersen) -> Result<Vec<u8>, CeremonyFault> {
     Ok(json::to_canonical(&Item::Pedersen(joint))?)
 }
 
-/// The digest of all messages of a step, in the order of the members. A line feed, which none of
-/// them contains, ends each.
+/// Hashes a step's messages in member order. Each is terminated by a line feed, which messages
+/// never contain.
 fn digest(messages: &[Vec<u8>]) -> Digest {
     let mut hasher = Hasher::default();
     for message in messages {
@@ -348,14 +355,14 @@ mod tests {
     use crate::participants::custody::{Custody, DecryptFault};
     use crate::trustees::{TrusteeKey, Trustees};
 
-    /// Three members, the table between them, and their randomness.
-    struct Room {
+    /// A test ceremony with three members.
+    struct Ceremony {
         members: Vec<Custody>,
         table: Table,
         rng: ChaCha20Rng,
     }
 
-    impl Room {
+    impl Ceremony {
         fn new(seed: u8) -> Self {
             let mut rng = ChaCha20Rng::from_seed([seed; 32]);
             let shape = Shape::new(3, 2).unwrap();
@@ -364,9 +371,8 @@ mod tests {
             Self { members, table: Table::default(), rng }
         }
 
-        /// A member comes to the table; what it has to say is laid down. The state is stored and
-        /// read again between.
-        fn visit(&mut self, member: usize) -> Result<Progress, SeatFault> {
+        /// Advances one member, saves and reloads its state, and publishes its messages.
+        fn take_turn(&mut self, member: usize) -> Result<Progress, SeatFault> {
             let custody = &mut self.members[member - 1];
             let progress = custody.advance(&self.table, &mut self.rng).unwrap()?;
             *custody = Custody::parse(&custody.to_json().unwrap()).unwrap();
@@ -376,7 +382,7 @@ mod tests {
             Ok(progress)
         }
 
-        fn swap(&mut self, step: Step, member: usize, change: impl Fn(&str) -> String) {
+        fn tamper(&mut self, step: Step, member: usize, change: impl Fn(&str) -> String) {
             let before =
                 std::str::from_utf8(self.table.get(step, member).unwrap()).unwrap().to_owned();
             assert_ne!(change(&before), before);
@@ -386,32 +392,34 @@ mod tests {
 
     #[test]
     fn three_members_derive_the_same_key_in_any_order() {
-        let mut room = Room::new(1);
-        let waiting = room.visit(2).unwrap();
+        let mut ceremony = Ceremony::new(1);
+        let waiting = ceremony.take_turn(2).unwrap();
         assert_eq!(waiting.missing, Some((Step::Certificate, vec![1, 3])));
         assert!(!waiting.changed && waiting.joint.is_none());
+
         let mut joint = None;
         for member in [3, 1, 1, 2, 3, 2, 1, 3, 2] {
-            let progress = room.visit(member).unwrap();
+            let progress = ceremony.take_turn(member).unwrap();
             if progress.joint.is_some() {
                 assert!(joint.is_none() || joint == progress.joint);
                 joint = progress.joint;
             }
         }
+
         let mut items = b"[".to_vec();
         items.extend(joint.unwrap());
         items.push(b']');
         let (trustees, faults) = Trustees::parse(&items);
         assert_eq!(faults, []);
-        for (owner, custody) in (1..).zip(&room.members) {
+        for (owner, custody) in (1..).zip(&ceremony.members) {
             assert_eq!(
                 custody.public_key().unwrap(),
                 trustees.owner(owner).unwrap().key.unwrap().encode()
             );
         }
-        // A key serves only in its role: a member's public share, listed as a key by itself, is not
-        // this member.
-        for (owner, custody) in (1..).zip(&room.members) {
+
+        // A member's key is not recognised if its public share is listed as a Single trustee.
+        for (owner, custody) in (1..).zip(&ceremony.members) {
             assert_eq!(custody.owner(&trustees), Ok(owner));
         }
         let joint: Vec<Item> = json::from_canonical(&items).unwrap();
@@ -420,9 +428,10 @@ mod tests {
             TrusteeKey { signature: None, name: None, ..joint.verification_keys[0].clone() };
         let (alone, faults) = Trustees::parse(&json::to_canonical(&[Item::Single(share)]).unwrap());
         assert_eq!(faults, []);
-        assert_eq!(room.members[0].owner(&alone), Err(DecryptFault::NotATrustee));
+        assert_eq!(ceremony.members[0].owner(&alone), Err(DecryptFault::NotATrustee));
+
         // A second call finds nothing left to do.
-        let again = room.visit(1).unwrap();
+        let again = ceremony.take_turn(1).unwrap();
         assert!(
             !again.changed
                 && again.publish.is_empty()
@@ -433,45 +442,57 @@ mod tests {
 
     #[test]
     fn messages_are_generated_once_for_a_fixed_set_of_members() {
-        let mut room = Room::new(2);
+        let mut ceremony = Ceremony::new(2);
         for member in 1..=3 {
-            room.visit(member).unwrap();
+            ceremony.take_turn(member).unwrap();
         }
-        let first = room.visit(1).unwrap();
+
+        let first = ceremony.take_turn(1).unwrap();
         assert_eq!(first.publish.len(), 1);
         assert!(first.changed);
-        // The message is lost on its way: the same again.
-        room.table.0.remove(&(Step::Polynomial, 1));
-        let again = room.visit(1).unwrap();
+
+        // If a message is lost, the same one is sent again.
+        ceremony.table.0.remove(&(Step::Polynomial, 1));
+        let again = ceremony.take_turn(1).unwrap();
         assert_eq!((again.changed, &again.publish), (false, &first.publish));
-        // Somebody makes another certificate after it was answered.
-        let mut other = Custody::member("", Shape::new(3, 2).unwrap(), 3, &mut room.rng).unwrap();
-        let certificate =
-            other.advance(&Table::default(), &mut room.rng).unwrap().unwrap().publish.remove(0).1;
-        room.table.put(Step::Certificate, 3, certificate.into_bytes());
-        assert_eq!(room.visit(1), Err(SeatFault::Exchanged(1)));
-        // And under one's own name.
-        room.table.put(Step::Certificate, 1, b"{}".to_vec());
-        assert_eq!(room.visit(1), Err(SeatFault::Own(1)));
+
+        // Another member's certificate is replaced after it was answered.
+        let mut other =
+            Custody::member("", Shape::new(3, 2).unwrap(), 3, &mut ceremony.rng).unwrap();
+        let certificate = other
+            .advance(&Table::default(), &mut ceremony.rng)
+            .unwrap()
+            .unwrap()
+            .publish
+            .remove(0)
+            .1;
+        ceremony.table.put(Step::Certificate, 3, certificate.into_bytes());
+        assert_eq!(ceremony.take_turn(1), Err(SeatFault::Exchanged(1)));
+
+        // The member's own certificate is replaced.
+        ceremony.table.put(Step::Certificate, 1, b"{}".to_vec());
+        assert_eq!(ceremony.take_turn(1), Err(SeatFault::Own(1)));
     }
 
     #[test]
     fn identifies_the_sender_of_an_invalid_message() {
-        let mut room = Room::new(3);
+        let mut ceremony = Ceremony::new(3);
         for member in [1, 2, 3, 1, 2, 3] {
-            room.visit(member).unwrap();
+            ceremony.take_turn(member).unwrap();
         }
-        room.swap(Step::Polynomial, 2, |text| text.replacen("coefexps", "coefexpz", 1));
+
+        ceremony.tamper(Step::Polynomial, 2, |text| text.replacen("coefexps", "coefexpz", 1));
         let culprit = |fault| match fault {
             Err(SeatFault::Ceremony(CeremonyFault::Member { member, .. })) => Some(member),
             _ => None,
         };
-        assert_eq!(culprit(room.visit(1)), Some(2));
-        room.swap(Step::Polynomial, 2, |text| text.replacen("coefexpz", "coefexps", 1));
+        assert_eq!(culprit(ceremony.take_turn(1)), Some(2));
+        ceremony.tamper(Step::Polynomial, 2, |text| text.replacen("coefexpz", "coefexps", 1));
+
         // A member publishes the key of another.
-        let stolen = room.table.get(Step::Key, 2).unwrap().to_vec();
-        room.table.put(Step::Key, 3, stolen);
-        let fault = room.visit(1);
+        let stolen = ceremony.table.get(Step::Key, 2).unwrap().to_vec();
+        ceremony.table.put(Step::Key, 3, stolen);
+        let fault = ceremony.take_turn(1);
         assert_eq!(
             fault,
             Err(SeatFault::Ceremony(CeremonyFault::Member {
@@ -479,6 +500,6 @@ mod tests {
                 fault: MessageFault::ShareKey
             }))
         );
-        assert_eq!(room.members[0].public_key(), Err(KeyFault::Unfinished));
+        assert_eq!(ceremony.members[0].public_key(), Err(KeyFault::Unfinished));
     }
 }

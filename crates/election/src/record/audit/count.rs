@@ -141,7 +141,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 }
 
-/// The totals of each channel with the areas of its voters, as far as the record has them.
+/// Collects the available totals for each channel, along with its voters' areas.
 pub(super) fn channel_totals(
     history: Option<&History>,
     sides: &Sides,

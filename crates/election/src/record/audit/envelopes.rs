@@ -1,4 +1,5 @@
-//! Checks `envelopes.jsonl`: proxies, guardians, help, and envelopes that were entered afterwards.
+//! Checks `envelopes.jsonl`, which lists envelopes that involved a proxy, guardian or helper, or
+//! were entered late.
 
 use std::collections::HashMap;
 use std::io::{Read, Seek};

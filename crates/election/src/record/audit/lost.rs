@@ -18,7 +18,7 @@ use crate::record::files::LOST_RECEIPTS;
 use crate::weight::Weight;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
-    /// Returns what the receipts prove; `None` without the file, or if it has a fault.
+    /// Checks and summarises the receipts. Returns `None` if the file is missing or invalid.
     pub(super) fn check_lost_receipts(
         &mut self,
         setup: &Setup,

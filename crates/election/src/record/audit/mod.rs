@@ -48,7 +48,7 @@ use crate::rules::{Identification, RuleSet};
 use crate::strike::Strike;
 use crate::trustees::Trustees;
 
-/// The result of an audit, with what a trustee's program needs next.
+/// The result of an audit, including the data that trustees need for decryption.
 pub struct AuditedRecord {
     /// The result of each check.
     pub report: RecordReport,
@@ -58,13 +58,12 @@ pub struct AuditedRecord {
     pub decision: Option<Decision>,
     /// The tallies to sign and decrypt. `None` unless the record has no fault.
     pub decryption: Option<ToDecrypt>,
-    /// The hashes of the log's leaves, as far as the log could be read: for checkpoints and
-    /// receipts kept elsewhere.
+    /// The hashes of all readable leaves, used to check saved checkpoints and receipts.
     pub leaf_hashes: Vec<Digest>,
     /// The log's final state, used to check entries that were added later.
     pub(super) log_stage: Option<LogStage>,
     ballots_by_level: BTreeMap<Identification, usize>,
-    /// Every ballot of the log, and whether it counts, by ascending leaf: for receipts.
+    /// Every logged ballot with its status, sorted by leaf index. Used to check receipts.
     pub ballots: Vec<LoggedBallot>,
     /// The candidates struck off after the announcement.
     pub strikes: Vec<Strike>,
@@ -80,8 +79,8 @@ pub struct AuditedRecord {
 }
 
 impl AuditedRecord {
-    /// The declared loss that explains why the log lacks a receipt's ballot. Every ballot that was
-    /// logged after a restore is newer than those that the restore lost.
+    /// Finds the declared loss that explains why a receipt's ballot is missing. Ballots logged
+    /// after a restore must be newer than the lost ones.
     #[doc(hidden)]
     pub fn find_loss(&self, receipt: &Receipt) -> Option<Loss> {
         self.losses.iter().copied().find(|loss| {
@@ -98,7 +97,7 @@ impl AuditedRecord {
         &self.ballots_by_level
     }
 
-    /// The ballot that a receipt is about, by its leaf.
+    /// Finds the ballot with this leaf index.
     pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
         self.ballots
             .binary_search_by_key(&index, |ballot| ballot.index)
@@ -126,7 +125,7 @@ pub struct ToDecrypt {
     pub closing: Option<Closing>,
 }
 
-/// Audits a record. `progress` is told how many bytes were read, of about [`Record::size`].
+/// Audits a record. `progress` receives the number of bytes read, out of roughly [`Record::size`].
 pub fn audit<R: Read + Seek + Send>(
     record: &Record<R>,
     progress: &mut dyn FnMut(Progress),
@@ -184,7 +183,7 @@ impl Sides {
     }
 }
 
-/// The files that were fixed before the voting, as far as they could be read.
+/// The files that were frozen before voting. Each is `None` if it could not be read.
 struct Setup {
     opening: Option<Opening>,
     rules: Option<RuleSet>,
@@ -198,7 +197,7 @@ struct Work<'r, R> {
     findings: RecordFindings,
     /// The digest of every file that has been read completely.
     digests: BTreeMap<String, Digest>,
-    /// The files that are read as a whole.
+    /// The contents of the files that are not streamed.
     files: BTreeMap<String, Vec<u8>>,
     /// The notices of the log.
     notices: Notices,
@@ -246,7 +245,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// Reads a long file to its end, and notes its digest and what is wrong with it.
+    /// Reads the rest of a streamed file, and records its digest and any fault.
     fn finish(&mut self, name: &str, stream: MaybeStream<'_, R>) {
         let Some(stream) = stream.0 else { return };
         self.read =

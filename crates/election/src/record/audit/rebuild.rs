@@ -22,7 +22,7 @@ use crate::record::reader::Record;
 
 /// The maximum size of a ballot: 16,384 ciphertexts and branches of under a kilobyte each.
 const MAX_BALLOT_BYTES: u64 = 16 << 20;
-/// Ballots held at once.
+/// The maximum number of ballots in a chunk.
 const CHUNK: usize = 256;
 /// A chunk ends when it holds this many bytes.
 const CHUNK_BYTES: usize = 8 << 20;
@@ -44,14 +44,14 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
         self.findings.examine(RecordCheck::Cast, history.ballots.len());
 
         let mut rebuilt = match start_archives(self.record, history, sides).transpose() {
-            Ok(begun) => begun,
+            Ok(writers) => writers,
             Err(error) => {
                 self.report_write_error(PEOPLE, &error);
                 None
             }
         };
 
-        let mut cast = Cast {
+        let mut matcher = BallotMatcher {
             next: 0,
             history,
             positions_by_digest: positions_by_digest(history),
@@ -60,7 +60,7 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
         let mut lines = Lines::new(stream, MAX_BALLOT_BYTES);
         let mut read = self.read;
         loop {
-            let chunk = read_chunk(&mut lines, &mut cast);
+            let chunk = read_chunk(&mut lines, &mut matcher);
             let Some(last) = chunk.last() else { break };
             let ballots = u64::try_from(last.0.saturating_add(1)).unwrap_or(u64::MAX);
             read = read.saturating_add(
@@ -72,7 +72,7 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
                     .unwrap_or(u64::MAX),
             );
 
-            let counting = cast.check_chunk(sides, &chunk);
+            let counting = matcher.check_chunk(sides, &chunk);
             if let Some([people, area]) = &mut rebuilt {
                 let write = |writer: &mut Rebuilder<'r, R>| {
                     counting.iter().try_for_each(|ballot| writer.ballot(ballot).map(drop))
@@ -86,8 +86,8 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
             progress(Progress { bytes: read, ballots });
         }
 
-        cast.report_missing_up_to(history.ballots.len());
-        for fault in cast.faults {
+        matcher.report_missing_up_to(history.ballots.len());
+        for fault in matcher.faults {
             self.fail(RecordCheck::Cast, CAST, fault);
         }
         self.finish(CAST, lines.into_stream());
@@ -103,8 +103,8 @@ impl<'r, R: Read + Seek + Send> Work<'r, R> {
         self.fail(RecordCheck::Rebuilt, file, RecordFault::NotRebuilt(error.to_string()));
     }
 
-    /// For a poll that was cancelled before its close: the archives hold the ballots so far and no
-    /// tally.
+    /// Finishes the comparison for a poll that was cancelled during voting. Its archives have
+    /// ballots but no tally.
     fn end_cancelled(&mut self, writers: [Rebuilder<'r, R>; 2], sides: &Sides) {
         for (writer, (side, audited)) in writers.into_iter().zip(sides.each()) {
             self.findings.examine(RecordCheck::Rebuilt, audited.facts.ballots.len());
@@ -174,7 +174,7 @@ fn start_archives<'r, R: Read + Seek>(
 const MAX_FAULTS: usize = 1 << 16;
 
 /// Assigns the lines of `cast.jsonl` to the logged ballots, in the order of the log.
-struct Cast<'h> {
+struct BallotMatcher<'h> {
     /// Position of the next ballot.
     next: usize,
     history: &'h History,
@@ -187,7 +187,7 @@ fn positions_by_digest(history: &History) -> HashMap<Digest, usize> {
     history.ballots.iter().enumerate().map(|(position, ballot)| (ballot.sha256, position)).collect()
 }
 
-impl Cast<'_> {
+impl BallotMatcher<'_> {
     /// Checks a chunk of ballots against the log; returns those that count.
     fn check_chunk<'c>(&mut self, sides: &Sides, chunk: &'c [(usize, Vec<u8>)]) -> Vec<&'c [u8]> {
         let election = sides.people.facts.election.as_ref();
@@ -247,11 +247,11 @@ impl Cast<'_> {
 /// reported and left out.
 fn read_chunk<R: Read + Seek>(
     lines: &mut Lines<'_, R>,
-    cast: &mut Cast<'_>,
+    matcher: &mut BallotMatcher<'_>,
 ) -> Vec<(usize, Vec<u8>)> {
     let mut found = Vec::new();
     // Beyond the limit, further faults would add no information.
-    while found.is_empty() && cast.faults.len() < MAX_FAULTS {
+    while found.is_empty() && matcher.faults.len() < MAX_FAULTS {
         let mut chunk = Vec::new();
         let mut size = 0_usize;
         let mut ended = false;
@@ -262,8 +262,8 @@ fn read_chunk<R: Read + Seek>(
                     chunk.push(line);
                 }
                 Some(Err(_)) => {
-                    cast.faults.push(RecordFault::Line(
-                        u64::try_from(cast.next.saturating_add(1)).unwrap_or(u64::MAX),
+                    matcher.faults.push(RecordFault::Line(
+                        u64::try_from(matcher.next.saturating_add(1)).unwrap_or(u64::MAX),
                     ));
                     ended = true;
                     break;
@@ -277,8 +277,8 @@ fn read_chunk<R: Read + Seek>(
 
         let digests: Vec<Digest> = chunk.par_iter().map(|line| Digest::of(line)).collect();
         for (line, digest) in chunk.into_iter().zip(digests) {
-            let number = cast.next.saturating_add(1);
-            if let Some(position) = cast.locate(digest, number) {
+            let number = matcher.next.saturating_add(1);
+            if let Some(position) = matcher.locate(digest, number) {
                 found.push((position, line));
             }
         }

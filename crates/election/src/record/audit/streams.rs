@@ -1,4 +1,4 @@
-//! Reads long files line by line, or compares them with what is written.
+//! Streams large files, either line by line or to compare them with rebuilt output.
 
 use std::io::{self, BufRead, BufReader, Read, Seek, Write};
 
@@ -34,8 +34,8 @@ impl<'r, R: Read + Seek> Lines<'r, R> {
         Self { input: BufReader::new(stream), limit }
     }
 
-    /// The next line without its line feed. If the input fails, this returns the end; finishing the
-    /// stream reports the failure.
+    /// Returns the next line without its line feed. An I/O error is treated as the end of the file,
+    /// and is reported when the stream is finished.
     pub(in crate::record) fn next(&mut self) -> Option<Result<Vec<u8>, BadLine>> {
         let mut line = Vec::new();
         let count = (&mut self.input)

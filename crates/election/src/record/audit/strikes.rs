@@ -19,12 +19,12 @@ use crate::strike::{self, Strike};
 pub(super) struct Notices(HashMap<Digest, u64>);
 
 impl Notices {
-    /// Returns the leaf of a digest.
+    /// Returns the leaf index of the notice with this digest.
     pub(super) fn find(&self, digest: &Digest) -> Option<u64> {
         self.0.get(digest).copied()
     }
 
-    /// Notes a leaf if it is a notice.
+    /// Indexes a leaf if it is a notice.
     pub(super) fn read(&mut self, leaf: &[u8]) {
         // Most leaves are ballots, so avoid parsing them a second time.
         const TYPE: &[u8] = br#""type":"notice""#;
@@ -65,7 +65,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     }
 }
 
-/// Returns the first fault of each strike. `logged`: whether the log has its digest in time.
+/// Returns the first fault in each strike. `logged` says whether a digest was logged in time.
 fn faults(
     strikes: &[Strike],
     uuid: &str,

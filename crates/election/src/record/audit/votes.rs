@@ -1,5 +1,4 @@
-//! Checks the log, and what follows from it for the two archives, the paper sheet and
-//! participation.
+//! Checks the log, and checks both archives, the paper tally sheet and the turnout against it.
 
 use std::collections::HashSet;
 use std::io::{Read, Seek};
@@ -83,7 +82,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         Some(history)
     }
 
-    /// Checks that the log is of this election and names only listed credentials.
+    /// Checks that the log belongs to this election and uses only listed credentials.
     pub(super) fn listed(&mut self, history: Option<&History>, sides: &Sides) {
         let Some(history) = history else { return };
         let election = &sides.people.facts.election;
@@ -147,7 +146,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         signed.iter().map(|signed| signed.key.name().to_owned()).collect()
     }
 
-    /// Checks that both archives are of the same election.
+    /// Checks that both archives belong to the same election.
     pub(super) fn check_pair(&mut self, sides: &Sides) {
         let people = &sides.people;
         let area = &sides.area;
@@ -182,7 +181,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// Checks the sheet of the paper ballots.
+    /// Checks the paper tally sheet.
     pub(super) fn check_paper(
         &mut self,
         setup: &Setup,
@@ -196,8 +195,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let bytes = self.file(PAPER)?;
         let credentials = &sides.area.facts.credentials;
 
-        // A voter who is not listed, or has a ballot that counts, is reported by another check; the
-        // sheet is compared with the rest.
+        // The totals cannot be checked unless the paper voters' areas are known.
         let areas: Vec<u64> = match paper_voters(history, credentials) {
             Ok(voters) => voters.into_iter().map(|(_, weight)| weight.area).collect(),
             Err(fault) => {

@@ -29,6 +29,7 @@ impl<R: Read + Seek> Read for Window<'_, R> {
         let Some(buffer) = buffer.get_mut(..left).filter(|buffer| !buffer.is_empty()) else {
             return Ok(0);
         };
+
         let mut input = self.input.lock().unwrap_or_else(PoisonError::into_inner);
         input.seek(SeekFrom::Start(self.at))?;
         let count = input.read(buffer)?;
@@ -37,7 +38,7 @@ impl<R: Read + Seek> Read for Window<'_, R> {
     }
 }
 
-/// Bytes that are read from the container at once.
+/// The size of the read buffer, in bytes.
 const BUFFER: usize = 1 << 16;
 
 enum Packed<'c, R> {
@@ -45,8 +46,8 @@ enum Packed<'c, R> {
     Deflated(DeflateDecoder<BufReader<Window<'c, R>>>),
 }
 
-/// A file of the container being read. It never returns more bytes than its header says. Its faults
-/// are complete at its end ([`Self::fault`]); an error of the input itself is an [`io::Error`].
+/// Reads one file from the container, up to the size in its header. Check [`Self::fault`] after
+/// reading to the end. Failures of the underlying reader are returned as [`io::Error`].
 pub struct EntryReader<'c, R> {
     packed: Packed<'c, R>,
     packed_size: u64,
@@ -78,12 +79,12 @@ impl<'c, R: Read + Seek> EntryReader<'c, R> {
         }
     }
 
-    /// The fault found, if any; complete once the file was read to its end.
+    /// Returns any fault found so far. The result is final once the whole file has been read.
     pub const fn fault(&self) -> Option<EntryFault> {
         self.fault
     }
 
-    /// Unpacks; input that is not deflate is a fault of the file and ends it.
+    /// Decompresses into `buffer`. Invalid deflate data is recorded as a fault and ends the file.
     fn unpack(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let outcome = match &mut self.packed {
             Packed::Stored(input) => input.read(buffer),
@@ -113,12 +114,14 @@ impl<'c, R: Read + Seek> EntryReader<'c, R> {
         if self.fault.is_some() {
             return Ok(());
         }
-        // One byte more than there may be; it also lets the decoder see the end of its stream.
+
+        // Try to read one extra byte. This also lets the decoder reach the end of its stream.
         let more = self.unpack(&mut [0])?;
         let unpacked = match &self.packed {
             Packed::Stored(_) => self.packed_size,
             Packed::Deflated(input) => input.total_in(),
         };
+
         let fault = match () {
             () if self.fault.is_some() => self.fault,
             () if more > 0 || self.left > 0 => Some(EntryFault::Length),
@@ -136,6 +139,7 @@ impl<R: Read + Seek> Read for EntryReader<'_, R> {
         if self.ended || buffer.is_empty() {
             return Ok(0);
         }
+
         let left = usize::try_from(self.left).unwrap_or(usize::MAX).min(buffer.len());
         let count = match buffer.get_mut(..left).filter(|buffer| !buffer.is_empty()) {
             Some(buffer) => self.unpack(buffer)?,
@@ -145,6 +149,7 @@ impl<R: Read + Seek> Read for EntryReader<'_, R> {
             self.end()?;
             return Ok(0);
         }
+
         self.left = self.left.saturating_sub(u64::try_from(count).unwrap_or(u64::MAX));
         self.crc.update(buffer.get(..count).unwrap_or_default());
         Ok(count)

@@ -2,7 +2,7 @@
 
 use crate::json::shown;
 
-/// A number of the format that may have one value only.
+/// A zip header field whose values are restricted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HeaderField {
     /// The version needed to unpack.
@@ -19,37 +19,37 @@ pub enum HeaderField {
     Disk,
     /// The attributes of a link, a folder or a device.
     Attributes,
-    /// Of a stored file both sizes are one.
+    /// The compressed and uncompressed sizes of a stored file, which must be equal.
     StoredSize,
 }
 
 /// A fault of the container as a whole, or of an entry in it.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ContainerFault {
-    /// Bytes behind the end record, or a comment of the whole.
+    /// The end record is followed by a comment or other bytes.
     #[error("{0} bytes behind the end of the directory")]
     Trailing(u64),
     /// The end record contradicts itself or the directory.
     #[error("the end record of the directory does not say where and how long it is")]
     End,
-    /// More entries than anybody needs.
+    /// The container has too many entries.
     #[error("more than {} entries", super::MAX_ENTRIES)]
     TooMany,
     /// Bytes that belong to no file.
     #[error("byte {offset}: {bytes} bytes that belong to no file")]
     Gap {
-        /// Where they begin.
+        /// The offset of the gap.
         offset: u64,
-        /// How many.
+        /// The length of the gap.
         bytes: u64,
     },
-    /// All files together are too great.
+    /// The total uncompressed size is too large.
     #[error("the files are {size} bytes together, more than {}", super::MAX_TOTAL)]
     Total {
-        /// Bytes of all files unpacked.
+        /// The total uncompressed size, in bytes.
         size: u64,
     },
-    /// An entry.
+    /// An entry is invalid.
     #[error("{}: {fault}", shown(name))]
     Entry {
         /// Its name in the container.
@@ -62,39 +62,39 @@ pub enum ContainerFault {
 /// A fault of an entry.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum EntryFault {
-    /// A name that would lead out of the folder or is not a file name: `..`, absolute, a drive,
-    /// `\`, control characters.
+    /// The path is unsafe. For example, it is absolute or contains `..`, a drive letter, `\` or
+    /// control characters.
     #[error("the name is a path trick")]
     Path,
-    /// Two entries have the same name, perhaps in another case.
+    /// Two entries have the same name, ignoring case.
     #[error("the name stands twice")]
     Twice,
-    /// A name that a record does not have.
+    /// The file name is not allowed in a record.
     #[error("no file of a record")]
     Unknown,
-    /// A number that may have one value only.
+    /// A header field has a value that is not allowed.
     #[error("{0:?}: not as a record has it")]
     Header(HeaderField),
-    /// The local header is not the directory's entry, or not there.
+    /// The local header is missing or contradicts the central directory.
     #[error("the header before the file contradicts the directory")]
     Local,
     /// The entry overlaps with another one, or with the directory.
     #[error("shares bytes with another entry or with the directory")]
     Overlap,
-    /// Longer than a file of this name may be.
+    /// The file exceeds its size limit.
     #[error("{size} bytes, more than the {limit} allowed")]
     TooLong {
-        /// By its header.
+        /// The uncompressed size, according to the header.
         size: u64,
         /// The limit.
         limit: u64,
     },
-    /// Unpacks to too many bytes for those it takes.
+    /// The compression ratio is too high.
     #[error("{packed} bytes that unpack to {size}: a bomb")]
     Bomb {
-        /// In the container.
+        /// The compressed size.
         packed: u64,
-        /// Unpacked, by its header.
+        /// The uncompressed size, according to the header.
         size: u64,
     },
     /// The compressed bytes are not deflate, or end too early.
@@ -103,10 +103,10 @@ pub enum EntryFault {
     /// More or fewer bytes than the header says.
     #[error("not as long as its header says")]
     Length,
-    /// Bytes behind the compressed data.
+    /// Extra bytes follow the compressed data.
     #[error("bytes hidden behind the compressed ones")]
     Hidden,
-    /// Another CRC-32.
+    /// The CRC-32 does not match.
     #[error("not the bytes whose CRC-32 the header has")]
     Crc,
 }

@@ -8,7 +8,7 @@ use super::fault::{EntryFault, HeaderField};
 use super::layout::{Bytes, Central, Common, DEFLATED, LOCAL_LENGTH, NEEDED, STORED};
 use super::paths::Role;
 
-/// The flags for how hard the compressor tried, and for a name in UTF-8.
+/// The flags for the compression level and for UTF-8 names.
 const HARMLESS_FLAGS: u16 = 0x0806;
 /// The flag that says that the checksum and the sizes follow the data.
 const HAS_DESCRIPTOR: u16 = 0x0008;

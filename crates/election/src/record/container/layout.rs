@@ -1,4 +1,5 @@
-//! The three structures of a zip, as bytes. All numbers are little-endian.
+//! Encodes and decodes a zip's local headers, central directory and end record. All numbers are
+//! little-endian.
 
 use super::headers::ExtraFields;
 
@@ -9,15 +10,15 @@ pub(super) struct Common {
     pub(super) needed: u16,
     pub(super) flags: u16,
     pub(super) method: u16,
-    /// Time and date in MS-DOS form; no content.
+    /// The modification time in MS-DOS format. It does not affect the content.
     pub(super) stamp: u32,
     pub(super) crc: u32,
-    /// Bytes in the container.
+    /// The compressed size.
     pub(super) packed: u32,
-    /// Bytes unpacked.
+    /// The uncompressed size.
     pub(super) size: u32,
     pub(super) name: Vec<u8>,
-    /// Bytes of extra fields.
+    /// The length of the extra fields.
     pub(super) extra: u16,
 }
 
@@ -25,7 +26,7 @@ pub(super) struct Common {
 #[derive(Debug, Clone)]
 pub(super) struct Central {
     pub(super) common: Common,
-    /// `None` if they are not allowed.
+    /// The extra fields, or `None` if any is not allowed.
     pub(super) fields: Option<ExtraFields>,
     pub(super) comment: u16,
     pub(super) disk: u16,
@@ -50,16 +51,16 @@ pub(super) struct End {
 pub(super) const LOCAL_SIGNATURE: u32 = 0x0403_4b50;
 pub(super) const CENTRAL_SIGNATURE: u32 = 0x0201_4b50;
 pub(super) const END_SIGNATURE: u32 = 0x0605_4b50;
-/// Bytes of a local header without its name.
+/// The length of a local header, excluding the name.
 pub(super) const LOCAL_LENGTH: u64 = 30;
-/// Bytes of an end record without its comment.
+/// The length of an end record, excluding the comment.
 pub(super) const END_LENGTH: usize = 22;
-/// The only version that is needed for files stored or deflated.
+/// Zip version 2.0, which is enough to extract stored and deflated files.
 pub(super) const NEEDED: u16 = 20;
 pub(super) const STORED: u16 = 0;
 pub(super) const DEFLATED: u16 = 8;
 
-/// Takes numbers from the front.
+/// A cursor for reading fields from a byte slice.
 pub(super) struct Bytes<'a>(pub(super) &'a [u8]);
 
 impl<'a> Bytes<'a> {
@@ -108,7 +109,8 @@ impl Common {
         }
     }
 
-    /// The fixed part of a local header, and how long the name behind it is.
+    /// Parses the fixed part of a local header, and returns it with the length of the name that
+    /// follows.
     pub(super) fn read_local(bytes: &[u8]) -> Option<(Self, u16)> {
         let mut bytes = Bytes(bytes);
         (bytes.u32()? == LOCAL_SIGNATURE).then(|| Self::read(&mut bytes)).flatten()
@@ -122,7 +124,7 @@ impl Common {
         out
     }
 
-    /// Where the data behind a local header at `offset` begins.
+    /// The offset of the file data, given the offset of its local header.
     pub(super) fn data_offset(&self, offset: u64) -> u64 {
         let name = u64::try_from(self.name.len()).unwrap_or(u64::MAX);
         offset
@@ -137,12 +139,12 @@ impl Central {
         if bytes.u32()? != CENTRAL_SIGNATURE {
             return None;
         }
-        // By which program: no content.
+        // Skip the "version made by" field.
         bytes.u16()?;
         let (mut common, name_length) = Common::read(bytes)?;
         let comment = bytes.u16()?;
         let disk = bytes.u16()?;
-        // Internal attributes: whether the file seems to be a text.
+        // Skip the internal attributes, which only say whether the file looks like text.
         bytes.u16()?;
         let attributes = bytes.u32()?;
         let offset = bytes.u32()?;
@@ -152,8 +154,7 @@ impl Central {
         Some(Self { common, fields, comment, disk, attributes, offset })
     }
 
-    /// An entry as [`super::Writer`] writes it: made on Unix, a regular file that everybody may
-    /// read.
+    /// Encodes a directory entry for [`super::Writer`], as a world-readable regular Unix file.
     pub(super) fn write(common: &Common, offset: u32) -> Vec<u8> {
         let mut out = CENTRAL_SIGNATURE.to_le_bytes().to_vec();
         out.extend_from_slice(&(0x0300 | NEEDED).to_le_bytes());

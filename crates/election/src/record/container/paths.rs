@@ -1,11 +1,11 @@
-//! Decides which file each path in a zip or folder stands for.
+//! Classifies the paths in a zip or folder.
 //!
 //! Paths are compared as bytes, because Windows writes a Chinese folder name in GBK, and two
 //! different names could look the same after lossy decoding.
 
 use super::MAX_ENCLOSING_FOLDERS;
 
-/// What a path stands for.
+/// The kind of entry that a path refers to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Role {
     /// A file to verify, with its name below the enclosing folders.

@@ -14,7 +14,7 @@ use super::{Limit, MAX_ENTRIES, MAX_TOTAL, RATIO, RATIO_FREE};
 /// Why the input is not a container at all.
 #[derive(Debug, thiserror::Error)]
 pub enum NotAContainer {
-    /// No end record, or no directory where it points to.
+    /// The end record is missing, or does not point to a central directory.
     #[error("not a zip, or not complete")]
     NoDirectory,
     /// The input cannot be read.
@@ -26,7 +26,7 @@ pub enum NotAContainer {
 pub struct Container<R> {
     input: Mutex<R>,
     entries: BTreeMap<String, Entry>,
-    /// All names, also of entries that cannot be read.
+    /// The names of all files, including unreadable ones.
     listed: BTreeSet<String>,
     faults: Vec<ContainerFault>,
 }
@@ -58,9 +58,9 @@ struct Candidate<'p> {
     position_fault: Option<EntryFault>,
 }
 
-/// The most bytes of a file such as `.DS_Store`.
+/// The size limit for a metadata file such as `.DS_Store`.
 const MAX_METADATA: u64 = 1 << 20;
-/// The longest directory that is read: [`MAX_ENTRIES`] with names of more than a hundred
+/// The size limit for the central directory. It allows [`MAX_ENTRIES`] names of over 100
 /// characters.
 const MAX_DIRECTORY: u64 = 1 << 16;
 /// The longest comment a zip can have.
@@ -72,12 +72,14 @@ impl<R: Read + Seek> Container<R> {
     pub fn open(mut input: R, limit: Limit) -> Result<Self, NotAContainer> {
         let length = input.seek(SeekFrom::End(0))?;
         let (end, at) = find_end(&mut input, length)?.ok_or(NotAContainer::NoDirectory)?;
+
         let mut faults = Vec::new();
-        let behind =
+        let trailing_bytes =
             length.saturating_sub(at).saturating_sub(u64::try_from(END_LENGTH).unwrap_or_default());
-        if behind > 0 {
-            faults.push(ContainerFault::Trailing(behind));
+        if trailing_bytes > 0 {
+            faults.push(ContainerFault::Trailing(trailing_bytes));
         }
+
         let size = u64::from(end.directory_size);
         let start = at
             .checked_sub(size)
@@ -87,11 +89,13 @@ impl<R: Read + Seek> Container<R> {
         if !one_disk || u64::from(end.directory_offset) != start {
             faults.push(ContainerFault::End);
         }
+
         input.seek(SeekFrom::Start(start))?;
         let mut directory = Vec::new();
         (&mut input).take(size).read_to_end(&mut directory)?;
         let centrals = read_directory(&directory, end.entries, &mut faults)
             .ok_or(NotAContainer::NoDirectory)?;
+
         let mut container = Self::new(input, faults);
         container.check_entries(centrals, start, limit)?;
         Ok(container)
@@ -142,17 +146,17 @@ impl<R: Read + Seek> Container<R> {
         self.listed.contains(name)
     }
 
-    /// The names of the files that can be read, in their order as bytes.
+    /// The names of the readable files, sorted bytewise.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.entries.keys().map(String::as_str)
     }
 
-    /// Bytes of a file by its header.
+    /// A file's uncompressed size, according to its header.
     pub fn size(&self, name: &str) -> Option<u64> {
         Some(self.entries.get(name)?.size)
     }
 
-    /// Begins to read a file.
+    /// Opens a file for reading.
     pub fn read(&self, name: &str) -> Option<EntryReader<'_, R>> {
         self.entries.get(name).map(|entry| self.read_entry(entry))
     }
@@ -168,7 +172,7 @@ impl<R: Read + Seek> Container<R> {
         directory: u64,
         limit: Limit,
     ) -> io::Result<()> {
-        // Sorted by position to find gaps. Of two entries with one name the first is read.
+        // Sort by offset to find gaps. If two entries have the same name, the first is used.
         centrals.sort_by_key(|central| central.offset);
         let locals: Vec<Option<Local>> = centrals
             .iter()
@@ -271,13 +275,13 @@ impl<R: Read + Seek> Container<R> {
         }
     }
 
-    /// Gives back the input.
+    /// Returns the underlying reader.
     pub fn into_inner(self) -> R {
         self.input.into_inner().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// The last end record whose comment does not reach beyond the end, and where it stands.
+/// Finds the last end record whose comment fits within the input, and returns it with its offset.
 fn find_end<R: Read + Seek>(input: &mut R, length: u64) -> io::Result<Option<(End, u64)>> {
     let end_length = u64::try_from(END_LENGTH).unwrap_or_default();
     let tail = length.min(MAX_COMMENT.saturating_add(end_length));
@@ -285,10 +289,11 @@ fn find_end<R: Read + Seek>(input: &mut R, length: u64) -> io::Result<Option<(En
     input.seek(SeekFrom::Start(start))?;
     let mut bytes = Vec::new();
     input.take(tail).read_to_end(&mut bytes)?;
+
     let found = bytes.windows(END_LENGTH).enumerate().rev().find_map(|(at, window)| {
         let end = End::read(window)?;
-        let behind = bytes.len().saturating_sub(at).saturating_sub(END_LENGTH);
-        (usize::from(end.comment) <= behind).then_some((end, at))
+        let trailing_bytes = bytes.len().saturating_sub(at).saturating_sub(END_LENGTH);
+        (usize::from(end.comment) <= trailing_bytes).then_some((end, at))
     });
     Ok(found.map(|(end, at)| (end, start.saturating_add(u64::try_from(at).unwrap_or_default()))))
 }

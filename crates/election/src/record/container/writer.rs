@@ -1,4 +1,4 @@
-//! Writes a container: the same bytes for the same files.
+//! Writes a container deterministically.
 
 use std::io::{self, Seek, SeekFrom, Write};
 
@@ -12,10 +12,10 @@ use super::layout::{Central, Common, DEFLATED, End, NEEDED};
 /// Why a file cannot be packed.
 #[derive(Debug, thiserror::Error)]
 pub enum PackError {
-    /// A file or the whole is longer than a plain zip can say: 4 GiB.
+    /// A file or the whole container exceeds the zip format's 4 GiB limit.
     #[error("the record would be longer than 4 GiB")]
     TooLong,
-    /// More files than a reader takes.
+    /// There are more files than the reader accepts.
     #[error("more than {MAX_ENTRIES} files")]
     TooMany,
     /// The output failed.
@@ -23,10 +23,11 @@ pub enum PackError {
     Io(#[from] io::Error),
 }
 
-/// 1980-01-01 00:00, the earliest time a zip can say: the files' times are no content.
+/// Every file is dated 1980-01-01 00:00, the earliest zip timestamp, to keep the output
+/// reproducible.
 const STAMP: u32 = 0x0021_0000;
 
-/// Writes files one after another. Nothing is a container before [`Self::finish`].
+/// Writes files in sequence. The output is not a valid zip until [`Self::finish`] is called.
 pub struct Writer<W> {
     out: W,
     position: u64,
@@ -48,6 +49,7 @@ impl<W: Write + Seek> Writer<W> {
         if self.entries.len() >= MAX_ENTRIES {
             return Err(PackError::TooMany.into());
         }
+
         let start = u32::try_from(self.position).map_err(|_| PackError::TooLong)?;
         let mut common = Common {
             needed: NEEDED,
@@ -60,35 +62,40 @@ impl<W: Write + Seek> Writer<W> {
             name: name.as_bytes().to_vec(),
             extra: 0,
         };
-        // Length and checksum are known behind the data, so the header is written again then.
+
+        // The size and checksum are not known yet, so the header is rewritten after the data.
         self.out.write_all(&common.write_local()).map_err(PackError::from)?;
         let (packed, outcome) = pack(&mut self.out, write)?;
+
         common.crc = packed.crc;
         common.packed = u32::try_from(packed.count).map_err(|_| PackError::TooLong)?;
         common.size = u32::try_from(packed.size).map_err(|_| PackError::TooLong)?;
         let end = common.data_offset(u64::from(start)).saturating_add(packed.count);
-        self.patch(&common, start, end).map_err(PackError::from)?;
+        self.rewrite_header(&common, start, end).map_err(PackError::from)?;
+
         self.position = end;
         self.entries.push((common, start));
         Ok((packed.digest, outcome))
     }
 
-    fn patch(&mut self, common: &Common, start: u32, end: u64) -> io::Result<()> {
+    fn rewrite_header(&mut self, common: &Common, start: u32, end: u64) -> io::Result<()> {
         self.out.seek(SeekFrom::Start(u64::from(start)))?;
         self.out.write_all(&common.write_local())?;
         self.out.seek(SeekFrom::Start(end)).map(drop)
     }
 
-    /// Writes the directory and gives back the output.
+    /// Writes the central directory and returns the underlying writer.
     pub fn finish(mut self) -> Result<W, PackError> {
         let mut directory = Vec::new();
         for (common, offset) in &self.entries {
             directory.extend(Central::write(common, *offset));
         }
+
         let start = u32::try_from(self.position).map_err(|_| PackError::TooLong)?;
         let size = u32::try_from(directory.len()).map_err(|_| PackError::TooLong)?;
         let entries = u16::try_from(self.entries.len()).map_err(|_| PackError::TooMany)?;
         directory.extend(End::write(entries, size, start));
+
         self.out.write_all(&directory)?;
         self.out.flush()?;
         Ok(self.out)
@@ -99,9 +106,9 @@ impl<W: Write + Seek> Writer<W> {
 struct PackedFile {
     digest: Digest,
     crc: u32,
-    /// Bytes in the container.
+    /// The compressed size.
     count: u64,
-    /// Bytes of the file.
+    /// The uncompressed size.
     size: u64,
 }
 
@@ -109,17 +116,17 @@ fn pack<W: Write, T, E: From<PackError>>(
     out: &mut W,
     write: impl FnOnce(&mut dyn Write) -> Result<T, E>,
 ) -> Result<(PackedFile, T), E> {
-    // The bytes are mostly random digits: a search for matches that tries harder finds next to
-    // nothing more.
+    // The data is mostly random digits, so higher compression levels gain almost nothing.
     let encoder = DeflateEncoder::new(CountingWriter { out, count: 0 }, Compression::fast());
-    let mut packing = Packing { encoder, crc: Crc::new(), hasher: Hasher::default(), size: 0 };
-    let outcome = write(&mut packing)?;
-    let Packing { encoder, crc, hasher, size } = packing;
+    let mut writer = EntryWriter { encoder, crc: Crc::new(), hasher: Hasher::default(), size: 0 };
+    let outcome = write(&mut writer)?;
+
+    let EntryWriter { encoder, crc, hasher, size } = writer;
     let CountingWriter { count, .. } = encoder.finish().map_err(PackError::from)?;
     Ok((PackedFile { digest: hasher.finish(), crc: crc.sum(), count, size }, outcome))
 }
 
-/// Counts the bytes that go out.
+/// Counts the bytes written.
 struct CountingWriter<W> {
     out: W,
     count: u64,
@@ -137,15 +144,15 @@ impl<W: Write> Write for CountingWriter<W> {
     }
 }
 
-/// A file's bytes on their way.
-struct Packing<W: Write> {
+/// Compresses and hashes a file as it is written.
+struct EntryWriter<W: Write> {
     encoder: DeflateEncoder<CountingWriter<W>>,
     crc: Crc,
     hasher: Hasher,
     size: u64,
 }
 
-impl<W: Write> Write for Packing<W> {
+impl<W: Write> Write for EntryWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.encoder.write_all(bytes)?;
         self.crc.update(bytes);

@@ -27,17 +27,17 @@ static TEXTS: LazyLock<Vec<String>> = LazyLock::new(|| {
     BuiltIn::ALL
         .map(|set| set.text().to_owned())
         .into_iter()
-        .chain(DIFFERENCES.map(complete))
+        .chain(DIFFERENCES.map(merge_with_national))
         .collect()
 });
 
-/// The whole text of a place's rule set.
+/// Returns the complete text of a jurisdiction's rule set.
 pub fn find_place(id: &str) -> Option<&'static str> {
     let line = format!("id = \"{id}\"");
     TEXTS.iter().map(String::as_str).find(|text| head(text).lines().any(|other| other == line))
 }
 
-/// The texts of all places.
+/// The rule set texts of all jurisdictions.
 #[cfg(feature = "service")]
 pub fn list_places() -> &'static [String] {
     &TEXTS
@@ -48,7 +48,7 @@ fn head(text: &str) -> &str {
     text.split_once("\n[").map_or(text, |(head, _)| head)
 }
 
-fn complete(differences: &str) -> String {
+fn merge_with_national(differences: &str) -> String {
     let national = BuiltIn::National.text();
     let mut text = national.replacen(head(national), head(differences), 1);
     for section in differences.split("\n[").skip(1) {

@@ -1,4 +1,4 @@
-//! Brings the rules of a draft up to a corrected rule set.
+//! Updates a draft's rules after a built-in rule set has been corrected.
 
 use super::{find_place, head};
 use crate::rules::adjust::CHOSEN;
@@ -8,8 +8,8 @@ use crate::rules::{Adjustment, Basis, Cited, adjusted, cited};
 /// choice, but nobody chose them.
 const GUESSED: &str = "; unread: ";
 
-/// Sources and values of an earlier rule set, which the staff console sent back in the same way.
-/// They would hide the new article numbers.
+/// Defaults from an earlier rule set that the staff console submitted as if they were choices.
+/// Keeping them would hide the new article numbers.
 const SUPERSEDED: [(&str, &str); 2] = [
     (
         "《上海市住宅物业管理规定》第 16 条：会议召开 15 日前公示；公示几天没有规定，按 7 日",
@@ -34,14 +34,16 @@ pub fn update_rules(text: &str, id: &str) -> Option<String> {
 pub fn list_choices(text: &str) -> Option<Vec<Adjustment>> {
     let chosen =
         cited(text)?.into_iter().filter(|rule| text.contains(&format!("[{}]\n{CHOSEN}", rule.key)));
-    let is_ours = |rule: &Cited| {
+
+    let is_old_default = |rule: &Cited| {
         let value = rule.value.to_string();
         rule.source.contains(GUESSED)
             || SUPERSEDED
                 .iter()
                 .any(|(source, earlier)| rule.source == *source && value == *earlier)
     };
-    let choices = chosen.filter(|rule| !is_ours(rule)).map(|rule| {
+
+    let choices = chosen.filter(|rule| !is_old_default(rule)).map(|rule| {
         let basis = if rule.basis == "S" { Basis::S } else { Basis::A };
         Adjustment { key: rule.key, value: rule.value, basis, source: rule.source }
     });
@@ -55,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_draft_gets_the_new_articles_and_keeps_a_value_that_was_chosen() {
+    fn updating_a_draft_refreshes_citations_and_keeps_chosen_values() {
         let earlier = find_place("shanghai").unwrap().replacen("2023-12-28", "2020-12-30", 1);
         let [(days_source, _), (channel_source, _)] = SUPERSEDED;
         let sent_back = [
@@ -69,6 +71,7 @@ mod tests {
             basis: Basis::A,
             source: source.into(),
         });
+
         let updated = update_rules(&adjusted(&earlier, &sent_back).unwrap(), "shanghai").unwrap();
         assert_eq!(updated, adjusted(find_place("shanghai").unwrap(), &sent_back[1..2]).unwrap());
     }
