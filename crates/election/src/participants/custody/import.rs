@@ -87,7 +87,7 @@ impl Custody {
                 // Another joint key of the list, which this member is not part of.
                 Err(OpenFault::NotAmong) => {}
                 Err(other) => {
-                    fault = if is_legacy_share(share) { ImportFault::Old } else { other.into() }
+                    fault = if is_legacy_share(share) { ImportFault::Old } else { other.into() };
                 }
             }
         }
