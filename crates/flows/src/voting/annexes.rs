@@ -1,8 +1,8 @@
-//! Annexes 附件: PDF files and pictures that a poll, a list or an entry of the board names by their
+//! Attachments (附件) are PDF files and images that a poll, consultation or board entry refers to by
 //! digest.
 //!
-//! The files belong to the community, so a run-off or a later poll can name the same ones. Nobody
-//! can delete one: it is kept as long as something names it.
+//! The files belong to the community, so a run-off or a later poll can reuse them. Users cannot
+//! delete a file. It is kept for as long as anything refers to it.
 
 use yepiao_election::package::{AgendaItem, Annex};
 use yepiao_election::text::check_line;
@@ -16,22 +16,23 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-/// The most annexes of a list or an entry, and the characters of a title.
-const MAX_NAMED: usize = 20;
+/// The maximum number of attachments on a consultation or board entry.
+const MAX_ATTACHMENTS: usize = 20;
 const MAX_TITLE_LEN: usize = 200;
 
-/// An annex with its place in a poll.
+/// An attachment and its location in a poll.
 pub struct PlacedAnnex<'p> {
     pub annex: &'p Annex,
-    /// The number of its item, from 1. `None` if it belongs to the whole poll.
+    /// The 1-based number of the agenda item, or `None` if the attachment belongs to the whole
+    /// poll.
     pub item: Option<usize>,
-    /// The name of its offer, if it belongs to one.
+    /// The name of the option that the attachment belongs to, if any.
     pub offer: Option<&'p str>,
-    /// Its JSON pointer in the poll.
+    /// The JSON pointer to the attachment within the poll.
     pointer: String,
 }
 
-/// All annexes of a poll: its own, then those of each item, followed by those of the item's offers.
+/// Lists a poll's attachments. General ones come first, then those of each item and its options.
 pub fn list(poll: &Poll) -> Vec<PlacedAnnex<'_>> {
     let mut lists = vec![(&poll.annexes, None, None, String::new())];
     for (index, item) in poll.items.iter().enumerate() {
@@ -94,7 +95,8 @@ pub fn upload(
     let digest = upload.digest();
     community::lock(ctx.conn, community)?;
     if let Some(existing) = find_file(ctx, community, &digest)? {
-        // Otherwise an old file that no poll names could be deleted before the draft is saved.
+        // Refresh the timestamp, or an old unreferenced file could be deleted before the draft is
+        // saved.
         file::set_created_at(ctx.conn, &existing.id, ctx.now)?;
         return Ok(existing);
     }
@@ -124,26 +126,25 @@ pub fn open(
     files::open(ctx, owner(community), &file.id)
 }
 
-/// Checks that the community has uploaded each file that a draft names, and that the size is the
-/// file's.
+/// Checks that every file a draft refers to has been uploaded and has the stated size.
 pub(crate) fn check_uploaded(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let annexes =
         list(poll).into_iter().map(|PlacedAnnex { annex, pointer, .. }| (annex, pointer)).collect();
     check_stored(ctx, &poll.row.community_id, annexes)
 }
 
-/// Checks the annexes of a list or an entry: their number, their titles and their files. `pointer`
-/// leads to their array.
+/// Validates the number, titles and files of the attachments on a consultation or board entry.
+/// `pointer` is the JSON pointer to their array.
 pub(crate) fn check_named(
     ctx: &mut Context<'_>,
     community: &str,
     annexes: &[Annex],
     pointer: &str,
 ) -> Result<()> {
-    if annexes.len() > MAX_NAMED {
+    if annexes.len() > MAX_ATTACHMENTS {
         let messages = [
-            format!("附件最多 {MAX_NAMED} 份"),
-            format!("You can add up to {MAX_NAMED} attachments"),
+            format!("附件最多 {MAX_ATTACHMENTS} 份"),
+            format!("You can add up to {MAX_ATTACHMENTS} attachments"),
         ];
         return Err(Error::field(pointer, "too_long", messages));
     }
@@ -166,7 +167,7 @@ pub(crate) fn check_named(
     check_stored(ctx, community, placed)
 }
 
-/// Checks annexes, each with its JSON pointer, against the community's files.
+/// Checks attachments, each with its JSON pointer, against the community's files.
 fn check_stored(
     ctx: &mut Context<'_>,
     community: &str,
@@ -200,8 +201,8 @@ fn check_stored(
     Ok(())
 }
 
-/// Returns the title and the file of an annex that everybody may open: its poll is announced and
-/// not yet erased.
+/// Returns the title and file of a public attachment. Attachments are public from the poll's
+/// announcement until its data is erased.
 pub fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Result<(String, File)> {
     let (poll, community) = polls::load_public(ctx, poll)?;
     let named = list(&poll).into_iter().find(|placed| placed.annex.sha256.to_string() == digest);
@@ -210,8 +211,7 @@ pub fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Result<(S
     Ok((placed.annex.title.clone(), find_file(ctx, &community.id, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// Deletes a file that nothing names. The caller must have locked the community before checking
-/// that.
+/// Deletes an unreferenced file. The caller must lock the community before checking for references.
 pub fn erase(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
     files::delete(ctx, owner(community), id)?;
     audit::record(ctx, community, None, Action::DataErased, id, &[("kind", "annex".into())])

@@ -1,5 +1,5 @@
-//! Everything that staff need about a flat when its owner comes to the desk: its voting weight, the
-//! claims about it and, for each running poll, the owner's slip and paper ballots.
+//! Gathers the details that staff need when an owner visits the office. These are the flat's voting
+//! weight, its registrations, and its slip and paper ballots in each running poll.
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::log::opening::Maker;
@@ -71,6 +71,7 @@ pub fn load_overview(
             if !access.has_right(Right::SeeTurnout) {
                 continue;
             }
+
             let poll = polls::load(ctx, access, &id)?;
             let list = voter::find_voter_list(ctx.conn, &id)?;
             let Some(list) = list
@@ -78,6 +79,7 @@ pub fn load_overview(
             else {
                 continue;
             };
+
             let frozen_voter = polls::load_voter_list(ctx, &poll, &list.roll_version_id)?
                 .find(&address, 0, 1)
                 .pop();
@@ -92,6 +94,7 @@ pub fn load_overview(
                 }
                 _ => None,
             };
+
             poll_statuses.push(FlatPollStatus {
                 poll,
                 credential_source: list.made_by,

@@ -53,6 +53,7 @@ pub fn check_access(
         if operation != Operation::View {
             mandates::check_appointed(ctx, access, poll)?;
         }
+
         // An assisted voter can vote before the mandate's form is scanned, so the folder stays
         // editable until it contains a scan.
         poll.phase() > Phase::Closed || !mandate.is_open() && !mandate.scans.is_empty()
@@ -69,6 +70,7 @@ pub fn check_access(
                 paper::check_teller(ctx, access, poll)?;
             }
         }
+
         // The offline form is the evidence for the envelopes entered from it, so its scans can
         // never be removed.
         poll.phase() >= Phase::Filed
@@ -104,8 +106,8 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File
     files::list(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)))
 }
 
-/// The name of whoever added each of a poll's files, by the file's id. The audit log says it, which
-/// nobody can change.
+/// Maps the id of each of a poll's files to the name of its uploader. The names come from the audit
+/// log, which cannot be edited.
 pub fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, String>> {
     let entries = audit_rows::list_actions_on(
         ctx.conn,
@@ -116,6 +118,7 @@ pub fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<Stri
     let accounts: Vec<&str> =
         entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
     let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+
     let mut uploaders = HashMap::new();
     for entry in &entries {
         let details: Value = column::from_json("audit_entries.details", &entry.details)?;
@@ -130,7 +133,7 @@ pub(crate) fn has_files(ctx: &mut Context<'_>, poll: &str, folder: &str) -> Resu
     Ok(!files::list(ctx, Owner(Kind::Document, &owner_id(poll, folder)))?.is_empty())
 }
 
-/// Those pairs of a poll and its folder that contain a file, with at most one statement.
+/// Returns the (poll, folder) pairs that contain a file, using at most one query.
 pub(crate) fn list_filled<'f>(
     ctx: &mut Context<'_>,
     folders: impl Iterator<Item = (&'f str, &'f str)>,
@@ -140,6 +143,7 @@ pub(crate) fn list_filled<'f>(
     if by_owner.is_empty() {
         return Ok(HashSet::new());
     }
+
     let filled = duty::list_filled_folders(
         ctx.conn,
         &by_owner.keys().map(String::as_str).collect::<Vec<_>>(),

@@ -175,10 +175,10 @@ pub(crate) fn list_names(
     address: &UnitAddress,
 ) -> Result<Vec<String>> {
     let approved = list(ctx, poll_id, LateOwnerState::Approved)?;
-    open_names(ctx, &approved, address)
+    decrypt_names(ctx, &approved, address)
 }
 
-fn open_names(
+fn decrypt_names(
     ctx: &Context<'_>,
     approved: &[(LateOwner, Claim)],
     address: &UnitAddress,
@@ -200,7 +200,8 @@ fn mask_names(names: &[String]) -> String {
     names.iter().map(|name| masked_name(name, None)).collect::<Vec<_>>().join("、")
 }
 
-/// The name to show for each voter whom the poll's roll does not know, by voter number.
+/// Returns display names, by voter number, for the voters whose owner is unknown on the poll's
+/// roll.
 pub(crate) fn list_shown_names(
     ctx: &mut Context<'_>,
     poll_id: &str,
@@ -210,13 +211,13 @@ pub(crate) fn list_shown_names(
     let mut shown = HashMap::new();
     for voter in roll.voters() {
         if let Some(address) = unknown::find_unit(roll, voter) {
-            shown.insert(voter.number, mask_names(&open_names(ctx, &approved, address)?));
+            shown.insert(voter.number, mask_names(&decrypt_names(ctx, &approved, address)?));
         }
     }
     Ok(shown)
 }
 
-/// What is published about an approval. It does not name the owner.
+/// The public details of an approval. They do not include the owner's name.
 pub struct Disclosure {
     pub unit: UnitAddress,
     /// The names of the two staff members.

@@ -1,4 +1,4 @@
-//! Stores the staff's notes about a poll. Memos are sealed, because they name people.
+//! Stores staff notes about a poll. Memos are encrypted because they contain names.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -42,6 +42,7 @@ pub(crate) fn add<T: MemoContent>(
     if existing_memos.len() >= MAX_MEMOS {
         return Err(Refusal::MemosFull.into());
     }
+
     let id = ctx.new_id();
     let row = memo::Memo {
         content: ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), content)?,
@@ -56,7 +57,8 @@ pub(crate) fn add<T: MemoContent>(
     audit::record_in_community(ctx, access, T::ACTION, &poll.row.id, &[("memo", row.id.into())])
 }
 
-/// The poll, id and content of these polls' memos of a kind, oldest first, with one statement.
+/// Loads several polls' memos of one kind in a single query. Returns (poll id, memo id, content)
+/// tuples, oldest first.
 pub(crate) fn read_of_polls<T: MemoContent>(
     ctx: &mut Context<'_>,
     polls: &[&str],

@@ -1,9 +1,9 @@
-//! Begins a vote from an earlier one, so that an estate arranges only once who helps, where notices
-//! hang and who counts.
+//! Creates a poll from an earlier one, so that a community only has to set up its staff, notice
+//! locations and trustees once.
 //!
-//! The roll is the estate's newest, as for any poll. Of the trustees only the names are proposed:
-//! keys and links belong to one poll. What was erased with the earlier poll's personal data
-//! (contact, notices, appointments) is simply not there to take over.
+//! Like any poll, the new one uses the community's newest roll. Only the trustees' names are
+//! suggested, because keys and links belong to a single poll. The contact, notices and appointments
+//! cannot be copied once the earlier poll's personal data has been erased.
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -19,13 +19,14 @@ use crate::voting::notices;
 use crate::voting::polls::{self, Poll, PollContent};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
 
-/// What a vote that begins from a poll takes over, apart from that poll's contact.
+/// The settings that a new poll inherits from an earlier one, apart from the contact details.
 pub struct Handover {
     pub convener: Convener,
-    /// `None` if the estate has no roll.
+    /// The newest roll, or `None` if the community has none.
     pub roll: Option<CurrentRoll>,
     pub rules: StartingRules,
-    /// Empty after a vote of a part of the estate, whose boards suit no other vote.
+    /// The notice locations. Empty if the earlier poll covered only part of the community, because
+    /// its locations would not suit another poll.
     pub notice_places: Vec<String>,
     pub staff: Vec<StaffMember>,
     pub trustees: Option<TrusteeProposal>,
@@ -33,7 +34,7 @@ pub struct Handover {
     pub is_erased: bool,
 }
 
-/// The estate's newest roll.
+/// The community's newest roll.
 pub struct CurrentRoll {
     pub version: String,
     /// The version that the earlier poll used, and the number of units that differ from it. `None`
@@ -50,11 +51,11 @@ pub struct StaffMember {
 
 pub struct TrusteeProposal {
     pub names: Vec<String>,
-    /// How many of them the count needed.
+    /// The number of trustees who were needed to decrypt the result.
     pub needed: usize,
 }
 
-/// Returns what [`begin`] would take over from `last`.
+/// Returns the settings that [`begin`] would copy from `last`.
 pub fn load_handover(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -83,6 +84,7 @@ pub fn begin(
 ) -> Result<Poll> {
     let convener = content.convener.map_or_else(|| propose_convener(ctx, last), Ok)?;
     let poll = polls::create(ctx, access, content, Some(last))?;
+
     polls::record_origin(ctx, last, &poll.row.id, convener)?;
     polls::copy_contact(ctx, &last.row.id, &poll.row.id)?;
     for member in list_returning_staff(ctx, access, last)? {
@@ -91,7 +93,8 @@ pub fn begin(
     polls::load(ctx, access, &poll.row.id)
 }
 
-/// A committee that was elected convenes until its term ends. Otherwise the convener stays.
+/// Suggests a convener. This is the owners' committee during its term and the residents' committee
+/// after the term ends. If no committee has been elected, the previous convener is kept.
 fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
     match committee::require_current(ctx, &last.row.community_id) {
         Ok(_) => return Ok(Convener::OwnersCommittee),
@@ -99,6 +102,7 @@ fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
         Err(Error::Refused(Refusal::NoTerm)) => {}
         Err(error) => return Err(error),
     }
+
     // An election whose result is public but not final has no term yet.
     let is_published = matches!(last.phase(), Phase::Published | Phase::Final | Phase::Filed);
     let has_committee = is_published && last.has_elected_members();

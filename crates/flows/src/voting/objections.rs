@@ -1,7 +1,8 @@
 //! Objections (异议): anybody can object to what a poll publishes, without an account. The
 //! preparatory group answers with a reason.
 //!
-//! What the objector writes is a sealed [`Statement`]; only a summary is published with the answer.
+//! What the objector writes is an encrypted [`Statement`]; only a summary is published with the
+//! answer.
 //!
 //! An unanswered objection blocks the poll's next step
 //! ([`Course`](yepiao_assembly::course::Course)). After the announcement, an objection can no
@@ -29,9 +30,9 @@ use crate::voting::casting::cast_details::{self, VoterCasts};
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
 
-/// The column that stores the objector's sealed name and contact data.
+/// The column that stores the objector's encrypted name and contact data.
 const PERSON_COLUMN: &str = "objections.person";
-/// The column that stores the objector's sealed text.
+/// The column that stores the objector's encrypted text.
 const TEXT_COLUMN: &str = "objections.text";
 
 #[derive(Clone)]
@@ -49,8 +50,8 @@ pub(super) fn open_statement(ctx: &Context<'_>, objection: &Objection) -> Result
     Statement::open(ctx, locations(&objection.id), &objection.person, &objection.text)
 }
 
-/// Whether the objection's topic has been published. Objections to ballots are possible once the
-/// voting has begun.
+/// Whether the objection's topic has been published. Objections to ballots are possible once voting
+/// has begun.
 fn is_published(poll: &Poll, topic: ObjectionTopic) -> bool {
     match topic {
         ObjectionTopic::Roll => poll.course.roll().is_some(),
@@ -188,9 +189,11 @@ pub fn get_details(
     open_statement(ctx, objection)
 }
 
-/// Returns when and how the ballots came that an objection denies: those of the flat that it names,
-/// or else of the objector's own. The access is recorded in the audit log, with the voters'
-/// numbers. Objections to anything but ballots have none.
+/// Returns when and how the disputed ballots were cast, and logs the access with the voters'
+/// numbers.
+///
+/// It looks up the flat named in the objection, or the objector's own flat if none is named. Fails
+/// with [`Error::NotFound`] unless the objection is about a ballot.
 pub fn load_casts_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -201,6 +204,7 @@ pub fn load_casts_and_log_access(
     if objection.about != ObjectionTopic::Ballot || poll.course.opening().is_none() {
         return Err(Error::NotFound);
     }
+
     let objector = decrypt_objector(ctx, objection)?;
     let own_flat = || UnitAddress {
         building: String::new(),
@@ -209,6 +213,7 @@ pub fn load_casts_and_log_access(
     };
     let voters =
         cast_details::load_by_flat(ctx, poll, &objector.flat.clone().unwrap_or_else(own_flat))?;
+
     let numbers: Vec<String> = voters.iter().map(|found| found.voter.number.to_string()).collect();
     let details = [("number", objection.number.into()), ("voter", numbers.join(", ").into())];
     audit::record_in_community(ctx, access, Action::LookedAtCasts, &objection.poll_id, &details)?;
@@ -229,8 +234,8 @@ pub struct Answer {
     pub disputed: Option<Weight>,
 }
 
-/// Refuses an answer that would publish who objected. An objector whose details cannot be read must
-/// not keep the poll from going on.
+/// Rejects an answer that would reveal the objector's identity. Details that cannot be decrypted
+/// are ignored, so that they do not block the poll.
 fn check_answer_is_anonymous(
     ctx: &Context<'_>,
     objection: &Objection,
@@ -251,7 +256,7 @@ pub fn answer(
     answer: &Answer,
 ) -> Result<Objection> {
     let row = save_answer(ctx, access, poll, number, version, answer)?;
-    // Only now, when the texts are known to be short. A refusal rolls the answer back.
+    // Check this after saving, which validates the text lengths. A failure rolls the answer back.
     check_answer_is_anonymous(ctx, &row, answer)?;
     Ok(row)
 }
@@ -302,8 +307,8 @@ fn save_answer(
     Ok(row)
 }
 
-/// Tells the objector that there is an answer. An objector whose details cannot be read must not
-/// keep the poll from going on.
+/// Notifies the objector of the answer. If their details cannot be decrypted, the error is only
+/// logged, so that it does not block the poll.
 fn notify_objector(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -328,8 +333,8 @@ fn notify_objector(
     }
 }
 
-/// An answer to more objections than this is not searched for their objectors. A flood could use
-/// common words as names, and then no answer would pass.
+/// Bulk answers to more objections than this skip the anonymity check. Otherwise a spammer could
+/// use common words as names and cause every answer to be rejected.
 const MAX_CHECKED_OBJECTORS: usize = 20;
 
 /// Gives the same answer to all of these objections that are still unanswered, and returns their

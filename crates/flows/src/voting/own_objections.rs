@@ -1,8 +1,8 @@
 //! Lets an owner read their own objections to polls, add to them and withdraw them.
 //!
-//! A withdrawn objection needs no answer, so it no longer holds up its poll. It stays in the public
-//! list, and the staff may still answer it. An objection to a ballot cannot be withdrawn: a forged
-//! vote concerns all owners, and nobody is to gain by talking the objector out of it.
+//! A withdrawn objection needs no answer, so it no longer blocks its poll. It stays in the public
+//! list, and staff may still answer it. An objection to a ballot cannot be withdrawn, because a
+//! forged vote affects all owners and there should be no incentive to pressure the objector.
 
 use std::cmp::Reverse;
 
@@ -24,7 +24,7 @@ pub struct OwnObjection {
     pub statement: Statement,
 }
 
-/// The owner's objections to the estate's polls, newest first.
+/// The owner's objections to the community's polls, newest first.
 pub fn list_own(
     ctx: &mut Context<'_>,
     community: &str,
@@ -44,7 +44,8 @@ pub fn list_own(
     Ok(own)
 }
 
-/// Adds to the objection of the owner whose pass this is, or withdraws it, while it has no answer.
+/// Adds text to an unanswered objection, or withdraws it. `pass` must be the objector's owner
+/// token.
 pub fn add_to_objection(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -54,6 +55,7 @@ pub fn add_to_objection(
 ) -> Result<()> {
     let (unlocked_poll, community) = polls::load_public(ctx, poll)?;
     let owner = addition.authenticate(ctx, &community.id, pass)?;
+
     // Answers take the same lock.
     let poll = polls::lock_as_system(ctx, &unlocked_poll.row.id)?;
     let mut row = objections::find(ctx, &poll, number)?;
@@ -67,8 +69,8 @@ pub fn add_to_objection(
 
     let mut statement = objections::open_statement(ctx, &row)?;
     addition.append_to(ctx, &community.id, &owner, &mut statement)?;
-    // On PostgreSQL the number can be changed back between two statements, so the pass is checked
-    // again.
+    // Check the token again, because on PostgreSQL the phone number can be changed back between two
+    // statements.
     addition.authenticate(ctx, &community.id, pass)?;
 
     let [_, text] = statement.seal(ctx, objections::locations(&row.id))?;

@@ -1,5 +1,5 @@
-//! Asks again what a poll has left undecided (重新表决), in a new poll that goes through every step
-//! and period.
+//! Puts a poll's undecided items to a new vote (重新表决). The new poll goes through all the usual
+//! steps and legal periods.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
@@ -12,17 +12,17 @@ use crate::voting::polls::{self, NewItem, Poll, PollContent};
 use crate::voting::{next_vote, nominations, ties};
 use crate::{CommunityAccess, Context, Result};
 
-/// Whether a poll's open questions can be asked again.
+/// Whether a poll's undecided items can be put to a new vote.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Repeat {
     Impossible,
     Possible,
-    /// The later poll with this id asks one of them.
+    /// A later poll, with this id, already includes one of the items.
     Begun(String),
 }
 
-/// The questions that a published result leaves open. What a second round is for, or has failed to
-/// settle, is not among them.
+/// Lists the items that a published result left undecided. Items that go to a second round, or have
+/// already been through one, are excluded.
 fn list_open_items<'p>(ctx: &mut Context<'_>, poll: &'p Poll) -> Result<Vec<&'p AgendaItem>> {
     let is_second_round = poll.revote_of.is_some() || poll.follows.is_some();
     let items: Vec<_> = poll.list_undecided().collect();
@@ -33,6 +33,7 @@ fn list_open_items<'p>(ctx: &mut Context<'_>, poll: &'p Poll) -> Result<Vec<&'p 
     {
         return Ok(Vec::new());
     }
+
     let has_run_off = poll.run_off.is_some() || ties::awaits_run_off(ctx, poll)?;
     Ok(items
         .into_iter()
@@ -82,7 +83,7 @@ fn find_repeat_of_items(
     Ok(Repeat::Possible)
 }
 
-/// The numbers, from 1, of those items of `poll` that `last` has left open.
+/// Returns the 1-based numbers of the items in `poll` that `last` left undecided.
 pub(crate) fn list_repeated_numbers(
     ctx: &mut Context<'_>,
     last: &Poll,
@@ -92,7 +93,9 @@ pub(crate) fn list_repeated_numbers(
     if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Begun(poll.row.id.clone()) {
         return Ok(Vec::new());
     }
-    // Any later election settles a failed one, but 换届 does not repeat a by-election.
+
+    // Any later election supersedes a failed one, but a full renewal (换届) is not a repeat of a
+    // by-election.
     let is_same_scope =
         poll.election().map(|item| item.scope) == last.election().map(|item| item.scope);
     let is_repeated = |item: &AgendaItem| {
@@ -106,7 +109,7 @@ pub(crate) fn list_repeated_numbers(
         .collect())
 }
 
-/// The id of the poll that asks again, once owners can see it.
+/// Returns the id of the repeat poll, if it is public.
 pub fn find_public_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
     let Repeat::Begun(id) = find_repeat(ctx, poll)? else { return Ok(None) };
     Ok(poll::by_id(ctx.conn, &id)?.and_then(|row| row.public_since).map(|_| id))
@@ -122,8 +125,8 @@ fn to_new_item(item: &AgendaItem) -> NewItem {
     }
 }
 
-/// Creates a draft with the open questions of `last`, its arrangements and its nominations. `None`
-/// unless that is [`Repeat::Possible`].
+/// Creates a draft with the undecided items, settings and nominations of `last`. Returns `None`
+/// unless a repeat is [`Repeat::Possible`].
 pub(super) fn begin(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -141,7 +144,8 @@ pub(super) fn begin(
         .filter(|(_, item)| open_items.contains(item))
         .map(|(position, item)| (to_new_item(item), last.meaning.of_item(position).clone()))
         .unzip();
-    // Slips and notices of both are in the owners' homes.
+
+    // Owners will have slips and notices from both polls, so the titles must differ.
     let (title, title_number) = polls::find_free_title(
         ctx,
         access.community(),

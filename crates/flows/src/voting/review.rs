@@ -113,30 +113,32 @@ pub fn review(
 /// Reports voters with no recorded delivery. Before the count this is an open task. After the count
 /// it is a warning for filing.
 fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    // A delayed voting is begun by hand, and should not be before the slips are out.
+    // The chair opens a delayed poll manually, and should wait until the slips have been delivered.
     let awaits_chair = poll.is_start_delayed(ctx.now)
         && store::voting::slip_delivery::has_slips(ctx.conn, &poll.row.id)?;
     if poll.phase() < Phase::Open && !awaits_chair {
         return Ok(None);
     }
+
     let count = register::count_unreached_voters(ctx, poll, None)?;
     let concern = if poll.phase() >= Phase::Counted {
         Concern::for_step(WarnedStep::File, Finding::Unreached(count))
     } else {
-        // Deliveries can still be recorded between the end of the voting and the count, so nothing
-        // is missed then.
+        // Deliveries can still be recorded between the end of voting and the count, so nothing is
+        // missed then.
         let due = poll.course.ends().filter(|_| poll.phase() == Phase::Open);
         Concern { finding: Finding::Undelivered(count), step: None, due, is_overdue: false }
     };
     Ok((count > 0).then_some(concern))
 }
 
-/// Warns before the roll is published, and again before the announcement, if the extent is too
-/// small to keep choices secret.
+/// Warns before the roll is published, and again before the announcement, if the scope is too small
+/// to keep choices secret.
 fn find_extent_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
     if poll.phase() >= Phase::Announced {
         return Ok(None);
     }
+
     let to_concern = |count| Concern {
         finding: Finding::FewVoters(count),
         step: None,
@@ -158,7 +160,7 @@ fn find_namesake_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Co
     Ok((count > 0).then_some(Concern { finding, step, due: None, is_overdue: false }))
 }
 
-/// Counts the open questions about namesakes that affect this poll.
+/// Counts the unresolved cases of owners with the same name that affect this poll.
 pub(crate) fn count_unanswered_namesakes(ctx: &mut Context<'_>, poll: &Poll) -> Result<usize> {
     let Some(version) = find_effective_version(ctx, poll)? else { return Ok(0) };
     if erasure::is_erased(ctx.conn, &version)? {
@@ -167,12 +169,13 @@ pub(crate) fn count_unanswered_namesakes(ctx: &mut Context<'_>, poll: &Poll) -> 
     Ok(namesakes::summarize(ctx, &poll.row.community_id, &version, &poll.extent)?.unanswered.len())
 }
 
-/// Warns before the roll is published, and again before the announcement, if the place may not
-/// accept votes by phone or secret ballots.
+/// Warns if the jurisdiction might not accept online voting or secret ballots. The warning is shown
+/// before the roll is published and again before the announcement.
 fn find_law_concerns(poll: &Poll) -> Vec<Concern> {
     if poll.phase() >= Phase::Announced {
         return Vec::new();
     }
+
     let rules = poll.rules.rules();
     let platform = match PhoneVotes::new(rules) {
         PhoneVotes::Doubted { source } => {
@@ -180,10 +183,12 @@ fn find_law_concerns(poll: &Poll) -> Vec<Concern> {
         }
         PhoneVotes::Taken | PhoneVotes::Unavailable | PhoneVotes::Refused { .. } => None,
     };
+
     let named =
         find_law(&rules.id).and_then(|law| law.named_votes.as_ref()).filter(|rule| rule.value);
     let findings =
         platform.into_iter().chain(named.map(|rule| Finding::NamedVotes(rule.source.clone())));
+
     let step = (poll.phase() != Phase::Draft).then_some(WarnedStep::Announce);
     findings.map(|finding| Concern { finding, step, due: None, is_overdue: false }).collect()
 }
@@ -245,12 +250,12 @@ pub(crate) fn find_officer_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result
     Ok(Some(Concern::for_step(WarnedStep::File, Finding::OfficersMissing)))
 }
 
-/// Finds the questions whose text is missing or still the model's.
+/// Finds the questions whose text is missing or is still the unedited template.
 pub(crate) fn list_text_findings(poll: &Poll) -> Vec<Finding> {
     let find_titles = |is_faulty: fn(&str) -> bool| {
         let title = |item: &AgendaItem| match item {
             AgendaItem::Matter(matter) if is_faulty(&matter.text) => Some(matter.title.clone()),
-            // The offers say what a choice is about, so it needs no text.
+            // A choice needs no text, because its options describe it.
             AgendaItem::Choice(choice) if !choice.text.is_empty() && is_faulty(&choice.text) => {
                 Some(choice.title.clone())
             }
@@ -259,6 +264,7 @@ pub(crate) fn list_text_findings(poll: &Poll) -> Vec<Finding> {
         Some(poll.items.iter().filter_map(title).collect::<Vec<_>>())
             .filter(|titles| !titles.is_empty())
     };
+
     let missing_finding = find_titles(|text| text.trim().is_empty()).map(Finding::TextMissing);
     let unedited_finding =
         find_titles(|text| text.contains(MODEL_HINT_START)).map(Finding::TextUnadapted);
@@ -327,8 +333,8 @@ fn find_date_concerns(
     let (announced_on, first_date, last_date) = match meeting {
         None => {
             let stages = planner.plan(history)?;
-            let [announced, voting] = [Phase::Announced, Phase::Open]
-                .map(|phase| stages.iter().find(|stage| stage.phase == phase));
+            let announced = stages.iter().find(|stage| stage.phase == Phase::Announced);
+            let voting = stages.iter().find(|stage| stage.phase == Phase::Open);
             let announced_on = announced.map_or(history.today, |stage| stage.from);
             (announced_on, voting.map(|stage| stage.from), voting.and_then(|stage| stage.until))
         }
@@ -346,6 +352,7 @@ fn find_date_concerns(
             {
                 findings.push(Finding::PostingTight(posting_deadline));
             }
+
             let last_date = calendar.date_at(closes.saturating_sub(1))?;
             let days = last_date
                 .duration_since(calendar.date_at(opens)?)
@@ -383,8 +390,8 @@ fn find_date_concerns(
         .collect())
 }
 
-/// The last day for posting the meeting's notice, so that the voting begins on time. `None` before
-/// the announcement.
+/// The last day for posting the meeting's notice, so that voting begins on time. `None` before the
+/// announcement.
 pub(crate) fn find_meeting_posting_day(poll: &Poll) -> Result<Option<Date>> {
     let Some(meeting) = poll.course.announced() else { return Ok(None) };
     Ok(Planner::new(poll.rules.rules())
@@ -406,7 +413,7 @@ pub(crate) fn find_posting_day(
         (Kind::Meeting, Some(_)) => find_meeting_posting_day(poll)?,
         (Kind::Counting, Some((_, closes))) => Some(local_day(poll, closes.saturating_sub(1))?),
         (Kind::GroupFormed, _) => None,
-        // Owners who believe the voting to be over will not come.
+        // An extension must be posted the same day, or owners will think that voting has ended.
         (Kind::Extension, _) => {
             poll.course.extended().map(|extension| local_day(poll, extension.at)).transpose()?
         }
@@ -430,6 +437,7 @@ fn find_notice_concern(
             return find_period_concern(poll, history, kind, phase, since);
         }
     };
+
     let last_day = find_posting_day(poll, history, kind, phase)?;
     let due = last_day.and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok());
     let is_overdue = poll.phase() > phase || due.is_some_and(|due| now >= due);

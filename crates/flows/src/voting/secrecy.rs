@@ -61,6 +61,7 @@ pub fn read_totals(
     let Some(outcome) = count::outcome(ctx.conn, &poll.row.id)? else {
         return Ok(ByChannel { electronic: None, paper });
     };
+
     let [people, area] = counting::parse_results(&outcome)?;
     let opened = opening::load_active_opening(ctx, poll)?;
     let electronic = ChannelTotals::from_ballots(

@@ -1,8 +1,8 @@
-//! Each unit's share (分摊) of what a poll decides to spend. Shares follow from the amounts and the
-//! roll, so they are not stored.
+//! Computes each unit's share (分摊) of the costs in a poll. Shares are derived from the amounts and
+//! the roll, so they are not stored.
 //!
-//! They are computed over all units of the extent. The published roll would not do: it lacks owners
-//! who have only a parking space and no vote, and their accounts pay too.
+//! Costs are split across all units in the poll's scope. The published roll cannot be used, because
+//! it omits owners who have only a parking space. They have no vote but still pay a share.
 
 use std::sync::Arc;
 
@@ -21,15 +21,15 @@ use crate::voting::polls::signed_result::Verdict;
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Error, Refusal, Result};
 
-/// The shares of all units in all costs of a poll.
+/// Every unit's share of each cost in a poll.
 #[derive(Debug)]
 pub struct ShareTable {
     pub costs: Vec<Cost>,
-    /// In the order of the addresses.
+    /// The units, sorted by address.
     pub units: Vec<UnitShares>,
     /// The area of all units, in 0.01 m².
     pub area: u64,
-    /// Whether this splits what the work finally cost, and not the amounts on the ballot.
+    /// Whether the table splits the final cost of the work instead of the amounts on the ballot.
     pub is_final_sum: bool,
     /// Pairs of a voter's number and a position in `units`, sorted.
     by_voter: Vec<(u32, usize)>,
@@ -39,9 +39,9 @@ pub struct ShareTable {
 pub struct UnitShares {
     pub address: UnitAddress,
     pub purpose: UnitUse,
-    /// In 0.01 m².
+    /// The unit's area, in 0.01 m².
     pub area: u64,
-    /// In fen, one for each cost.
+    /// The unit's share of each cost, in fen.
     pub amounts: Vec<u64>,
 }
 
@@ -65,6 +65,7 @@ impl ShareTable {
             area: unit.area,
             amounts: columns.iter().filter_map(|column| column.get(position).copied()).collect(),
         });
+
         let by_voter = roll
             .voters()
             .iter()
@@ -81,6 +82,7 @@ impl ShareTable {
             self.by_voter.iter().skip(first).take_while(|(voter, _)| i64::from(*voter) == number);
         let own_units: Vec<&UnitShares> =
             positions.filter_map(|(_, position)| self.units.get(*position)).collect();
+
         let to_share = |(column, cost): (usize, &Cost)| {
             let units: Vec<(UnitAddress, u64)> = own_units
                 .iter()
@@ -103,7 +105,7 @@ impl Cached for ShareTable {
     }
 }
 
-/// The table of a poll. `None` if it has no cost to split, or there is no roll yet.
+/// Returns a poll's share table, or `None` if it has no costs or there is no roll yet.
 pub fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<ShareTable>>> {
     let costs = list_costs(&poll.items, &poll.meaning);
     if costs.is_empty() {
@@ -111,8 +113,9 @@ pub fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<Share
     }
     let Some(version) = polls::find_effective_version(ctx, poll)? else { return Ok(None) };
     expiry::check_not_erased(ctx, &version)?;
+
     let cache = ctx.cache;
-    let name = format!("{version} {:?} {costs:?}", poll.extent);
+    let cache_key = format!("{version} {:?} {costs:?}", poll.extent);
     let build = || -> Result<ShareTable> {
         let _slot = ROLL_LOADS.wait();
         Ok(ShareTable::new(
@@ -120,11 +123,11 @@ pub fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<Share
             costs.clone(),
         ))
     };
-    cache.get_or_load(&name, build).map(Some)
+    cache.get_or_load(&cache_key, build).map(Some)
 }
 
-/// Like [`find_table`], for everybody. A table is public from the announcement until the result is
-/// final.
+/// Like [`find_table`], but only while the table is public, which is from the announcement until
+/// the result is final.
 pub fn find_public_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<ShareTable>>> {
     let is_public = matches!(
         poll.phase(),
@@ -133,7 +136,7 @@ pub fn find_public_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ar
     if is_public { find_table(ctx, poll) } else { Ok(None) }
 }
 
-/// The cost of an item, or of the offer that was chosen, if it was carried and the result is final.
+/// Returns the cost of an approved proposal or winning option, once the result is final.
 pub(crate) fn find_carried_cost(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -146,6 +149,7 @@ pub(crate) fn find_carried_cost(
     if costs.is_empty() || !matches!(poll.phase(), Phase::Final | Phase::Filed) {
         return Ok(None);
     }
+
     let result = counting::certified_result(ctx, &poll.row.id)?.result;
     let Some(outcome) = result.items.get(item).map(|item| &item.readings.by_rule) else {
         return Ok(None);
@@ -155,8 +159,8 @@ pub(crate) fn find_carried_cost(
         .find(|cost| outcome.verdict == Verdict::Carried && cost.offer == outcome.winner))
 }
 
-/// All costs that a community's polls have carried, each with the id and the title of its poll. The
-/// newest poll is first.
+/// Lists all costs approved in a community's polls, newest poll first, each with its poll's id and
+/// title.
 pub fn list_carried_costs(
     ctx: &mut Context<'_>,
     community: &str,
@@ -173,8 +177,8 @@ pub fn list_carried_costs(
     Ok(carried)
 }
 
-/// Splits what the work of an item finally cost, over the same units. The sum must not exceed the
-/// amount that was carried.
+/// Splits an item's final cost across the same units as the estimate. The cost must not exceed the
+/// approved amount.
 pub fn split_final_sum(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -197,8 +201,9 @@ pub fn split_final_sum(
     split_any_final_sum(ctx, poll, item, amount)
 }
 
-/// Like [`split_final_sum`], for the board, which also publishes a sum above the vote. The cost's
-/// name then says so, because a page of the table can hang alone.
+/// Like [`split_final_sum`], but allows a cost above the approved amount, for the notice board. The
+/// excess is then stated in the cost's name, because each page of the table may be posted
+/// separately.
 pub(crate) fn split_any_final_sum(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -226,8 +231,8 @@ pub(crate) fn split_any_final_sum(
     let costs = vec![Cost { amount, ..cost }];
 
     let cache = ctx.cache;
-    let name = format!("final {version} {:?} {costs:?}", poll.extent);
-    cache.get_or_load(&name, || {
+    let cache_key = format!("final {version} {:?} {costs:?}", poll.extent);
+    cache.get_or_load(&cache_key, || {
         let _slot = ROLL_LOADS.wait();
         let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
         Ok(ShareTable { is_final_sum: true, ..ShareTable::new(&roll, costs.clone()) })

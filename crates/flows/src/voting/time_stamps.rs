@@ -1,8 +1,8 @@
-//! Time stamps (时间戳) for a poll's opening and certificate, a board's checkpoints and a list's
-//! end.
+//! Obtains trusted timestamps (时间戳) for poll openings, certificates, board checkpoints and the
+//! signed tallies of consultations.
 //!
-//! An act only notes a digest, whether or not the operator has named an authority. The authority is
-//! asked in the background, so its failure blocks nothing.
+//! Each action only queues a digest, even if no timestamp authority is configured. The authority is
+//! contacted in the background, so an outage blocks nothing.
 
 use std::ops::RangeInclusive;
 
@@ -17,13 +17,13 @@ use crate::accounts::rehearsal;
 use crate::voting::polls::Poll;
 use crate::{Context, Result, ResultExt as _};
 
-/// The least time between two stamps of one board. Stamps cost money, and the staff may post as
-/// much as they like.
+/// The minimum interval between timestamps for one board. Timestamps cost money, and there is no
+/// limit on how often staff can post.
 const BOARD_INTERVAL_MS: Millis = 10 * MINUTE_MS;
-/// How long a digest waits after an attempt. Meanwhile no other instance asks for it.
+/// The delay before a digest is retried. No other instance submits it during this time.
 const RETRY_DELAY_MS: Millis = 5 * MINUTE_MS;
 
-/// The text that is to be stamped.
+/// The kind of document to timestamp.
 #[derive(Debug, Clone, Copy)]
 pub enum Subject<'s> {
     /// A board's checkpoint of this size.
@@ -39,8 +39,8 @@ pub enum Subject<'s> {
     },
 }
 
-/// Notes that a text is to be stamped. The caller holds the lock of the board, list or poll.
-/// Rehearsals get no stamps.
+/// Queues a text for timestamping, except in rehearsals. The caller must hold the lock on the
+/// board, consultation or poll.
 pub fn request(
     ctx: &mut Context<'_>,
     community: &str,
@@ -79,13 +79,13 @@ pub fn request(
     Ok(time_stamp::add(ctx.conn, &request)?)
 }
 
-/// A digest that the authority should be asked for now.
+/// Returns a digest that is due to be sent to the timestamp authority.
 pub fn find_due(ctx: &mut Context<'_>) -> Result<Option<Digest>> {
     let Some(digest) = time_stamp::find_due(ctx.conn, ctx.now)? else { return Ok(None) };
     Ok(Some(digest.parse().or_fault("invalid digest of a time stamp")?))
 }
 
-/// Takes a due digest for one attempt. Returns false if another instance has taken it.
+/// Claims a due digest for one attempt. Returns false if another instance has already claimed it.
 pub fn claim(ctx: &mut Context<'_>, digest: Digest) -> Result<bool> {
     Ok(time_stamp::claim(
         ctx.conn,
@@ -95,7 +95,7 @@ pub fn claim(ctx: &mut Context<'_>, digest: Digest) -> Result<bool> {
     )?)
 }
 
-/// Stores the authority's reply, or why there is none.
+/// Stores the authority's reply, or the reason why the request failed.
 pub fn save_outcome(
     ctx: &mut Context<'_>,
     digest: Digest,
@@ -109,7 +109,7 @@ pub fn save_outcome(
     Ok(())
 }
 
-/// The authority's reply for a text, if it has come.
+/// Returns the authority's reply for a text, if one has been received.
 pub fn find_reply(ctx: &mut Context<'_>, text: &str) -> Result<Option<Vec<u8>>> {
     time_stamp::find_reply(ctx.conn, &Digest::of(text.as_bytes()).to_string())?
         .as_deref()
@@ -117,7 +117,7 @@ pub fn find_reply(ctx: &mut Context<'_>, text: &str) -> Result<Option<Vec<u8>>> 
         .transpose()
 }
 
-/// The reply for a poll's opening or certificate, if it has come.
+/// Returns the authority's reply for a poll's opening or certificate, if one has been received.
 pub fn find_poll_reply(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -129,7 +129,8 @@ pub fn find_poll_reply(
         .transpose()
 }
 
-/// The size and the reply of a board's smallest stamped checkpoint among these sizes.
+/// Finds a board's earliest timestamped checkpoint in this size range, and returns its size and the
+/// authority's reply.
 pub(crate) fn find_board_reply(
     ctx: &mut Context<'_>,
     community: &str,

@@ -1,5 +1,5 @@
-//! The timeline of a poll (现在到哪一步、下一步是什么、还差什么、几号之前): the states it has
-//! reached, the next step, what blocks it, and when it is possible.
+//! Builds a poll's timeline, which shows the states it has reached, the next step, what blocks that
+//! step and when it can be taken.
 
 use yepiao_assembly::course::{
     Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook, Phase,
@@ -38,8 +38,8 @@ pub struct UpcomingStep {
     pub obstacles: Vec<Obstacle>,
     /// The earliest time at which the step is possible, if all remaining work were done now.
     pub earliest: Option<Millis>,
-    /// For an announcement step: the earliest start and end of the voting, if the poll is announced
-    /// at `earliest`.
+    /// For an announcement step: the earliest start and end of voting, if the poll is announced at
+    /// `earliest`.
     pub voting_window: Option<(Millis, Millis)>,
     /// The community's newest roll version, if the step publishes the roll.
     pub roll_version: Option<String>,
@@ -54,7 +54,7 @@ pub enum PhaseProgress {
         /// The minimum turnout, by people and by area, that makes the vote valid.
         required_turnout: Weight,
     },
-    /// The voting has ended, but the count is not complete.
+    /// Voting has ended, but the count is not complete.
     Counting {
         /// Whether the paper ballots still have to be counted, or their sheet still has to be
         /// sealed.
@@ -129,8 +129,8 @@ pub fn load_timeline(
             Some(build_blocked_step(StepAction::Open, Refusal::Course(CourseRefusal::TooLate)))
         }
         Phase::Announced => {
-            // The timer judges a notice by the announced time. The chair can begin without a reason
-            // once its period is over.
+            // The timer checks the notice period against the announced start time. Once that period
+            // is over, the chair can open voting without giving a reason.
             let has_waited = poll.find_late_notice(ctx.now).is_some_and(|late| late.is_over);
             Some(build_start_voting_step(
                 if has_waited { Actor::Person(Role::Chair) } else { Actor::Schedule },
@@ -141,8 +141,7 @@ pub fn load_timeline(
         _ => None,
     };
 
-    // An announced poll is not adjusted: even in a rehearsal, the voting begins at the announced
-    // time.
+    // An announced poll is not adjusted: even in a rehearsal, voting begins at the announced time.
     let is_rehearsal =
         poll.phase() != Phase::Announced && rehearsal::is_rehearsal(ctx, access.community())?;
     let next =
@@ -153,8 +152,8 @@ pub fn load_timeline(
     Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress })
 }
 
-/// The ends that the opening of an announced poll can allow for an extension: by one day, by two,
-/// and so on.
+/// Lists the extension limits that can be chosen when preparing an announced poll's opening, in
+/// steps of one day.
 pub fn list_extension_ends(poll: &Poll) -> Vec<Millis> {
     let ends = poll.course.ends().filter(|_| poll.phase() == Phase::Announced);
     let max_days = poll.rules.rules().extension.value.days(poll.election().is_some());
@@ -162,7 +161,7 @@ pub fn list_extension_ends(poll: &Poll) -> Vec<Millis> {
     (1..=i64::from(max_days)).map(|days| ends.saturating_add(days.saturating_mul(DAY_MS))).collect()
 }
 
-/// What a poll that is open or closed still needs.
+/// Returns the progress of voting or counting, or `None` in any other phase.
 pub(crate) fn load_phase_progress(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -180,12 +179,14 @@ pub(crate) fn load_phase_progress(
             let papers = paper::count(ctx.conn, id)?;
             let count = paper::find_count(ctx.conn, id)?;
             let papers_pending = papers > 0 && count.is_none_or(|count| count.sealed_at.is_none());
+
             let Progress { threshold, trustees, .. } = counting::progress(ctx, id)?;
             // Decryption needs every trustee who has an individual key, plus `threshold` holders of
             // the joint key.
             let joint_holder_count = opening::trustees::load_ceremony_state(ctx, id)?
                 .map_or(0, |state| state.joint_holder_count());
             let threshold = threshold.and_then(|needed| usize::try_from(needed).ok()).unwrap_or(0);
+
             Some(PhaseProgress::Counting {
                 papers_pending,
                 entries_until: offline::envelope_deadline(ctx, poll)?,
@@ -266,6 +267,7 @@ fn build_publish_roll_step(
     let Some(version) = rolls::latest(ctx, access.community())? else {
         return Ok(build_blocked_step(ACTION, Refusal::NoRoll));
     };
+
     let roll = rolls::open_part(ctx, access.community(), &version.id, &poll.extent)?;
     let next = match polls::check_publishable(ctx, access, poll, &roll) {
         Ok(()) => {
@@ -303,7 +305,8 @@ fn build_announce_step(
     }
 }
 
-/// What a poll lacks before everything can be locked, in the order in which the desk asks for it.
+/// Lists the steps still needed before the opening can be prepared, in the order in which the staff
+/// console prompts for them.
 pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &str) -> Vec<Refusal> {
     let is_in = |polls: &[String]| polls.iter().any(|id| id == poll);
     let has_keys =
@@ -342,6 +345,7 @@ pub(crate) fn list_opening_blockers(ctx: &mut Context<'_>, poll: &Poll) -> Resul
     if poll.phase() != Phase::Announced {
         return Ok(Vec::new());
     }
+
     let next = build_start_voting_step(Actor::Schedule, ctx, poll)?;
     let obstacles = next.obstacles.into_iter().map(|obstacle| obstacle.refusal);
     let obstacles =

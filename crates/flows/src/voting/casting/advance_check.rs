@@ -23,10 +23,10 @@ use crate::voting::opening;
 use crate::voting::polls::{self, Poll, check_offer};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-/// Follows the witness's name in the record, which must not suggest that they saw the vote cast.
+/// A suffix for the witness's name, so that the record does not imply that they saw the vote cast.
 const IN_ADVANCE: &str = "（事先核验）";
 
-/// What the witness does with a request.
+/// An action that a witness can take on a request.
 #[derive(Clone, Copy)]
 pub enum Step {
     /// Reads the flat and name on the roll.
@@ -92,7 +92,8 @@ fn find_owner(
     Ok(request.identity.list_named_owners(ctx, community, &unit).into_iter().next())
 }
 
-/// Refuses a check that could not open the ballot, while the owner can still ask another witness.
+/// Refuses a witness who has handled the owner's slip. Their check would be rejected when the owner
+/// votes, so failing now gives the owner time to ask someone else.
 fn check_has_not_handled_slip(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -114,7 +115,7 @@ fn check_has_not_handled_slip(
     Ok(())
 }
 
-/// Identifies a session's voter by one of the passes in their browser.
+/// Identifies a session's voter using one of the owner tokens stored in their browser.
 pub fn identify_voter(
     ctx: &mut Context<'_>,
     casting: &CastingPoll,
@@ -143,7 +144,7 @@ pub fn identify_voter(
     Err(refusal.into())
 }
 
-/// Returns the check behind a pass, if it is valid and its owner may vote as this voter.
+/// Returns the identity check linked to an owner token, if it is valid and belongs to this voter.
 fn find_voters_check(
     ctx: &mut Context<'_>,
     community: &str,

@@ -1,5 +1,5 @@
-//! The phone numbers that owners who are away leave with a [request](super::requests). The staff
-//! call back to check who is asking.
+//! Stores the phone numbers that absent owners leave with a [request](super::requests). Staff call
+//! back to check who is asking.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::roll_import::typed;
@@ -16,17 +16,18 @@ const CALLBACKS_COLUMN: &str = "voter_requests.callbacks";
 /// Maximum number of phone numbers that can be left with one request.
 const MAX_CALLBACKS: usize = 5;
 
-/// A number that somebody has left to be called back. Nothing proves that it is the owner's.
+/// A callback number. It is unverified and may not belong to the owner.
 #[derive(Serialize, Deserialize)]
 pub struct Callback {
     pub way: Way,
     pub phone: Zeroizing<String>,
 }
 
-/// A mobile number, or a number abroad with `+` and its country code (at most 15 digits, E.164).
+/// Parses a mainland mobile number, or an international number in E.164 format (`+` and up to 15
+/// digits).
 pub(super) fn parse_number(text: &str) -> Result<String, Refusal> {
     let number = typed::half_width(text).replace([' ', '-'], "");
-    // This comes first, because +1 and ten digits would pass for a mobile number of the mainland.
+    // Check this first, because +1 followed by ten digits looks like a mainland mobile number.
     let is_abroad = number.strip_prefix('+').is_some_and(|digits| {
         !digits.starts_with("86")
             && (8..=15).contains(&digits.len())
@@ -35,7 +36,7 @@ pub(super) fn parse_number(text: &str) -> Result<String, Refusal> {
     if is_abroad { Ok(number) } else { fields::phone(text) }
 }
 
-/// Keeps the numbers that others have left, so that a stranger cannot push the owner's number out.
+/// Adds a callback number. Earlier numbers are kept, so a stranger cannot displace the owner's.
 pub(super) fn add(
     ctx: &mut Context<'_>,
     row: &mut VoterRequest,
@@ -51,6 +52,7 @@ pub(super) fn add(
         ];
         return Err(fields::invalid_field("phone", "taken", messages));
     }
+
     callbacks.push(Callback { way, phone: Zeroizing::new(phone.to_owned()) });
     row.callbacks = Some(ctx.vault.seal_json(
         ctx.rng,

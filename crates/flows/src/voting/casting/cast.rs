@@ -33,7 +33,7 @@ pub struct IncomingBallot {
     pub ballot: String,
 }
 
-/// What became of one poll's ballots. It counts only once the transaction has committed.
+/// The outcome of one poll's batch of ballots. It is valid only after the transaction commits.
 pub struct CommittedBatch {
     /// For each ballot, its leaf or why it was refused.
     pub leaves: log::CastResults,
@@ -53,7 +53,7 @@ pub struct PollBallots<'b> {
     pub ballots: Vec<&'b IncomingBallot>,
 }
 
-/// What a ballot's session says: why the ballot is refused, or else the mandate of the voter's
+/// The result of checking a ballot's session. On success, it holds the mandate id of the voter's
 /// helper, if there is one.
 type Admission = Result<Option<String>, Refusal>;
 
@@ -81,6 +81,7 @@ pub fn commit_batches(
             .collect::<Result<_>>()?,
         Locking::Skip => log::Writer::lock_free(ctx, &polls)?,
     };
+
     let are_locked: Vec<bool> = writers.iter().map(Option::is_some).collect();
     let locked = batches.iter().zip(writers).filter_map(|(batch, writer)| Some((batch, writer?)));
     let mut committed = commit_locked_batches(ctx, locked.collect())?.into_iter();
@@ -127,8 +128,8 @@ fn commit_locked_batches(
     Ok(committed)
 }
 
-/// Returns the ballots that their sessions allow, and the admission of every ballot. A ballot of an
-/// assisted voter (帮扶) is marked as assisted and lists its witnesses.
+/// Checks each ballot's session, and returns the accepted ballots and the result of every check. An
+/// assisted voter's (帮扶) ballot is marked as assisted and lists its witnesses.
 fn admit_ballots<'b>(
     ctx: &mut Context<'_>,
     batch: &PollBallots<'b>,
@@ -138,13 +139,13 @@ fn admit_ballots<'b>(
         let session = sessions.get(incoming.session_id.as_str());
         session.filter(|row| row.session.credential == incoming.credential.to_string())
     };
-    let helped = batch
+    let assisted = batch
         .ballots
         .iter()
         .filter_map(|incoming| find_session(incoming))
         .filter(|row| row.has_helper);
-    let helped: Vec<String> = helped.map(|row| row.session.credential.clone()).collect();
-    let help_mandates = mandates::find_assisted_voters(ctx, batch.poll.poll_id(), &helped)?;
+    let assisted: Vec<String> = assisted.map(|row| row.session.credential.clone()).collect();
+    let help_mandates = mandates::find_assisted_voters(ctx, batch.poll.poll_id(), &assisted)?;
 
     let mut casts = Vec::new();
     let mut admissions = Vec::new();
@@ -172,8 +173,8 @@ fn admit_ballots<'b>(
     Ok((casts, admissions))
 }
 
-/// Returns the answer for every ballot, and marks the mandates that were used. `appended` has those
-/// of the admitted ballots.
+/// Returns the final result for every ballot and marks helpers' mandates as used. `appended` holds
+/// the log's results for the admitted ballots only.
 fn settle_ballots(
     ctx: &mut Context<'_>,
     batch: &PollBallots<'_>,
@@ -241,6 +242,7 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
         if credentials.is_empty() {
             continue;
         }
+
         let community = poll::by_id(ctx.conn, &poll_id)?
             .ok_or(Fault::Impossible("a ballot in no poll"))?
             .community_id;
@@ -254,6 +256,7 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
         if voters.len() < credentials.len() {
             tracing::error!(poll = poll_id, "a ballot of nobody");
         }
+
         notify_voters(ctx, &community, &voters, Kind::BallotReceived)?;
     }
 

@@ -1,8 +1,8 @@
-//! When and how the ballots of one flat came, for a supervisor who looks into an objection about
-//! that flat.
+//! Shows when and how a flat's ballots were cast, for a supervisor who is investigating an
+//! objection.
 //!
-//! Nobody else is told, because the totals of a small channel can show the choices of those who
-//! used it.
+//! No one else can see this, because the totals of a rarely used channel can reveal how its users
+//! voted.
 
 use yepiao_election::channels::line::{Channel, minute};
 use yepiao_election::roll::{MaskedVoter, UnitAddress};
@@ -16,28 +16,29 @@ use crate::voting::log;
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Fault, Result};
 
-/// A voter of the flat, with all ballots that the log has in their name.
+/// One of the flat's voters, with every ballot logged in their name.
 pub struct VoterCasts {
     pub voter: MaskedVoter,
-    /// Oldest first.
+    /// The voter's ballots, oldest first.
     pub casts: Vec<Cast>,
-    /// The signed extract, if the result is published and a ballot of the voter was counted.
+    /// The signed proof of participation, if the result is published and the voter's ballot
+    /// counted.
     pub extract: Option<String>,
 }
 
 pub struct Cast {
-    /// The minute of its entry in the log. For a paper, that is when the tellers entered the
-    /// envelope.
+    /// When the ballot was logged, to the minute. For a paper ballot, this is when the tellers
+    /// entered the envelope.
     pub at: Millis,
     pub channel: Channel,
     pub level: Identification,
     pub witnesses: Vec<String>,
-    /// False if it is void, or another ballot took its place.
+    /// Whether the ballot still counts, meaning that it has not been voided or replaced.
     pub stands: bool,
 }
 
-/// Loads the voters of a flat, which may be written in any way. The voting must have begun. The
-/// caller logs the access.
+/// Loads a flat's voters and their ballots. The address need not be normalised. Voting must have
+/// started, and the caller must log the access.
 pub(crate) fn load_by_flat(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -47,6 +48,7 @@ pub(crate) fn load_by_flat(
         .ok_or(Fault::Impossible("an open poll without voters"))?;
     let voters =
         polls::load_voter_list(ctx, poll, &list.roll_version_id)?.page(Some(flat), 0, usize::MAX);
+
     let mut found = Vec::new();
     for voter in voters {
         let casts = load_casts(ctx, &poll.row.id, i64::from(voter.number))?;
@@ -67,7 +69,7 @@ fn load_casts(ctx: &mut Context<'_>, poll: &str, number: i64) -> Result<Vec<Cast
     };
 
     // A paper ballot in the log takes precedence over any electronic ballot.
-    let standing_index = logs::participation(ctx.conn, poll, &credential)?
+    let counted_index = logs::participation(ctx.conn, poll, &credential)?
         .and_then(|row| row.paper_idx.or(row.ballot_idx));
 
     let mut entries = Vec::new();
@@ -89,7 +91,7 @@ fn load_casts(ctx: &mut Context<'_>, poll: &str, number: i64) -> Result<Vec<Cast
     let mut casts = Vec::new();
     for (index, channel, level, witnesses) in entries {
         let at = Millis::try_from(minute(log::leaf(ctx, poll, index)?.time))?;
-        casts.push(Cast { at, channel, level, witnesses, stands: standing_index == Some(index) });
+        casts.push(Cast { at, channel, level, witnesses, stands: counted_index == Some(index) });
     }
     Ok(casts)
 }

@@ -54,6 +54,7 @@ pub fn send_code(
     let session = load_active_session(ctx, poll, secret)?;
     let voter = load_voter(ctx, poll, &session)?;
     holders::check_level_usable(ctx, &poll.community, &voter, Identification::Sms)?;
+
     let phone = opening::voters::phone(ctx, &voter)?.ok_or(Refusal::VoterHasNoPhone)?;
     let subject = code_subject(poll, &session);
     let scope = CodeScope { community: &poll.community, purpose: Purpose::Cast, subject: &subject };
@@ -85,6 +86,7 @@ pub fn confirm_code(
     let session = load_active_session(ctx, poll, secret)?;
     let voter = load_voter(ctx, poll, &session)?;
     holders::check_level_usable(ctx, &poll.community, &voter, Identification::Sms)?;
+
     let subject = code_subject(poll, &session);
     let scope = CodeScope { community: &poll.community, purpose: Purpose::Cast, subject: &subject };
     let result = match challenge {
@@ -109,6 +111,7 @@ pub fn confirm_id_digits(
     let session = load_active_session(ctx, poll, secret)?;
     let voter = load_voter(ctx, poll, &session)?;
     holders::check_level_usable(ctx, &poll.community, &voter, Identification::Digits)?;
+
     let key = ctx.vault.keyed_digest("cast_digits", &[&code_subject(poll, &session)]);
     if let Some(until) = code::consume_rate_limit(ctx.conn, &key, ctx.now, ID_DIGITS_LIMIT)? {
         return Ok(Err(Refusal::Locked { until }));
@@ -116,6 +119,7 @@ pub fn confirm_id_digits(
     if !cast_session::increment_attempts(ctx.conn, &session.id, MAX_ATTEMPTS)? {
         return Ok(Err(Refusal::CodeWorthless));
     }
+
     if !holders::matches_last_four(ctx, &poll.community, &voter, last_four)? {
         return Ok(Err(Refusal::CodeWrong));
     }
@@ -133,6 +137,7 @@ pub(super) fn confirm_session(
     if !cast_session::confirm(ctx.conn, &session.id, level, &names, ctx.now, until)? {
         return Err(Refusal::CastSessionEnded.into());
     }
+
     session.level = Some(level);
     session.expires_at = until;
     require_identified(session)

@@ -43,7 +43,7 @@ fn load_holders(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result
     Ok(holders.collect())
 }
 
-/// The people who may vote as a voter.
+/// The people who are entitled to cast a voter's ballot.
 pub struct ExpectedOwners {
     /// Their full names. Empty if the owner is unknown, or if the developer is not named.
     pub names: Vec<String>,
@@ -75,7 +75,7 @@ pub(crate) fn load_expected_owners(
     Ok(ExpectedOwners { names, representative: content.representative, is_developer })
 }
 
-/// Whether there is anybody who may vote as this voter.
+/// Whether anyone is known to be entitled to cast this voter's ballot.
 pub(crate) fn is_owner_known(
     ctx: &mut Context<'_>,
     community: &str,
@@ -161,15 +161,15 @@ pub(super) fn usable_levels(
     }
 
     // An owner who was approved later needs a witness too, as the frozen phone number is not theirs.
-    let lacks_natural_person = content.developer.is_some()
+    let has_no_individual = content.developer.is_some()
         || content.is_owner_unknown()
         || content.owners.iter().all(is_company);
-    let lacks_id_number = content.owners.iter().all(|owner| owner.last_four().is_none());
+    let has_no_id_number = content.owners.iter().all(|owner| owner.last_four().is_none());
     let is_usable = |level: &&Identification| match level {
         Identification::Witness => true,
-        Identification::Sms => !lacks_natural_person,
+        Identification::Sms => !has_no_individual,
         Identification::Official | Identification::Digits => {
-            !lacks_natural_person && !lacks_id_number
+            !has_no_individual && !has_no_id_number
         }
     };
     Ok(allowed.iter().filter(is_usable).copied().collect())

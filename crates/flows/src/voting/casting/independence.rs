@@ -13,8 +13,9 @@ use crate::{Context, Refusal, Result};
 
 pub(super) struct WitnessAccount {
     pub(super) id: String,
-    /// Who had last reset its password when it made the check. Each reset locks out the previous
-    /// user, and a reset after the check cannot affect it.
+    /// The account that had most recently reset the witness's password at the time of the check.
+    /// Earlier resets do not matter, because each reset locks out the previous user. Later ones
+    /// cannot affect the check.
     pub(super) reset_by: Option<String>,
 }
 
@@ -49,7 +50,7 @@ impl WitnessAccount {
     }
 }
 
-/// Returns the accounts in `start`, and all that `list_next` leads to from them.
+/// Returns the accounts in `start` and every account reachable from them through `list_next`.
 fn follow_resets(
     conn: &mut Connection,
     start: impl IntoIterator<Item = String>,

@@ -55,8 +55,8 @@ use crate::voting::shares::{self, ShareTable};
 use crate::voting::{log, opening};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _};
 
-/// About what a cached poll occupies without its voters: questions, rules, keys and the table of
-/// the public key.
+/// The approximate size of a cached poll, excluding its voters. It covers the questions, rules,
+/// keys and the public key's precomputed table.
 const POLL_BYTES: usize = 48 << 10;
 
 /// The data needed to cast ballots in a poll that is or was open. Loaded once and cached.

@@ -58,10 +58,12 @@ pub fn create_reference(
     let session = load_active_session(ctx, poll, secret)?;
     let voter = load_voter(ctx, poll, &session)?;
     holders::check_level_usable(ctx, &poll.community, &voter, Identification::Official)?;
+
     let key = ctx.vault.keyed_digest("cast_references", &[&code_subject(poll, &session)]);
     if let Some(until) = code::consume_rate_limit(ctx.conn, &key, ctx.now, REFERENCE_LIMIT)? {
         return Err(Refusal::Locked { until }.into());
     }
+
     let reference = token::generate(ctx.rng);
     if cast_session::set_reference(ctx.conn, &session.id, &token::sha256_hex(&reference))? {
         Ok(SessionReference { reference, expires_at: session.expires_at })

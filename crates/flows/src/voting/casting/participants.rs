@@ -1,5 +1,5 @@
-//! 参加名单: the public list of who took part, by room. It is shown from the publication of the
-//! result until the result is final.
+//! The public list of the flats that voted (参加名单). It is shown from when the result is published
+//! until it becomes final.
 //!
 //! Somebody who generates the credentials or receives paper ballots could vote in the name of
 //! owners who do not vote. These owners would then find themselves on this list (protocol.md Part I
@@ -49,6 +49,7 @@ pub fn load_participation_list(ctx: &mut Context<'_>, id: &str) -> Result<Partic
             let cache_key = format!("participants {id} {}", log_row.size);
             let list =
                 masked_lists::get_list(ctx, &cache_key, |ctx| load_participants(ctx, &poll))?;
+
             let until = polls::objection_deadline(&poll);
             let took_part = turnout::total(ctx, id)?.took_part;
             Ok(Participants {
@@ -63,9 +64,9 @@ pub fn load_participation_list(ctx: &mut Context<'_>, id: &str) -> Result<Partic
     }
 }
 
-/// Returns the signed extract (参加证明) of a voter on the participation list. It says no more than
-/// the list, and is public for as long. Fails with [`Error::NotFound`] for a voter who is not on
-/// it.
+/// Returns a voter's signed proof of participation (参加证明). It reveals no more than the
+/// participation list and is public for the same period. Fails with [`Error::NotFound`] if the
+/// voter is not on the list.
 pub fn load_public_extract(ctx: &mut Context<'_>, id: &str, number: u32) -> Result<String> {
     let participants = load_participation_list(ctx, id)?;
     let voter = participants
@@ -77,7 +78,7 @@ pub fn load_public_extract(ctx: &mut Context<'_>, id: &str, number: u32) -> Resu
     sign_extract(ctx, &poll, &voter.ok_or(Error::NotFound)?)?.ok_or(Error::NotFound)
 }
 
-/// The poll's receipt key, so that a public request decrypts nothing.
+/// Caches the poll's receipt key, so that public requests do not have to decrypt it.
 struct ExtractSigner(NoteSigner);
 
 impl Cached for ExtractSigner {
@@ -86,7 +87,7 @@ impl Cached for ExtractSigner {
     }
 }
 
-/// Signs the extract of a voter who took part. `None` if no result is published.
+/// Signs a voter's proof of participation. Returns `None` if no result has been published.
 pub(super) fn sign_extract(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -136,6 +137,7 @@ fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {
         .ok_or(Fault::Impossible("a counted poll without voters"))?;
     let numbers = participant_numbers(ctx, id)?;
     let stored = rolls::open_part(ctx, community, &list.roll_version_id, &poll.extent)?;
+
     let mut shown_names = late_owners::list_shown_names(ctx, &poll.row.id, &stored.roll)?;
     let mut roll = stored.masked;
     for voter in &mut roll.voters {

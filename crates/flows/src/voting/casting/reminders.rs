@@ -1,8 +1,8 @@
-//! Reminders by SMS (催票), for voters who asked for one and for whole stairs.
+//! Sends SMS reminders (催票) to voters who asked for one, and to whole stairwells.
 //!
-//! For a stair, the service itself selects the voters who have not voted, so that nobody learns who
-//! they are. To avoid pressure on voters, a voter who asks is reminded once, and a stair at most
-//! every three days.
+//! For a stairwell, the service itself selects those who have not voted, so no one learns who they
+//! are. To avoid pressuring voters, a requested reminder is sent once, and a stairwell is reminded
+//! at most every three days.
 
 use std::collections::BTreeMap;
 
@@ -22,14 +22,14 @@ use crate::voting::casting::{CastingPoll, notify, session, turnout};
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-/// How long before the end of the voting a requested reminder is sent: two days.
+/// How long before the end of voting a requested reminder is sent: two days.
 const LEAD_TIME_MS: Millis = 2 * DAY_MS;
 const STAIR_INTERVAL_MS: Millis = STAIR_REMINDER_DAYS * DAY_MS;
 /// The maximum number of reminders sent in one batch.
 const BATCH_SIZE: i64 = 200;
 
 /// Moves each of the given times out of the night hours, and returns the first one that is before
-/// the end of the voting.
+/// the end of voting.
 fn pick_send_time(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -56,6 +56,7 @@ pub(crate) fn schedule_reminder(
     let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) else {
         return Ok(None);
     };
+
     let from = ctx.now.max(meeting.opens);
     // If only a few days are left, send the reminder halfway through the remaining time.
     let lead_time = LEAD_TIME_MS.min(ends.saturating_sub(from).div_euclid(2));
@@ -79,6 +80,7 @@ pub fn request_reminder(
     if !notify::can_receive_sms(ctx, &casting_poll.community, &voter)? {
         return Err(Refusal::ReminderWithoutPhone.into());
     }
+
     let poll = polls::lock_as_system(ctx, casting_poll.poll_id())?;
     let now = ctx.now;
     let at = schedule_reminder(ctx, &poll, number)?
@@ -112,7 +114,7 @@ pub fn send_due(ctx: &mut Context<'_>, poll: &str, numbers: &[i64]) -> Result<()
     if locked_poll.phase() == Phase::Open { send(ctx, &locked_poll, &voters) } else { Ok(()) }
 }
 
-/// Sends reminders to the voters of a stair (单元). The caller must have locked the poll.
+/// Sends reminders to the voters of a stairwell (单元). The caller must have locked the poll.
 pub fn remind_stair(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -154,7 +156,7 @@ pub fn remind_stair(
     Ok(row)
 }
 
-/// Returns how many voters asked for a reminder, and the reminders sent to the stairs that the
+/// Returns how many voters asked for a reminder, and the reminders sent to the stairwells that the
 /// caller is responsible for.
 pub fn reminder_summary(
     ctx: &mut Context<'_>,

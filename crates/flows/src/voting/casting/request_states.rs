@@ -1,8 +1,8 @@
-//! What became of a [request](super::requests): for its owner, and for the canvasser who goes to
-//! the door.
+//! Reports the status of a [request](super::requests) to the owner and the canvasser.
 //!
-//! A state follows from what the staff have done, and never from the log. The chair can get into an
-//! owner's 我家, and anybody can ask in the name of any flat.
+//! The status depends only on what staff have done, never on the ballot log. It must not reveal who
+//! has voted, because the chair can gain access to an owner's My Home page, and anyone can make a
+//! request for any flat.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -24,24 +24,25 @@ use crate::voting::casting::requests::{self, RequestKind, Way, Wish};
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Fault, Result};
 
-/// Longer than any voting lasts.
+/// A ticket's lifetime, which is longer than any voting period.
 const TICKET_TTL_MS: Millis = 120 * DAY_MS;
-/// The states of the polls whose requests 我家 shows.
+/// The poll phases in which My Home shows requests.
 const SHOWN_PHASES: [Phase; 5] =
     [Phase::Announced, Phase::Open, Phase::Closed, Phase::Counted, Phase::Published];
 
 text_enum! {
     pub enum RequestState {
         Waiting,
-        /// The new slip is made, and not delivered yet.
+        /// The new slip has been issued but not yet delivered.
         Ready,
         Delivered,
         /// The new slip was sent by SMS.
         Sent,
-        /// The staff have handed the paper ballot over, or ended the request. The two look alike,
-        /// because a stranger who asks for a flat must not learn that it votes on paper.
+        /// Staff have handed over the paper ballot or closed the request. Both cases share one
+        /// state, so that a stranger who made the request cannot learn that the flat votes on
+        /// paper.
         Closed,
-        /// The voting ended first.
+        /// Voting ended before the request was handled.
         Expired,
     }
 }
@@ -58,9 +59,9 @@ pub struct RequestProgress {
     pub way: Way,
     pub state: RequestState,
     pub requested_at: Millis,
-    /// Only while the request is pending.
+    /// The deadline for handling the request. It is set only while the request is pending.
     pub due_at: Option<Millis>,
-    /// When the newest paper ballot was handed over. Only for the owner.
+    /// When the latest paper ballot was handed over. This is shown only to the owner.
     pub issued_at: Option<Millis>,
     pub is_voting_over: bool,
     /// The name of the canvasser who will come.
@@ -69,7 +70,8 @@ pub struct RequestProgress {
     pub contact: Option<(String, String)>,
 }
 
-/// What a ticket says. It has the way, because others may ask for the same flat in another way.
+/// A ticket's payload. It includes the delivery method, because other people may request a
+/// different one for the same flat.
 #[derive(Serialize, Deserialize)]
 struct Ticket {
     request: String,
@@ -80,7 +82,7 @@ fn ticket_scope(poll: &str) -> String {
     format!("request|{poll}")
 }
 
-/// The newest request of each kind, among a voter's requests in their order.
+/// Picks a voter's newest request of each kind. `rows` must be sorted oldest first.
 pub(crate) fn pick_newest(rows: &[VoterRequest]) -> Vec<&VoterRequest> {
     let newest = |kind| {
         rows.iter()
@@ -90,7 +92,8 @@ pub(crate) fn pick_newest(rows: &[VoterRequest]) -> Vec<&VoterRequest> {
     [RequestKind::Slip, RequestKind::Paper].into_iter().filter_map(newest).collect()
 }
 
-/// `slips` are all of the voter's; `delivery_recorded_at` belongs to the valid one.
+/// Derives a request's state. `slips` holds all of the voter's slips, and `delivery_recorded_at` is
+/// when the valid slip's delivery was recorded.
 pub(crate) fn derive_state(
     poll: &Poll,
     row: &VoterRequest,
@@ -126,6 +129,7 @@ fn load_state(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest) -> Result<
     records.retain(|record| {
         slips.iter().any(|slip| slip.id == record.slip_id && slip.void_at.is_none())
     });
+
     let ids: Vec<&str> = records.iter().map(|record| record.id.as_str()).collect();
     let retractions = slip_delivery::retractions(ctx.conn, &ids)?;
     let delivery = records
@@ -134,8 +138,7 @@ fn load_state(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest) -> Result<
     Ok(derive_state(poll, row, &slips, delivery.map(|record| record.recorded_at)))
 }
 
-/// The earliest time that was promised to an owner in the caller's buildings whose new slip is made
-/// and not yet brought.
+/// Returns the earliest deadline among the undelivered replacement slips in the caller's buildings.
 pub(crate) fn find_promised_delivery(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -149,7 +152,7 @@ pub(crate) fn find_promised_delivery(
     Ok(None)
 }
 
-/// The name of a canvasser who has this voter's door on their phone.
+/// Returns the name of a canvasser who is assigned to this voter's building.
 fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Option<String>> {
     let community = poll.row.community_id.as_str();
     let id = poll.row.id.as_str();
@@ -203,8 +206,7 @@ fn load_progress(
     })
 }
 
-/// Returns the ticket with which whoever has just made a request can follow it, and the request's
-/// state.
+/// Returns a ticket for tracking a new request, along with the request's current status.
 pub fn issue_ticket(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -229,8 +231,8 @@ pub fn find_by_ticket(ctx: &mut Context<'_>, poll: &str, ticket: &str) -> Result
     load_progress(ctx, &loaded_poll, &row, ticket.way)
 }
 
-/// The newest requests for an owner's homes, whoever made them, in the polls whose result is not
-/// final. The holders are those of the frozen list, so the buyer of a flat sees none.
+/// Lists the newest requests that anyone has made for an owner's flats, in polls that are not yet
+/// final. Ownership comes from the frozen voter list, so someone who bought a flat later sees none.
 pub fn list_own(
     ctx: &mut Context<'_>,
     community: &str,
@@ -245,6 +247,7 @@ pub fn list_own(
             {
                 continue;
             }
+
             let poll = polls::load_as_system(ctx, &id)?;
             let rows = voter_request::list_in_range(ctx.conn, &id, number, number)?;
             for row in pick_newest(&rows) {
@@ -255,6 +258,7 @@ pub fn list_own(
                     row,
                     callback.map_or(row.wants.into(), |callback| callback.way),
                 )?;
+
                 // Unlike the holder of a ticket, the owner may know that the paper was handed over.
                 if row.wants == RequestKind::Paper && progress.state == RequestState::Closed {
                     progress.issued_at = paper::list_hand_overs(ctx.conn, &id, &[number])?

@@ -5,9 +5,8 @@
 //! the owner what became of a request.
 //!
 //! A request is closed when the slip is replaced or delivered, the paper ballot is handed over,
-//! somebody marks it as done, or the voting ends.
-//! Casting a vote closes none: the staff would learn who has voted by watching which requests
-//! disappear.
+//! somebody marks it as done, or voting ends. Casting a vote closes none: the staff would learn who
+//! has voted by watching which requests disappear.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
@@ -31,11 +30,11 @@ use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result}
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;
-/// From the beginning of the day of a request until it is due.
+/// The time from midnight on the day of a request to its deadline, which is 19:00 the next day.
 const DUE_AFTER_MIDNIGHT_MS: Millis = DAY_MS + 19 * HOUR_MS;
 
 text_enum! {
-    /// How an owner wants to be helped to vote.
+    /// The kind of voting assistance that an owner requests.
     pub enum Way {
         /// A new slip, brought to the door.
         Slip,
@@ -72,7 +71,7 @@ impl From<RequestKind> for Way {
     }
 }
 
-/// What an owner asks for. It has a phone number exactly if the owner is away.
+/// The details of an owner's request. It includes a phone number if and only if the owner is away.
 pub struct Wish {
     pub(super) way: Way,
     phone: Option<Zeroizing<String>>,
@@ -116,7 +115,7 @@ pub struct PendingRequest {
     /// When the request was first made.
     pub requested_at: Millis,
     pub due_at: Millis,
-    /// Each way that was asked for, once.
+    /// The requested delivery methods, without duplicates.
     pub ways: Vec<Way>,
 }
 
@@ -124,7 +123,7 @@ pub(super) fn accepts_requests(poll: &Poll) -> bool {
     matches!(poll.phase(), Phase::Announced | Phase::Open)
 }
 
-/// What an owner can ask for at present.
+/// The request options that are currently available to owners.
 #[derive(Clone, Copy, Default)]
 pub struct Offer {
     pub takes_requests: bool,
@@ -153,8 +152,8 @@ pub fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
     })
 }
 
-/// The time that the owner is promised and the staff are given: the next evening, or the end of the
-/// voting if that is sooner.
+/// Returns the deadline shown to both the owner and staff. It is the following evening, or the end
+/// of voting if that is sooner.
 pub fn due_at(poll: &Poll, requested_at: Millis) -> Millis {
     let since_midnight = requested_at.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS);
     let next_evening =
@@ -259,14 +258,14 @@ fn save_request(
     Ok(row.id)
 }
 
-/// Who learns by SMS that a request has ended.
+/// The recipients of the SMS that is sent when a request is closed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Audience {
-    /// The slip's own SMS says it.
+    /// No message is needed, because the slip itself arrives by SMS.
     Nobody,
-    /// Those who left a number. Whoever waits at the door has the paper in hand.
+    /// Only people who left a callback number. An owner at home has already received the ballot.
     Callers,
-    /// Those who left a number, or else the owner.
+    /// People who left a callback number, and the owner if a visit was requested.
     Requester,
 }
 
@@ -302,8 +301,8 @@ pub(crate) fn end(
     })
 }
 
-/// Ends a request that a visit at this time has met. A visit does not help an owner who is away,
-/// and does not meet a later request.
+/// Closes a request that was fulfilled by a visit. The request stays open if the owner is away or
+/// if it was made after the visit.
 pub(crate) fn end_at_door(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -318,7 +317,7 @@ pub(crate) fn end_at_door(
     }
 }
 
-/// Opens the request again that a record of this time has ended, because the record was wrong.
+/// Reopens the request that was closed by a mistaken record made at `recorded_at`.
 pub(crate) fn reopen(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -354,12 +353,12 @@ pub fn list(
 
     let requests = rows.into_iter().map(|(row, voter)| {
         let callbacks = callbacks::open(ctx, &row)?;
-        let is_asked = |way: &Way| {
+        let is_requested = |way: &Way| {
             (!row.is_remote && *way == Way::from(row.wants))
                 || callbacks.iter().any(|callback| callback.way == *way)
         };
         Ok(PendingRequest {
-            ways: Way::ALL.iter().copied().filter(is_asked).collect(),
+            ways: Way::ALL.iter().copied().filter(is_requested).collect(),
             due_at: due_at(poll, row.asked_at),
             kind: row.wants,
             id: row.id,
@@ -398,6 +397,7 @@ pub fn mark_done(
     if row.ended_at.is_some() {
         return Ok(());
     }
+
     end(ctx, access, poll, row.number, row.wants, Audience::Requester)?;
     audit::record_in_community(
         ctx,

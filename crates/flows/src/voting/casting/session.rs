@@ -69,8 +69,8 @@ pub struct NewVotingSession {
     pub cast_refusal: Option<Refusal>,
     /// Whether the voter has a pending request for a paper ballot and has not voted yet.
     pub paper_requested: bool,
-    /// The voter's share of every cost. All come at once, so that no request reveals which offer
-    /// the voter looks at.
+    /// The voter's share of every cost. They are sent together, so that no request reveals which
+    /// option the voter is viewing.
     pub shares: Vec<VoterShare>,
 }
 
@@ -99,6 +99,7 @@ fn find_current_ballot(
     else {
         return Ok(None);
     };
+
     let leaf = log::leaf(ctx, poll.poll_id(), idx)?;
     let at = Millis::try_from(leaf.time)?;
     let tracker = match leaf.entry {
@@ -132,7 +133,7 @@ fn verify_possession(
 
     challenge::check_nonce(ctx, poll.poll_id(), &input.nonce)?;
     let (_, entry) = poll.area_credentials.find(&input.credential).ok_or(Refusal::NotProven)?;
-    let holds_at = |weborigin: &str| {
+    let is_valid_for = |weborigin: &str| {
         let possession = Possession {
             weborigin,
             phi: poll.election.phi(),
@@ -143,10 +144,10 @@ fn verify_possession(
     };
 
     // The public URL may have changed since the slips were printed.
-    let is_proven = holds_at(&input.web_origin)
+    let is_proven = is_valid_for(&input.web_origin)
         || slip_origins::list(ctx.conn, poll.poll_id())?
             .iter()
-            .any(|origin| *origin != input.web_origin && holds_at(origin));
+            .any(|origin| *origin != input.web_origin && is_valid_for(origin));
     if !is_proven {
         return Err(Refusal::NotProven.into());
     }
@@ -164,6 +165,7 @@ pub fn begin(
     release: Option<&str>,
 ) -> Result<NewVotingSession> {
     verify_possession(ctx, poll, claim)?;
+
     let serial = Serial::parse(serial).map_err(|_| Refusal::SlipUnknown)?;
     let credential = claim.credential.to_string();
     let (number, slip_id) =
@@ -174,6 +176,7 @@ pub fn begin(
             }
             SlipLookup::Void { .. } => return Err(Refusal::SlipUnknown.into()),
         };
+
     let voter = load_voter(ctx, poll, number)?;
     if voter.point.as_deref() != Some(&credential) {
         return Err(Refusal::SlipUnknown.into());

@@ -1,6 +1,6 @@
 //! Turnout: how many people took part, and with how much area. The total is public if the rule set
-//! allows it. Staff who go from door to door can see it by building and stair. It never includes
-//! the voters' choices, which the service cannot know.
+//! allows it. Staff who go from door to door can see it by building and stairwell. It never
+//! includes the voters' choices, which the service cannot know.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -28,11 +28,11 @@ pub struct Turnout {
     pub entitled: Weight,
 }
 
-/// Turnout of one stair, for staff who go from door to door.
+/// Turnout of one stairwell, for staff who go from door to door.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct StairTurnout {
     pub turnout: Turnout,
-    /// The number of voters in this stair who were handed a valid slip.
+    /// The number of voters in this stairwell who were handed a valid slip.
     pub delivered_count: u64,
 }
 
@@ -53,7 +53,7 @@ pub(crate) fn voted_credentials(ctx: &mut Context<'_>, poll: &str) -> Result<Has
     Ok(log::voted_credentials(ctx.conn, poll)?.into_iter().collect())
 }
 
-/// Returns the turnout of the whole poll, or `None` if the rule set hides it until the voting has
+/// Returns the turnout of the whole poll, or `None` if the rule set hides it until voting has
 /// ended.
 pub fn public_turnout(
     ctx: &mut Context<'_>,
@@ -80,7 +80,7 @@ pub fn total(ctx: &mut Context<'_>, poll: &str) -> Result<Turnout> {
     Ok(Turnout { took_part: weight(people, area)?, entitled: weight(list.people, list.area)? })
 }
 
-/// Computes the turnout by building and stair from the individual voters. A canvasser sees only
+/// Computes the turnout by building and stairwell from the individual voters. A canvasser sees only
 /// their assigned buildings.
 pub fn by_stair(
     ctx: &mut Context<'_>,
@@ -89,6 +89,7 @@ pub fn by_stair(
 ) -> Result<BTreeMap<(String, String), StairTurnout>> {
     load_opened_poll(ctx, access, poll)?;
     let voted = voted_credentials(ctx, poll)?;
+
     let mut stairs: BTreeMap<(String, String), StairTurnout> = BTreeMap::new();
     deliveries::for_each_voter(ctx, access, poll, |voter, slip| {
         let area = u64::try_from(voter.area)?;
@@ -110,8 +111,8 @@ pub struct DailyTurnout {
     pub entitled: Weight,
 }
 
-/// Returns the turnout per day (in the community's time zone) until today or the end of the voting.
-/// A voter is counted from their first vote that is not void. Envelopes entered after the end count
+/// Returns the turnout per day (in the community's time zone) until today or the end of voting. A
+/// voter is counted from their first vote that is not void. Envelopes entered after the end count
 /// for the last day. A canvasser sees only their buildings.
 pub fn daily_turnout(
     ctx: &mut Context<'_>,

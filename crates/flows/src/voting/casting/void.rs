@@ -1,6 +1,6 @@
-//! Voids (作废) a ballot that somebody else cast in the voter's name. The decision and its reason
-//! go into the public log. This is possible only until the voting ends, so that the voter can vote
-//! again. After that, the voter must raise an objection.
+//! Voids (作废) a ballot that somebody else cast in the voter's name. The decision and its reason go
+//! into the public log. This is possible only until voting ends, so that the voter can vote again.
+//! After that, the voter must raise an objection.
 
 use yepiao_assembly::message::kind::Kind;
 use yepiao_election::log::leaf::Entry;
@@ -38,8 +38,8 @@ pub fn void(
     let mut writer = log::Writer::lock(ctx, id)?;
     let ballot_index =
         log::counted_ballot_index(ctx, id, &credential)?.ok_or(Refusal::NothingToVoid)?;
-    // Refuse after the voting has ended. The log still accepts entries while it waits for
-    // envelopes, but nobody can vote.
+    // Refuse after voting has ended. The log still accepts entries while it waits for envelopes,
+    // but nobody can vote.
     if paper::offline::envelope_deadline(ctx, poll)?.is_some() {
         return Err(Refusal::VotingEnded.into());
     }

@@ -95,7 +95,8 @@ fn find_voter(
         return Err(Refusal::OtherBuilding.into());
     }
 
-    // Clients of 0.4.0 never name a team, and their witnesses must not be refused over a reset.
+    // Clients written for 0.4.0 never appoint a team, so password resets must not disqualify their
+    // witnesses.
     let witness = access.caller().account.as_str();
     if !team::list(ctx.conn, poll)?.is_empty() {
         WitnessAccount::load(ctx, witness)?.check_independent(ctx, poll, number)?;

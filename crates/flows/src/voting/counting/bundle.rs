@@ -81,6 +81,7 @@ pub fn current_record_stage(ctx: &mut Context<'_>, id: &str) -> Result<RecordSta
             Err(Refusal::PollCancelled.into())
         };
     }
+
     let row = count::find(ctx.conn, id)?
         .filter(|row| row.statement.is_some())
         .ok_or(Refusal::RecordNotReady)?;
@@ -369,9 +370,10 @@ fn write_archives<F: Write>(
 ) -> Result<[F; 2]> {
     let RecordInputs { source, row, decryption, .. } = inputs;
     let Some(row) = row else {
-        let mut sums = sum_ballots(ctx, source, out.map(BufWriter::new))?;
-        // If the poll was cancelled during the voting, the ballots are not added up, because the
-        // sums will never be decrypted.
+        let [people, area] = out.map(BufWriter::new);
+        let mut sums = sum_ballots(ctx, source, people, area)?;
+        // If the poll was cancelled during voting, the ballots are not added up, because the sums
+        // will never be decrypted.
         if source.history.closed.is_some() {
             sums.pair.close().map_err(internal_error)?;
         }
@@ -381,6 +383,7 @@ fn write_archives<F: Write>(
             .map(|writer| writer.into_inner().map_err(|error| write_error(error.into_error())));
         return Ok([people?, area?]);
     };
+
     let ParsedOpening { row: opening_row, .. } = &source.parsed_opening;
     let time =
         source.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
@@ -392,11 +395,13 @@ fn write_archives<F: Write>(
         };
         Writer::create(BufWriter::new(out), time, setup).map_err(write_error)
     };
+
     let [people, area] = out;
     let mut writers = [
         create_writer(people, &source.credentials.people)?,
         create_writer(area, &source.credentials.area)?,
     ];
+
     source.for_each_ballot_page(ctx, |page| {
         for (index, ballot) in page {
             if source.history.ballot(*index).is_some_and(LoggedBallot::counts) {
@@ -407,8 +412,9 @@ fn write_archives<F: Write>(
         }
         Ok(())
     })?;
-    let number = |column: Option<i64>| column.and_then(|column| u64::try_from(column).ok());
-    let [Some(ballots), Some(weight)] = [row.ballots, row.area].map(number) else {
+
+    let to_u64 = |column: Option<i64>| column.and_then(|column| u64::try_from(column).ok());
+    let [Some(ballots), Some(weight)] = [row.ballots, row.area].map(to_u64) else {
         return Err(Fault::Impossible("sums of no ballots").into());
     };
     let signed_statement = parse_statement(row.statement.as_deref().unwrap_or_default())?;
@@ -416,6 +422,7 @@ fn write_archives<F: Write>(
         (&row.people_tally, ballots, signed_statement.people),
         (&row.area_tally, weight, signed_statement.area),
     ];
+
     for (side, (writer, (tally, weight, event))) in
         writers.iter_mut().zip(archive_inputs).enumerate()
     {
@@ -426,6 +433,7 @@ fn write_archives<F: Write>(
         if digest != event {
             return Err(Fault::Impossible("other sums than the trustees signed").into());
         }
+
         let Some((results, shares)) = decryption else { continue };
         for share in shares {
             let share_bytes = to_canonical(if side == 0 { &share.people } else { &share.area });
@@ -438,6 +446,7 @@ fn write_archives<F: Write>(
             writer.result(&to_canonical(result).map_err(write_error)?).map_err(write_error)?;
         }
     }
+
     let [people, area] = writers.map(|writer| {
         writer.into_inner().into_inner().map_err(|error| write_error(error.into_error()))
     });

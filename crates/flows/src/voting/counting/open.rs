@@ -97,10 +97,11 @@ fn decrypt_sums(
 ) -> Result<[ElectionResult; 2]> {
     let input = load_decrypt_input(ctx, poll, row)?;
     let [people, area] = parse_tallies(row)?;
-    let number = |column: Option<i64>| column.and_then(|column| u64::try_from(column).ok());
-    let [Some(ballots), Some(weight)] = [row.ballots, row.area].map(number) else {
+    let to_u64 = |column: Option<i64>| column.and_then(|column| u64::try_from(column).ok());
+    let [Some(ballots), Some(weight)] = [row.ballots, row.area].map(to_u64) else {
         return Err(Fault::Impossible("sums of no ballots").into());
     };
+
     let mut decrypted = Vec::with_capacity(2);
     for (side, tally, bound) in [(0, &people, ballots), (1, &area, weight)] {
         let mut shares: Shares = BTreeMap::new();
@@ -114,6 +115,7 @@ fn decrypt_sums(
                 factors.or_fault("a share that was good when it was taken")?,
             );
         }
+
         let points =
             combine(&input.trustees, tally, &shares).or_fault("too few shares of a count")?;
         decrypted.push(
@@ -121,6 +123,7 @@ fn decrypt_sums(
                 .ok_or(Fault::Impossible("a sum that is larger than all its votes"))?,
         );
     }
+
     let [people, area] = <[ElectionResult; 2]>::try_from(decrypted)
         .map_err(|_| Fault::Impossible("two sums that are not two"))?;
     Ok([people, area])
@@ -133,6 +136,7 @@ fn audit_record_file<F: Read + Seek + Send>(mut file: F) -> Result<(F, Digest)> 
     let mut hasher = HashWriter(Hasher::default());
     io::copy(&mut file, &mut hasher).map_err(write_error)?;
     file.rewind().map_err(write_error)?;
+
     let record = Record::open(file).map_err(write_error)?;
     let audit_result = audit_record(&record, &mut |_| {});
     if !audit_result.report.is_valid() {

@@ -44,7 +44,8 @@ pub(super) struct ArchiveSums<W> {
 pub(super) fn sum_ballots<W: Write>(
     ctx: &mut Context<'_>,
     source: &RecordSource,
-    [people, area]: [W; 2],
+    people: W,
+    area: W,
 ) -> Result<ArchiveSums<W>> {
     let row = &source.parsed_opening.row;
     let files = PairFiles {
@@ -57,6 +58,7 @@ pub(super) fn sum_ballots<W: Write>(
         source.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
     let pair = Pair::create(people, area, time, &files).map_err(internal_error)?;
     let mut sums = ArchiveSums { pair, ballots: 0, area: 0 };
+
     source.for_each_ballot_page(ctx, |page| {
         let counted_ballot_at =
             |index: u64| source.history.ballot(index).filter(|ballot| ballot.counts());
@@ -67,11 +69,13 @@ pub(super) fn sum_ballots<W: Write>(
         let ballots: Vec<&[u8]> = counted_ballots.iter().map(|(_, bytes)| *bytes).collect();
         let checked =
             check_all(&source.parsed_opening.election, &source.area_credentials, &ballots);
+
         for ((logged, bytes), checked) in counted_ballots.into_iter().zip(checked) {
             let checked = checked.ok().filter(|checked| checked.digest == logged.sha256);
             sums.pair
                 .ballot(bytes, checked.ok_or_else(|| internal_error(PairFault::Unchecked))?)
                 .map_err(internal_error)?;
+
             let (_, entry) = source
                 .area_credentials
                 .find(&logged.credential)
@@ -97,7 +101,7 @@ pub fn tally(ctx: &mut Context<'_>, id: &str) -> Result<Option<Tally>> {
 
     let source = RecordSource::load(ctx, poll, sheet_index.saturating_add(1))?;
     let ArchiveSums { mut pair, ballots, area } =
-        sum_ballots(ctx, &source, [io::sink(), io::sink()])?;
+        sum_ballots(ctx, &source, io::sink(), io::sink())?;
     let [people_tally, area_tally] = pair.close().map_err(internal_error)?.map(tally_to_json);
     let tally_events = pair.tally_events().ok_or(Fault::Impossible("sums without events"))?;
 
@@ -130,6 +134,7 @@ pub fn save_tally(ctx: &mut Context<'_>, id: &str, tally: &Tally) -> Result<bool
     if !count::save_tally(ctx.conn, id, tally, ctx.now)? {
         return Ok(false);
     }
+
     let digest = Digest::of(tally.statement.as_bytes()).to_string();
     let details = [("statement", digest.into()), ("ballots", tally.ballots.into())];
     audit::record(ctx, &poll.row.community_id, None, Action::CountTallied, id, &details)?;

@@ -1,5 +1,5 @@
-//! Accepts the trustees' submissions after the voting ends: first the signed closing statement,
-//! then the decryption shares of both sums with their strong proof.
+//! Accepts the trustees' submissions after voting ends: first the signed closing statement, then
+//! the decryption shares of both sums with their strong proof.
 //!
 //! Each submission is verified, stored exactly as the trustee's program wrote it
 //! (`yepiao trustee sign`, `decrypt`), and never changed. If it is invalid, the error names the
@@ -33,7 +33,7 @@ pub struct TrusteeCountView {
 }
 
 /// Returns the trustee who has this link, and the count's progress. Fails with [`Refusal::Course`]
-/// until the voting has ended.
+/// until voting has ended.
 pub fn find_by_secret(ctx: &mut Context<'_>, secret: &str) -> Result<TrusteeCountView> {
     let trustee = trustees::find_by_link(ctx, secret)?.seat;
     let poll = polls::load_as_system(ctx, &trustee.poll_id)?;

@@ -35,7 +35,7 @@ pub struct Household {
     pub summary: SlipSummary,
     /// The id of the valid printed slip.
     pub slip: Option<String>,
-    /// The slip's serial. The serial of a replacement slip is hidden until the voting ends, because
+    /// The slip's serial. The serial of a replacement slip is hidden until voting ends, because
     /// somebody who has the lost slip could use it together with the new serial.
     pub serial: Option<String>,
     /// The name of the person who delivered the slip.
@@ -45,11 +45,11 @@ pub struct Household {
     pub requests: Vec<DoorRequest>,
 }
 
-/// A pending request that an owner made by phone. Voting does not close it.
+/// A pending request that an owner made online. Voting does not close it.
 pub struct DoorRequest {
     pub kind: RequestKind,
     pub state: RequestState,
-    /// Whether only owners who are away have asked.
+    /// Whether the request came only from owners who are away.
     pub is_remote: bool,
     pub due_at: Millis,
 }
@@ -62,7 +62,7 @@ pub struct Visit {
     /// Whether the visit contradicts the recorded delivery: the slip was handed over again, or was
     /// refused after its delivery.
     pub has_conflict: bool,
-    /// Whether it asks for a paper ballot, and one was handed to the voter since.
+    /// Whether a paper ballot was requested at this visit and has since been handed over.
     pub got_paper: bool,
 }
 
@@ -127,25 +127,25 @@ fn load_households(
     let names: HashMap<String, String> =
         account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
 
-    let wishing: Vec<i64> = visits
+    let paper_requesters: Vec<i64> = visits
         .iter()
         .filter(|row| row.outcome == Outcome::WantsPaper)
         .map(|row| row.number)
         .collect();
-    let hand_overs = paper::list_hand_overs(ctx.conn, id, &wishing)?;
+    let hand_overs = paper::list_hand_overs(ctx.conn, id, &paper_requesters)?;
 
     let mut visits = group_by_voter(visits, |row| row.number);
-    let mut issued =
+    let mut slips_by_voter =
         group_by_voter(slip::list_in_range(ctx.conn, id, first.number, last.number)?, |row| {
             row.number
         });
-    let mut asked = group_by_voter(
+    let mut requests_by_voter = group_by_voter(
         voter_request::list_in_range(ctx.conn, id, first.number, last.number)?,
         |row| row.number,
     );
 
     let to_household = |summary: SlipSummary| -> Result<Household> {
-        let issued_slips = issued.remove(&summary.number).unwrap_or_default();
+        let issued_slips = slips_by_voter.remove(&summary.number).unwrap_or_default();
         let valid_slip =
             issued_slips.iter().find(|slip| slip.void_at.is_none() && slip.sent.is_none());
         let slip_with_visible_serial =
@@ -172,7 +172,7 @@ fn load_households(
             })
         };
 
-        let request_rows = asked.remove(&summary.number).unwrap_or_default();
+        let request_rows = requests_by_voter.remove(&summary.number).unwrap_or_default();
         let delivery_recorded_at = summary.delivery().map(|record| record.row.recorded_at);
         let door_requests =
             request_states::pick_newest(&request_rows).into_iter().map(|row| DoorRequest {

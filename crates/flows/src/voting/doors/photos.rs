@@ -1,8 +1,8 @@
 //! Photos of visits, and the rule that says which deliveries need a photo.
 //!
-//! The rule depends on the estate's own 议事规则, so the chair sets it. Only the phone app enforces
-//! it. The service accepts a delivery without a photo, because the delivery has already happened.
-//! The register then shows that the photo is missing.
+//! The chair sets the rule, because it depends on the community's rules of procedure (议事规则). Only
+//! the phone app enforces it. The service accepts a delivery without a photo, because the delivery
+//! has already happened. The register then shows that the photo is missing.
 
 use yepiao_store::base::stored_bytes;
 use yepiao_store::voting::visit;
@@ -41,7 +41,7 @@ pub fn set_rule(
     )
 }
 
-/// Seals a visit's photo and counts it against the estate's quota.
+/// Encrypts a visit's photo and counts it against the community's storage quota.
 pub(super) fn seal(
     ctx: &mut Context<'_>,
     community: &str,
@@ -69,6 +69,7 @@ pub fn open(
         .filter(|row| row.poll_id == poll.row.id)
         .ok_or(Error::NotFound)?;
     super::load(ctx, access, poll, row.number)?;
+
     audit::record_in_community(
         ctx,
         access,

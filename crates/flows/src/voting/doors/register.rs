@@ -31,7 +31,7 @@ pub struct RegisterRow {
     pub recipient: Recipient,
     /// Whether the photo rule requires a photo of this delivery and there is none.
     pub lacks_photo: bool,
-    /// If a public notice lists this flat: since when that notice has been posted.
+    /// When the public notice that lists this flat was posted, if there is one.
     pub notice_posted_since: Option<Millis>,
     /// When the voter received a paper ballot, and the name of the person who handed it over.
     pub paper_handover: Option<(Millis, String)>,
@@ -97,7 +97,8 @@ pub(crate) fn count_due_deliveries(
     count_unreached_voters(ctx, poll, buildings)
 }
 
-/// Reads the voters in pages, because the first one usually settles the question.
+/// Whether any voter with a known owner is still awaiting delivery. Voters are read in pages,
+/// because the first page usually contains one.
 fn has_unreached_known_owner(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -136,6 +137,7 @@ pub fn mark_served(ctx: &mut Context<'_>, poll: &Poll, slips: &mut [SlipSummary]
             .into_iter()
             .collect();
     let notices = DeliveryNotices::read(ctx, poll)?;
+
     for slip in slips.iter_mut().filter(|slip| slip.state.needs_delivery()) {
         slip.is_served_otherwise =
             with_paper.contains(&slip.number) || notices.posted_since(&slip.unit).is_some();

@@ -51,7 +51,7 @@ impl DeliveryNotices {
         }
     }
 
-    /// If a notice that lists this flat is posted at all places, returns since when.
+    /// Returns when a notice that lists this flat was posted at its last required location.
     pub(crate) fn posted_since(&self, unit: &UnitAddress) -> Option<Millis> {
         self.0.get(&unit.to_string()).copied().flatten()
     }

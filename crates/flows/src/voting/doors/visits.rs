@@ -58,6 +58,7 @@ impl Recipient {
             check_signature("recipient/signature", path)?;
             room::check_disk(ctx, path.len())?;
         }
+
         Ok(ctx.vault.seal_json(
             ctx.rng,
             StorageLocation(RECIPIENT_COLUMN, visit),
@@ -80,7 +81,7 @@ pub fn check_signature(field: &'static str, path: &str) -> Result<(), Refusal> {
     ensure(path.split('M').any(has_stroke), field, FieldFault::Empty)
 }
 
-/// Whether the pen moved between being put down and lifted. A tap is no signature.
+/// Whether the pen moved between being put down and lifted. A tap does not count as a signature.
 fn has_stroke(subpath: &str) -> bool {
     let numbers: Vec<u32> =
         subpath.split(['L', ' ']).filter_map(|number| number.parse().ok()).collect();
@@ -114,6 +115,7 @@ impl VisitReport {
         let is_valid_id = self.id.len() == 32
             && self.id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
         ensure(is_valid_id, "id", FieldFault::Characters)?;
+
         let is_delivery = self.outcome.delivery().is_some();
         let needs_next_visit = self.outcome == Outcome::ComeBack;
         let fault = |is_required| if is_required { FieldFault::Empty } else { FieldFault::Unknown };
@@ -215,7 +217,8 @@ fn record_delivery_if_missing(
     visit: &Visit,
 ) -> Result<Option<String>> {
     let Some(method) = visit.outcome.delivery() else { return Ok(None) };
-    // The home would look served, although its ballot counts only once a teller records it.
+    // In a paper-only poll, a slip delivery would make the flat look served, even though its ballot
+    // only counts once a teller records it.
     poll.check_uses_slips()?;
 
     let mut slips = slip::list_by_voter(ctx.conn, &visit.poll_id, visit.number)?.into_iter();
@@ -230,6 +233,7 @@ fn record_delivery_if_missing(
     {
         return Ok(None);
     }
+
     let at = visit.visited_at.max(slip.issued_at);
     Ok(Some(deliveries::save_delivery(ctx, access, slip, method, visit.visited_by.clone(), at)?.id))
 }

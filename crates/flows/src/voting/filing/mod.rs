@@ -129,7 +129,7 @@ pub fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem
     Ok(standard_docs.chain(requested_items).collect())
 }
 
-/// Whether the filing needs photos of the opening of the boxes, and can still get them.
+/// Whether photos of the ballot box opening are required, missing and can still be added.
 pub fn lacks_box_photos(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     Ok((Phase::Closed..Phase::Filed).contains(&poll.phase())
         && !paper::boxes::list(ctx, poll)?.is_empty()
@@ -154,7 +154,7 @@ pub fn list_missing_steps(
     let has_envelopes = paper::state(ctx, poll)?.serials.returned > 0;
     let is_opening_recorded = !paper::boxes::list(ctx, poll)?.is_empty();
     let has_photos = documents::has_files(ctx, &poll.row.id, documents::BALLOT_BOX_FOLDER)?;
-    let box_words = if is_opening_recorded {
+    let box_messages = if is_opening_recorded {
         ["缺开箱照片", "There is no photo of the ballot boxes being opened"]
     } else {
         ["计票人还没有填开箱记录", "The tellers have not recorded the opening of the boxes"]
@@ -176,7 +176,7 @@ pub fn list_missing_steps(
             "objections",
             ["还有异议没有答复", "Some objections have not been answered"],
         ),
-        (has_envelopes && !(is_opening_recorded && has_photos), "boxes", box_words),
+        (has_envelopes && !(is_opening_recorded && has_photos), "boxes", box_messages),
     ];
     let checks = checks.into_iter().filter_map(|(applies, code, messages)| {
         applies.then_some((code, messages.map(str::to_owned)))
@@ -223,21 +223,23 @@ pub fn list_office_exchanges(
 /// The history of exchanges between a poll's staff and the filing office.
 pub(crate) struct FilingHistory {
     exchanges: Vec<OfficeExchange>,
-    /// `None` if the office has only asked for papers, and those are uploaded.
+    /// The next thing that the filing needs. `None` if the office has only requested documents and
+    /// they have all been uploaded.
     pub(crate) wait: Option<FilingWait>,
 }
 
 impl FilingHistory {
-    /// When the papers first reached the office. That meets the deadline, however long the office
-    /// takes and whatever it wants corrected; only after a refusal does it take a new filing. A day
-    /// before that of the count is ignored.
+    /// Returns when the documents first reached the office, ignoring dates before the count.
+    ///
+    /// The first submission meets the deadline, however long the office takes and whatever
+    /// corrections it requests. Only a refusal makes a new filing necessary.
     pub(crate) fn find_hand_in(&self, counted_at: Millis) -> Option<Millis> {
-        let standing = self
+        let since_last_refusal = self
             .exchanges
             .iter()
             .rev()
             .take_while(|exchange| exchange.event != OfficeEvent::Refused);
-        let received = standing.filter(|exchange| {
+        let received = since_last_refusal.filter(|exchange| {
             matches!(exchange.event, OfficeEvent::HandedIn | OfficeEvent::Accepted)
         });
         received.filter(|exchange| !exchange.predates(counted_at)).map(|exchange| exchange.at).min()
@@ -273,7 +275,7 @@ pub(crate) fn load_histories(
     Ok(histories)
 }
 
-/// When a poll's votes were counted, from which its filing is timed.
+/// Returns when the poll was counted, which starts the filing period.
 pub fn find_counted_at(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
     Ok(count::find_counted_at(ctx.conn, &poll.row.id)?)
 }
@@ -283,11 +285,12 @@ pub fn find_counted_at(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Mill
 pub(crate) enum FilingWait {
     Answer,
     Correction,
-    /// The office has accepted it, and the chair has to make that public.
+    /// The office has accepted the filing, and the chair still has to announce this.
     LastStep,
 }
 
-/// When a poll's papers reached the office, and what has to happen next. `None` until they have.
+/// Returns when a poll's documents were submitted and what has to happen next, or `None` if they
+/// have not been submitted.
 pub(crate) fn find_progress(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -343,10 +346,12 @@ pub fn remove_office_exchange(
     if poll.phase() == Phase::Filed {
         return Err(Refusal::DocumentsFixed.into());
     }
+
     for file in documents::list(ctx, poll, id)? {
         documents::remove(ctx, access, poll, id, &file.id)?;
     }
     memo::remove(ctx.conn, id)?;
+
     audit::record_in_community(
         ctx,
         access,

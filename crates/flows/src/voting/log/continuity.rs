@@ -57,9 +57,11 @@ impl WrittenHeads {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Remembers a log's head. Call this after the commit. Two writers may do so in either order,
-    /// so each draws a rising `turn` while it holds the log. Sizes would not tell, because a log
-    /// shrinks when a loss is accepted.
+    /// Remembers a log's head. Call this after the commit.
+    ///
+    /// Two writers may call this in either order, so each takes an increasing `turn` number while
+    /// it holds the log's lock. Comparing sizes would not work, because a log shrinks when a loss
+    /// is accepted.
     pub fn remember(&self, head: WrittenHead, turn: u64) {
         let mut heads = self.lock();
         if heads.get(&head.poll).is_none_or(|(_, latest)| *latest <= turn) {
@@ -98,7 +100,7 @@ fn missing_heads<'h>(
         // A missing log means that the poll was erased, or that it is already paused because its
         // opening time has passed.
         let Some(row) = rows_by_poll.get(head.poll.as_str()) else { continue };
-        // Most logs have not grown since, and need no statement of their own.
+        // Most logs have not grown, so comparing heads first avoids a query for each one.
         if parse_checkpoint(row)? == head.checkpoint
             || contains_checkpoint(ctx, &head.poll, &head.checkpoint)?
         {

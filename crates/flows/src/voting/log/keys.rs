@@ -27,6 +27,7 @@ fn generate_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Result<V
     let mut seed = Zeroizing::new([0; 32]);
     ctx.rng.fill_bytes(seed.as_mut_slice());
     let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
+
     let id = ctx.new_id();
     let sealed = ctx.vault.seal(ctx.rng, StorageLocation(SEED_COLUMN, &id), seed.as_slice())?;
     poll_key::add(ctx.conn, &PollKey { id, poll_id: poll.to_owned(), purpose, seed: sealed })?;

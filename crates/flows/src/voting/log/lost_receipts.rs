@@ -52,10 +52,12 @@ impl SignedReceipt {
             }
             signer => signer?,
         };
+
         let receipt = Receipt::open(note, signer.key(), phi).or(Err(Refusal::ReceiptFalse))?;
         let Entry::Ballot { credential, .. } = receipt.leaf.entry else {
             return Err(Refusal::ReceiptFalse.into());
         };
+
         let hash = receipt.leaf.hash().or(Err(Refusal::ReceiptFalse))?;
         let text = receipt.sign(&signer).or_fault("a receipt that cannot be signed")?.to_string();
         Ok(Self { index: receipt.leaf.index, hash, credential: credential.to_string(), text })
@@ -78,6 +80,7 @@ impl SignedReceipt {
         if log_exists && !restoration::awaits_checkpoint(ctx.conn, poll)? {
             return log_receipt(ctx, poll, &self.text).map(Some);
         }
+
         lost_receipt::add_pending_receipt(ctx.conn, poll, &digest, &self.text)?;
         restoration::record_signed_size(
             ctx.conn,
@@ -95,11 +98,13 @@ pub fn submit(ctx: &mut Context<'_>, poll: &str, text: &str) -> Result<AcceptedR
     if log::by_poll(ctx.conn, poll)?.is_none() && !restoration::awaits_checkpoint(ctx.conn, poll)? {
         return Err(Refusal::NotOpenYet.into());
     }
+
     let note = Note::parse_copy(text).or(Err(Refusal::ReceiptFalse))?;
     let receipt = SignedReceipt::verify(ctx, poll, &note)?;
     if receipt.is_in_log(ctx, poll)? {
         return Err(Refusal::ReceiptNotLost.into());
     }
+
     let index = receipt.record_as_lost(ctx, poll)?;
     let has_vote = log::participation(ctx.conn, poll, &receipt.credential)?
         .is_some_and(|voter| voter.took_part());

@@ -1,5 +1,5 @@
 //! Public queries on a log: its signed head, inclusion and consistency proofs, and its leaves.
-//! Until the voting ends, only the hashes of the leaves are shown.
+//! Until voting ends, only the hashes of the leaves are shown.
 
 use std::ops::Range;
 
@@ -23,7 +23,7 @@ pub struct Head {
     pub checkpoint: Checkpoint,
     /// The election's fingerprint (φ).
     pub phi: String,
-    /// When the voting ends, in Unix milliseconds.
+    /// When voting ends, in Unix milliseconds.
     pub ends_at: i64,
     /// Whether the content of the leaves is public.
     pub leaves_public: bool,
@@ -50,8 +50,8 @@ pub fn head(ctx: &mut Context<'_>, poll: &str) -> Result<Head> {
     })
 }
 
-/// Returns the index and hash of each leaf in the range. After the voting has ended, it also
-/// returns the leaf's JSON.
+/// Returns the index and hash of each leaf in the range. After voting has ended, it also returns
+/// the leaf's JSON.
 pub fn leaves(
     ctx: &mut Context<'_>,
     poll: &str,

@@ -12,8 +12,8 @@ use crate::{Context, Result};
 /// The checkpoint that replaces a saved one.
 pub struct CheckpointUpdate {
     pub note: Note,
-    /// Whether the saved checkpoint has entries that the log lacks, as it does after a restore that
-    /// lost votes.
+    /// Whether the saved checkpoint covers entries that are missing from the log, for example after
+    /// a restore that lost votes.
     pub contradicts_saved: bool,
 }
 
@@ -36,8 +36,10 @@ pub fn update_checkpoint(
     if saved.is_some_and(|note| note.text() == head.checkpoint.to_string()) {
         return Ok(None);
     }
+
     let signer = note_signer(ctx, poll, &head.checkpoint.origin, Purpose::Log)?;
     let note = head.sign(ctx, &signer)?;
+
     let contradicts_saved = match saved.map(|note| Checkpoint::open(note, signer.key(), &[])) {
         None => false,
         Some(Ok((checkpoint, _))) => !contains_checkpoint(ctx, poll, &checkpoint)?,

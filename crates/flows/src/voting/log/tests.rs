@@ -57,23 +57,23 @@ impl Fixture {
             opening: Digest::of(b"opening"),
             rules: RULES,
         };
-        begin(&mut fixture.work(), &new_log).unwrap();
+        begin(&mut fixture.context(), &new_log).unwrap();
         fixture
     }
 
-    fn work(&mut self) -> Context<'_> {
+    fn context(&mut self) -> Context<'_> {
         Context::for_test(&mut self.conn, self.now, &mut self.rng, &self.vault, &self.cache)
     }
 
     fn append(&mut self, entry: Entry) -> Result<u64, Error> {
-        append(&mut self.work(), POLL, entry).map(|appended| appended.leaf.index)
+        append(&mut self.context(), POLL, entry).map(|appended| appended.leaf.index)
     }
 
     fn cast(&mut self, voter: u64, ballot: &str) -> Result<u64, Error> {
         Ok(self.cast_all(&[(voter, ballot)])?.remove(0)?)
     }
 
-    /// In one transaction.
+    /// Casts all the ballots in one transaction.
     fn cast_all(&mut self, ballots: &[(u64, &str)]) -> Result<Vec<Result<u64, Refusal>>, Error> {
         let cast = |&(voter, ballot)| CheckedBallot {
             credential: credential(voter),
@@ -86,7 +86,8 @@ impl Fixture {
             attested_by: Vec::new(),
         };
         let casts: Vec<CheckedBallot<'_>> = ballots.iter().map(cast).collect();
-        let mut ctx = self.work();
+
+        let mut ctx = self.context();
         let writer = Writer::lock_free(&mut ctx, &[POLL])?.remove(0).ok_or(Error::NotFound)?;
         let results = Writer::cast_all(&mut ctx, &mut [(writer, casts)])?.remove(0);
         Ok(results.into_iter().map(|leaf| leaf.map(|leaf| leaf.index)).collect())
@@ -102,8 +103,8 @@ impl Fixture {
     }
 
     fn hashes(&mut self) -> Vec<Digest> {
-        let size = head(&mut self.work(), POLL).unwrap().checkpoint.size;
-        leaves(&mut self.work(), POLL, 0..size)
+        let size = head(&mut self.context(), POLL).unwrap().checkpoint.size;
+        leaves(&mut self.context(), POLL, 0..size)
             .unwrap()
             .iter()
             .map(|(_, text, _)| parse_hash(text).unwrap())
@@ -128,17 +129,19 @@ fn void(ballot: u64) -> Entry {
 }
 
 #[test]
-fn the_log_of_the_database_is_replayed_without_faults() {
+fn the_stored_log_replays_without_faults() {
     let mut fixture = Fixture::new();
     fixture.now = 200;
     assert_eq!(fixture.cast(0, "a").unwrap(), 1);
     assert_eq!(fixture.cast(0, "a").unwrap(), 1, "the very same ballot, sent again");
     assert_eq!(fixture.cast(0, "b").unwrap(), 2);
     assert_refused(fixture.cast(0, "c"), Refusal::VotedAlready);
+
     fixture.now = 150;
     assert_eq!(fixture.append(void(2)).unwrap(), 3, "a clock that was set back stops nothing");
     assert_refused(fixture.append(void(2)), Refusal::NothingToVoid);
     assert_refused(fixture.append(void(0)), Refusal::NothingToVoid);
+
     fixture.now = 300;
     assert_eq!(fixture.cast(0, "c").unwrap(), 4);
     assert_eq!(fixture.cast(1, "d").unwrap(), 5);
@@ -148,17 +151,23 @@ fn the_log_of_the_database_is_replayed_without_faults() {
         fixture.append(Entry::Paper { credential: credential(1) }),
         Refusal::VotedOnPaper,
     );
+
     assert_refused(fixture.append(Entry::Extend { until: 30_000 }), Refusal::CannotExtend);
     assert_eq!(fixture.append(Entry::Extend { until: 20_000 }).unwrap(), 7);
     assert_refused(fixture.append(Entry::Extend { until: 20_000 }), Refusal::CannotExtend);
+
     fixture.now = 19_999;
     assert_refused(fixture.append(Entry::Close), Refusal::NotEndedYet);
     assert_refused(fixture.append(Entry::Sheet { sha256: Digest::of(b"s") }), Refusal::LogOrder);
     assert_eq!(fixture.cast(2, "f").unwrap(), 8);
     assert!(
-        leaves(&mut fixture.work(), POLL, 0..9).unwrap().iter().all(|(_, _, leaf)| leaf.is_none()),
+        leaves(&mut fixture.context(), POLL, 0..9)
+            .unwrap()
+            .iter()
+            .all(|(_, _, leaf)| leaf.is_none()),
         "hashes only"
     );
+
     fixture.now = 20_000;
     assert_refused(fixture.cast(3, "g"), Refusal::VotingEnded);
     fixture.append(Entry::Close).unwrap();
@@ -171,9 +180,11 @@ fn the_log_of_the_database_is_replayed_without_faults() {
         Refusal::LogOrder,
     );
 
-    let head = head(&mut fixture.work(), POLL).unwrap();
+    let head = head(&mut fixture.context(), POLL).unwrap();
     let mut replay = Replay::new(RULES);
-    for (index, hash, leaf) in leaves(&mut fixture.work(), POLL, 0..head.checkpoint.size).unwrap() {
+    for (index, hash, leaf) in
+        leaves(&mut fixture.context(), POLL, 0..head.checkpoint.size).unwrap()
+    {
         replay.read(leaf.unwrap().as_bytes());
         assert_eq!(
             yepiao_election::log::tree::leaf_hash(replay_bytes(&mut fixture, index).as_bytes())
@@ -195,22 +206,26 @@ fn the_log_of_the_database_is_replayed_without_faults() {
 }
 
 #[test]
-fn the_turnout_is_kept_right_with_every_entry() {
+fn the_stored_turnout_matches_a_recount_after_every_entry() {
     let mut fixture = Fixture::new();
     fixture.now = 200;
     assert_eq!(fixture.turnout(), 0);
-    let [first, second] = ["a", "b"].map(|ballot| fixture.cast(0, ballot).unwrap());
+
+    let first = fixture.cast(0, "a").unwrap();
+    let second = fixture.cast(0, "b").unwrap();
     assert_eq!(fixture.turnout(), 1);
     fixture.append(void(second)).unwrap();
     assert_eq!(fixture.turnout(), 1);
     fixture.append(void(first)).unwrap();
     assert_eq!(fixture.turnout(), 0);
+
     let ballot = fixture.cast(1, "c").unwrap();
     fixture.append(Entry::Paper { credential: credential(1) }).unwrap();
     fixture.append(Entry::Paper { credential: credential(2) }).unwrap();
     assert_eq!(fixture.turnout(), 2);
     fixture.append(void(ballot)).unwrap();
     assert_eq!(fixture.turnout(), 2, "the paper is still there");
+
     fixture.cast_all(&[(0, "d"), (3, "e"), (3, "f"), (2, "g"), (4, "h")]).unwrap();
     assert_eq!(fixture.turnout(), 5);
     assert_refused(fixture.append(void(ballot)), Refusal::NothingToVoid);
@@ -218,11 +233,12 @@ fn the_turnout_is_kept_right_with_every_entry() {
 }
 
 #[test]
-fn ballots_of_one_batch_are_decided_one_after_another() {
+fn ballots_in_a_batch_are_checked_in_order() {
     let mut fixture = Fixture::new();
     fixture.now = 200;
     assert_eq!(fixture.cast(0, "a").unwrap(), 1);
     fixture.append(Entry::Paper { credential: credential(9) }).unwrap();
+
     let batch = [(0, "a"), (0, "b"), (0, "c"), (1, "d"), (9, "e"), (1, "d"), (1, "f"), (2, "g")];
     let voted = Err(Refusal::VotedAlready);
     let paper = Err(Refusal::VotedOnPaper);
@@ -231,24 +247,26 @@ fn ballots_of_one_batch_are_decided_one_after_another() {
         fixture.cast_all(&batch).unwrap(),
         [Ok(1), Ok(3), voted, Ok(4), paper, twice, Ok(5), Ok(6)]
     );
-    // Over the end of a tile, which keeps the root of its leaves.
+
+    // Cross a tile boundary, where the root of the tile's leaves is stored.
     let names: Vec<String> = (0..600).map(|n| format!("ballot {n}")).collect();
     let batch: Vec<(u64, &str)> = (10..).zip(names.iter().map(String::as_str)).collect();
     assert!(fixture.cast_all(&batch).unwrap().into_iter().eq((7..607).map(Ok)));
     let all = fixture.hashes();
-    let checkpoint = head(&mut fixture.work(), POLL).unwrap().checkpoint;
+    let checkpoint = head(&mut fixture.context(), POLL).unwrap().checkpoint;
     assert_eq!((checkpoint.size, checkpoint.root), (607, yepiao_election::log::tree::root(&all)));
-    let (leaf, proof) = prove_inclusion(&mut fixture.work(), POLL, 300, 607).unwrap();
+    let (leaf, proof) = prove_inclusion(&mut fixture.context(), POLL, 300, 607).unwrap();
     verify_inclusion(leaf, 300, 607, &proof, checkpoint.root).unwrap();
-    let standing = |fixture: &mut Fixture, voter| {
+
+    let participation = |fixture: &mut Fixture, voter| {
         let row = log::participation(&mut fixture.conn, POLL, &credential(voter).to_string())
             .unwrap()
             .unwrap();
         (row.ballots, row.ballot_idx, row.paper_idx)
     };
-    assert_eq!(standing(&mut fixture, 0), (2, Some(3), None));
-    assert_eq!(standing(&mut fixture, 1), (2, Some(5), None));
-    assert_eq!(standing(&mut fixture, 9), (0, None, Some(2)));
+    assert_eq!(participation(&mut fixture, 0), (2, Some(3), None));
+    assert_eq!(participation(&mut fixture, 1), (2, Some(5), None));
+    assert_eq!(participation(&mut fixture, 9), (0, None, Some(2)));
 }
 
 fn replay_bytes(fixture: &mut Fixture, index: u64) -> String {
@@ -256,9 +274,9 @@ fn replay_bytes(fixture: &mut Fixture, index: u64) -> String {
 }
 
 #[test]
-fn proofs_hold_at_every_size_and_over_whole_tiles() {
+fn proofs_verify_across_log_sizes_and_tile_boundaries() {
     let mut fixture = Fixture::new();
-    let mut ctx = fixture.work();
+    let mut ctx = fixture.context();
     let mut writer = Writer::lock(&mut ctx, POLL).unwrap();
     for index in 1..1100_u64 {
         writer
@@ -266,34 +284,37 @@ fn proofs_hold_at_every_size_and_over_whole_tiles() {
             .unwrap();
     }
     writer.finish(&mut ctx).unwrap();
+
     let hashes = fixture.hashes();
     assert_eq!(
-        head(&mut fixture.work(), POLL).unwrap().checkpoint.root,
+        head(&mut fixture.context(), POLL).unwrap().checkpoint.root,
         yepiao_election::log::tree::root(&hashes)
     );
+
     for size in [1, 2, 255, 256, 257, 511, 512, 513, 700, 1024, 1025, 1100_u64] {
         let root = yepiao_election::log::tree::root(&hashes[..size as usize]);
         for index in [0, 1, 254, 255, 256, 300, 512, 600, 1023, 1024, 1099]
             .into_iter()
             .filter(|index| *index < size)
         {
-            let (leaf, proof) = prove_inclusion(&mut fixture.work(), POLL, index, size).unwrap();
+            let (leaf, proof) = prove_inclusion(&mut fixture.context(), POLL, index, size).unwrap();
             assert_eq!(leaf, hashes[index as usize]);
             verify_inclusion(leaf, index, size, &proof, root).unwrap();
             let old = index + 1;
             let old_root = yepiao_election::log::tree::root(&hashes[..old as usize]);
-            let proof = prove_consistency(&mut fixture.work(), POLL, old, size).unwrap();
+            let proof = prove_consistency(&mut fixture.context(), POLL, old, size).unwrap();
             verify_consistency((old, old_root), (size, root), &proof).unwrap();
         }
     }
-    assert_refused(prove_inclusion(&mut fixture.work(), POLL, 0, 1101), Refusal::NotInLog);
-    assert_refused(prove_inclusion(&mut fixture.work(), POLL, 5, 5), Refusal::NotInLog);
-    assert_refused(prove_consistency(&mut fixture.work(), POLL, 0, 5), Refusal::NotInLog);
-    assert_refused(prove_consistency(&mut fixture.work(), POLL, 6, 5), Refusal::NotInLog);
-    assert!(matches!(head(&mut fixture.work(), "another"), Err(Error::NotFound)));
+
+    assert_refused(prove_inclusion(&mut fixture.context(), POLL, 0, 1101), Refusal::NotInLog);
+    assert_refused(prove_inclusion(&mut fixture.context(), POLL, 5, 5), Refusal::NotInLog);
+    assert_refused(prove_consistency(&mut fixture.context(), POLL, 0, 5), Refusal::NotInLog);
+    assert_refused(prove_consistency(&mut fixture.context(), POLL, 6, 5), Refusal::NotInLog);
+    assert!(matches!(head(&mut fixture.context(), "another"), Err(Error::NotFound)));
 }
 
-/// A restored log, with the key of its checkpoints.
+/// A restored log and its checkpoint signing key.
 struct Restored {
     fixture: Fixture,
     signer: NoteSigner,
@@ -302,20 +323,23 @@ struct Restored {
 }
 
 impl Restored {
-    /// A log with two ballots, of which the backup has `kept` entries. Returns the checkpoint over
-    /// both ballots, too.
+    /// Creates a log with two ballots and restores a backup of its first `kept` entries. Also
+    /// returns the checkpoint that covers both ballots.
     fn new(kept: usize) -> (Self, Note) {
         let mut original = Fixture::new();
-        let keys = generate_keys(&mut original.work(), POLL).unwrap();
+        let keys = generate_keys(&mut original.context(), POLL).unwrap();
         let other_key = NoteKey::new(ORIGIN, KeyKind::Note, keys.receipt).unwrap();
-        let signer = note_signer(&mut original.work(), POLL, ORIGIN, Purpose::Log).unwrap();
+        let signer = note_signer(&mut original.context(), POLL, ORIGIN, Purpose::Log).unwrap();
         original.cast(0, "a").unwrap();
         original.cast(1, "b").unwrap();
-        let latest =
-            head(&mut original.work(), POLL).unwrap().sign(&mut original.work(), &signer).unwrap();
-        // The same entries, as the same random numbers are drawn.
+        let latest = head(&mut original.context(), POLL)
+            .unwrap()
+            .sign(&mut original.context(), &signer)
+            .unwrap();
+
+        // The same random seed produces the same entries.
         let mut fixture = Fixture::new();
-        generate_keys(&mut fixture.work(), POLL).unwrap();
+        generate_keys(&mut fixture.context(), POLL).unwrap();
         for (voter, ballot) in [(0, "a"), (1, "b")].into_iter().take(kept - 1) {
             fixture.cast(voter, ballot).unwrap();
         }
@@ -325,7 +349,7 @@ impl Restored {
 
     fn present(&mut self, note: &Note, accept_loss: bool) -> Result<RestoreVerdict, Error> {
         let key = self.signer.key().clone();
-        confirm_restore(&mut self.fixture.work(), note, accept_loss, |_, _| Ok(key.clone())).map(
+        confirm_restore(&mut self.fixture.context(), note, accept_loss, |_, _| Ok(key.clone())).map(
             |(poll, verdict)| {
                 assert_eq!(poll, POLL);
                 verdict
@@ -339,8 +363,11 @@ fn a_restored_log_signs_nothing_until_it_is_proved_complete() {
     let (mut restored, latest) = Restored::new(3);
     assert_refused(restored.fixture.cast(2, "c"), Refusal::Restored);
     assert_refused(restored.fixture.append(Entry::Close), Refusal::Restored);
-    let early = head(&mut restored.fixture.work(), POLL).unwrap();
-    assert_refused(early.sign(&mut restored.fixture.work(), &restored.signer), Refusal::Restored);
+    let early = head(&mut restored.fixture.context(), POLL).unwrap();
+    assert_refused(
+        early.sign(&mut restored.fixture.context(), &restored.signer),
+        Refusal::Restored,
+    );
 
     let checkpoint = early.checkpoint;
     let forked =
@@ -348,14 +375,15 @@ fn a_restored_log_signs_nothing_until_it_is_proved_complete() {
     assert_refused(restored.present(&forked, true), Refusal::CopyForked);
     let key = restored.other_key.clone();
     assert_refused(
-        confirm_restore(&mut restored.fixture.work(), &latest, true, |_, _| Ok(key.clone())),
+        confirm_restore(&mut restored.fixture.context(), &latest, true, |_, _| Ok(key.clone())),
         Refusal::CheckpointFalse,
     );
-    assert_eq!(waiting_polls(&mut restored.fixture.work()).unwrap(), [POLL]);
+
+    assert_eq!(waiting_polls(&mut restored.fixture.context()).unwrap(), [POLL]);
     assert_eq!(restored.present(&latest, false).unwrap(), RestoreVerdict::Complete);
-    assert!(waiting_polls(&mut restored.fixture.work()).unwrap().is_empty());
+    assert!(waiting_polls(&mut restored.fixture.context()).unwrap().is_empty());
     assert_eq!(restored.fixture.cast(2, "c").unwrap(), 3);
-    assert_eq!(losses(&mut restored.fixture.work(), POLL).unwrap(), []);
+    assert_eq!(losses(&mut restored.fixture.context(), POLL).unwrap(), []);
 }
 
 #[test]
@@ -370,41 +398,45 @@ fn a_log_that_lost_entries_records_the_loss_and_continues() {
 
     // The voter whose ballot was lost votes again.
     assert_eq!(restored.fixture.cast(1, "b").unwrap(), 3);
-    let [(loss, since)] = losses(&mut restored.fixture.work(), POLL).unwrap()[..] else { panic!() };
+    let [(loss, since)] = losses(&mut restored.fixture.context(), POLL).unwrap()[..] else {
+        panic!()
+    };
     assert_eq!((loss.index, loss.kept, loss.size, since), (2, 2, 3, Some(100)));
-    let notice = leaf(&mut restored.fixture.work(), POLL, 2).unwrap();
+    let notice = leaf(&mut restored.fixture.context(), POLL, 2).unwrap();
     assert_eq!(notice.entry, Entry::Notice { sha256: loss.digest() });
 }
 
 #[test]
 fn a_log_can_resume_without_a_checkpoint_and_a_late_checkpoint_reveals_the_loss() {
     let (mut restored, latest) = Restored::new(1);
-    resume_without_checkpoint(&mut restored.fixture.work(), POLL, false).unwrap();
+    resume_without_checkpoint(&mut restored.fixture.context(), POLL, false).unwrap();
     assert!(matches!(
-        resume_without_checkpoint(&mut restored.fixture.work(), POLL, false),
+        resume_without_checkpoint(&mut restored.fixture.context(), POLL, false),
         Err(Error::NotFound)
     ));
     restored.fixture.cast(5, "x").unwrap();
+
     // A checkpoint turns up late.
     let lost =
         |accepted| RestoreVerdict::Lost { entry_count: 2, last_entry_at: Some(100), accepted };
     assert_eq!(restored.present(&latest, false).unwrap(), lost(false));
     assert_eq!(restored.present(&latest, true).unwrap(), lost(true));
-    assert_eq!(losses(&mut restored.fixture.work(), POLL).unwrap().len(), 1);
+    assert_eq!(losses(&mut restored.fixture.context(), POLL).unwrap().len(), 1);
 }
 
 #[test]
-fn a_writer_that_reports_late_does_not_set_the_head_back() {
+fn a_late_report_does_not_overwrite_a_newer_head() {
     let mut fixture = Fixture::new();
     let heads = continuity::WrittenHeads::default();
     let [first, second] = [0, 1].map(|voter| {
         fixture.cast(voter, &voter.to_string()).unwrap();
         continuity::WrittenHead {
             poll: POLL.into(),
-            checkpoint: head(&mut fixture.work(), POLL).unwrap().checkpoint,
+            checkpoint: head(&mut fixture.context(), POLL).unwrap().checkpoint,
             at: 0,
         }
     });
+
     heads.remember(second.clone(), 1);
     heads.remember(first, 0);
     assert_eq!(heads.list(0), [second]);

@@ -66,16 +66,16 @@ impl Writer {
     /// was never opened.
     pub fn lock(ctx: &mut Context<'_>, poll: &str) -> Result<Self> {
         let row = log::lock(ctx.conn, poll)?.ok_or(Error::NotFound)?;
-        check_obstacles(ctx, &[poll])?;
+        check_writable(ctx, &[poll])?;
         Self::new(row)
     }
 
-    /// Locks these logs without waiting. `None` stands for a log that another transaction holds, or
-    /// that does not exist.
+    /// Locks these logs without waiting. Returns `None` for each log that does not exist or is
+    /// locked by another transaction.
     pub(crate) fn lock_free(ctx: &mut Context<'_>, polls: &[&str]) -> Result<Vec<Option<Self>>> {
         let mut rows = log::lock_free(ctx.conn, polls)?;
         if !rows.is_empty() {
-            check_obstacles(ctx, polls)?;
+            check_writable(ctx, polls)?;
         }
         polls
             .iter()
@@ -96,7 +96,7 @@ impl Writer {
         self.stage.sheet.is_some()
     }
 
-    /// The head of the log, with all that was appended so far.
+    /// Returns the log's head, including everything appended so far.
     pub fn checkpoint(&self) -> Checkpoint {
         Checkpoint {
             origin: self.row.origin.clone(),
@@ -110,6 +110,7 @@ impl Writer {
         if matches!(entry, Entry::Ballot { .. }) {
             return Err(Fault::Impossible("a ballot without its bytes").into());
         }
+
         let appended = self.push(ctx, entry)?;
         match &appended.leaf.entry {
             Entry::Paper { credential } => {
@@ -121,9 +122,9 @@ impl Writer {
         Ok(appended)
     }
 
-    /// Appends ballots to their logs and stores everything, so that no [`Self::finish`] is needed.
-    /// The logs share the statements, because in a city most of them get one ballot at a time. A
-    /// refused ballot is not stored and does not affect the others.
+    /// Appends ballots to their logs and saves them, so there is no need to call [`Self::finish`].
+    /// All logs are written with the same SQL statements, because at city scale most receive only
+    /// one ballot per batch. A refused ballot is not stored and does not affect the others.
     pub(crate) fn cast_all(
         ctx: &mut Context<'_>,
         logs: &mut [(Self, Vec<CheckedBallot<'_>>)],
@@ -136,6 +137,7 @@ impl Writer {
             .map(|(writer, casts)| (writer.row.poll_id.as_str(), list_keys(casts)))
             .collect();
         let batches = Batch::read_all(ctx, &polls)?;
+
         let mut rows = BallotRows::default();
         let results = logs
             .iter_mut()
@@ -146,7 +148,7 @@ impl Writer {
         Ok(results)
     }
 
-    /// Adds to `rows` what has to be stored.
+    /// Appends one poll's ballots and collects the database rows to insert in `rows`.
     fn cast(
         &mut self,
         ctx: &mut Context<'_>,
@@ -165,6 +167,7 @@ impl Writer {
                 results.push(Ok(super::leaf(ctx, &poll, to_i64(index)?)?));
                 continue;
             }
+
             let entry = Entry::Ballot { credential: cast.credential, sha256: cast.digest };
             let (appended, row) =
                 match self.next_leaf(ctx.now, Nonce::random(ctx.rng), entry, &mut batch) {
@@ -175,12 +178,14 @@ impl Writer {
                     }
                     Err(error) => return Err(error),
                 };
+
             rows.ballots.push(ballot_row(&poll, row.idx, cast)?);
             rows.leaves.push(row);
             if batch.add_ballot(&cast.credential, &cast.digest, appended.leaf.index)? {
                 people = people.saturating_add(1);
                 area = area.saturating_add(to_i64(cast.area)?);
             }
+
             if self.tree.size().is_multiple_of(TILE_SIZE) {
                 log::add_leaves(ctx.conn, &std::mem::take(&mut rows.leaves))?;
                 self.save_tile(ctx)?;
@@ -285,6 +290,7 @@ impl Writer {
         let (credential, _) = ballot::credential_and_void_idx(ctx.conn, poll, idx)?
             .ok_or(Fault::Impossible("a void of no ballot"))?;
         ballot::void(ctx.conn, poll, idx, to_i64(index)?)?;
+
         let last = ballot::last_valid_index(ctx.conn, poll, &credential)?;
         self.update_participation(ctx, &credential, |voter| {
             voter.ballots = voter.ballots.saturating_sub(1);
@@ -322,7 +328,7 @@ impl Writer {
     }
 }
 
-fn check_obstacles(ctx: &mut Context<'_>, polls: &[&str]) -> Result<()> {
+fn check_writable(ctx: &mut Context<'_>, polls: &[&str]) -> Result<()> {
     let (awaits_checkpoint, last_seen_at) = log::find_obstacles(ctx.conn, polls)?;
     if awaits_checkpoint {
         return Err(Refusal::Restored.into());
@@ -339,6 +345,7 @@ pub type DryRun = Vec<Result<Option<Leaf>, Refusal>>;
 pub fn dry_run(ctx: &mut Context<'_>, polls: &[(&str, Vec<BallotKey>)]) -> Result<Vec<DryRun>> {
     let ids: Vec<&str> = polls.iter().map(|(poll, _)| *poll).collect();
     let rows = log::by_polls(ctx.conn, &ids)?;
+
     let mut results = Vec::with_capacity(polls.len());
     for ((poll, ballot_keys), batch) in polls.iter().zip(Batch::read_all(ctx, polls)?) {
         let row = rows.iter().find(|row| row.poll_id == *poll).ok_or(Error::NotFound)?;
@@ -393,8 +400,7 @@ fn ballot_row(poll: &str, idx: i64, cast: &CheckedBallot<'_>) -> Result<ballot::
 /// Parses the Merkle tree that is stored in a log's row.
 pub(super) fn parse_tree(row: &Log) -> Result<Frontier> {
     let (parts, rest) = row.parts.as_bytes().as_chunks::<64>();
-    let parse_part =
-        |parse_part: &[u8; 64]| parse_hash(std::str::from_utf8(parse_part).unwrap_or_default());
+    let parse_part = |hex: &[u8; 64]| parse_hash(std::str::from_utf8(hex).unwrap_or_default());
     let parts = parts.iter().map(parse_part).collect::<Result<Vec<Digest>>>()?;
     let tree = Frontier::of_parts(to_u64(row.size)?, parts).filter(|_| rest.is_empty());
     tree.ok_or_else(|| Fault::Impossible("a log whose tree has other parts than its size").into())

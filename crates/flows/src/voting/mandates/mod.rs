@@ -26,7 +26,7 @@ text_enum! {
     pub enum MandateState { ScanMissing, InForce, Expired, Used, Withdrawn }
 }
 
-/// The column that stores a mandate's sealed terms.
+/// The column that stores a mandate's encrypted terms.
 const TERMS_COLUMN: &str = "mandates.terms";
 /// The folder with a mandate's scans is named with this prefix and the mandate's id.
 pub(crate) const FOLDER_PREFIX: &str = "mandate-";

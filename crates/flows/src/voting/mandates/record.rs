@@ -225,12 +225,14 @@ pub fn withdraw(
 ) -> Result<()> {
     check_appointed(ctx, access, poll)?;
     let stored = load(ctx, access, poll, id)?;
-    // Ballots of all polls share a transaction. It skips a locked log, but would wait for the
-    // mandate's row.
+
+    // Lock the log first. Ballots from all polls are written in one transaction, which skips a
+    // locked log but would block on the mandate's row.
     log::lock(ctx.conn, &poll.row.id)?;
     if poll.phase() > Phase::Closed || !mandate::withdraw(ctx.conn, id, ctx.now)? {
         return Err(Refusal::MandateEnded.into());
     }
+
     audit::record_in_community(
         ctx,
         access,

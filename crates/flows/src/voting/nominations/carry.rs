@@ -58,8 +58,8 @@ pub(crate) fn copy_active_nominations(
     Ok(count)
 }
 
-/// Whether the poll has taken over nominations that still stand. A copy keeps the time of the
-/// original.
+/// Whether the poll has copied nominations that have not been withdrawn. A copy keeps the
+/// original's creation time, so it is older than its poll.
 pub(crate) fn has_copied_nominations(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let is_copy = |row: &Row| {
         row.created_at < poll.row.created_at && row.standing != NominationStatus::Withdrawn

@@ -236,7 +236,7 @@ pub(crate) fn list_doubts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Doub
         stored.row.standing == NominationStatus::Accepted && !struck_ids.contains(&stored.row.id)
     });
 
-    // Of two nominations for one person, the newer one stands, because My Home shows that one.
+    // If a person has two nominations, keep the newer one, because that is the one My Home shows.
     let mut seen_holders = BTreeSet::new();
     let mut doubts = Vec::new();
     for stored in candidates.iter().rev() {
@@ -283,7 +283,7 @@ pub(super) fn find_doubt(
 
 /// Refuses to draw, publish or announce a list while any candidate is in doubt, and names them.
 pub(crate) fn check_candidates(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    // These steps are then refused anyway, with a more fitting error.
+    // After the announcement, these steps fail anyway with a more helpful error.
     if poll.phase() >= Phase::Announced {
         return Ok(());
     }
@@ -309,7 +309,7 @@ pub(crate) struct CandidateOnRoll {
     pub(crate) name: String,
     /// The building, spelled as on a form.
     pub(crate) building: String,
-    /// It is in doubt if the candidate cannot be found.
+    /// The candidate's entry on the roll, which is marked as in doubt if they cannot be found.
     pub(crate) holding: Holding,
 }
 

@@ -159,8 +159,8 @@ pub(super) fn lock(
     Ok((stored, poll))
 }
 
-/// Loads a nomination or form for a change by staff and locks its poll. Refused if it was changed
-/// since `version`, or if the caller stands in this poll.
+/// Loads a nomination or form for staff to edit, and locks its poll. Fails if it has changed since
+/// `version`, or if the caller is a nominee in this poll.
 pub(super) fn lock_any(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -254,6 +254,7 @@ pub fn replace_photo(
     if content.identified.by_code || content.is_sent_without_code {
         return Err(Refusal::NomineeOnly.into());
     }
+
     stored.set_photo(ctx, &poll, photo)?;
     audit::record_in_community(
         ctx,

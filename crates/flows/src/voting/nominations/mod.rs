@@ -4,7 +4,7 @@
 //! whether the nominee is on the published roll, who the nominee is (proved by a code sent to the
 //! phone on the roll, or by two staff members who saw a document), and which offices the nominee
 //! holds (found by phone number and by seat). Nominees have no account. They reach their nomination
-//! with their pass as an owner, or with its number and secret.
+//! with their owner token, or with its number and secret.
 //!
 //! Every change to a poll's list of candidates locks the poll first, so that the published list is
 //! the one that was checked.
@@ -95,7 +95,7 @@ impl IdentityProof {
     }
 }
 
-/// The sealed part of a nomination.
+/// The encrypted part of a nomination.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Content {
     /// The form, its reviews and any withdrawal.
@@ -117,7 +117,8 @@ pub struct Content {
     /// Why a reviewer set the unchecked form aside.
     #[serde(default)]
     pub dismissal: Option<String>,
-    /// The first of the two accounts that must record a written withdrawal of such a nomination.
+    /// The first of the two staff members who must record a written withdrawal if the form was sent
+    /// without a code.
     #[serde(default)]
     pub withdrawal_seen_by: Option<String>,
 }
@@ -288,6 +289,7 @@ impl StoredNomination {
             .nomination
             .withdraw(ctx.now, phase_for_nominees(poll))
             .map_err(convert_refusal)?;
+
         if let Some(candidate) =
             publish::published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id)
         {
@@ -298,6 +300,7 @@ impl StoredNomination {
                 Ok(())
             };
         }
+
         self.erase(ctx)
     }
 
@@ -359,6 +362,7 @@ pub(crate) fn remove_withdrawn_candidates(ctx: &mut Context<'_>, poll: &Poll) ->
     if poll.election().is_none() {
         return Ok(());
     }
+
     for (candidate, id) in publish::published_ids(ctx, poll)?.iter().enumerate() {
         let row = nomination::by_id(ctx.conn, &poll.row.id, id)?;
         if row.is_some_and(|row| row.standing == NominationStatus::Withdrawn) {
@@ -390,8 +394,9 @@ fn lock_public_poll(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
     Ok(poll)
 }
 
-/// Returns the phase whose rules apply to nominees. The call for candidates goes up with the roll,
-/// so they can already act while it is on display. Reviews wait for the real phase.
+/// Returns the phase whose rules apply to nominees. The call for candidates is posted with the
+/// roll, so nominations are accepted while the roll is on display. Reviews use the poll's actual
+/// phase.
 fn phase_for_nominees(poll: &Poll) -> Phase {
     match poll.phase() {
         Phase::RollPublished => Phase::Nominating,

@@ -1,5 +1,5 @@
-//! What a nominee without an account can do: nominate themselves, accept a recommendation, change
-//! the form and withdraw.
+//! Lets nominees without an account nominate themselves, accept a recommendation, edit their form
+//! and withdraw.
 //!
 //! Until the nominee has entered a code sent to their phone number on the roll, no response reveals
 //! whether they are on the roll.
@@ -38,6 +38,7 @@ pub fn send_code(
 ) -> Result<SentCode> {
     let (poll, _) = polls::load_public(ctx, poll)?;
     check_nominations_open(&poll)?;
+
     let identity = identity.validate()?;
     let community = &poll.row.community_id;
     let scope = CodeScope {
@@ -58,6 +59,7 @@ pub fn resend_code(
 ) -> Result<SentCode> {
     let (poll, _) = polls::load_public(ctx, poll)?;
     check_nominations_open(&poll)?;
+
     let identity = identity.validate()?;
     let community = &poll.row.community_id;
     let scope = CodeScope {
@@ -134,8 +136,8 @@ pub(super) fn add_self_nomination(
     Ok(credentials)
 }
 
-/// Returns the nomination with this number, and its poll. `secret` is the nomination's own, or its
-/// nominee's pass. A wrong one gives the same error as an unknown number.
+/// Returns the nomination with this number, and its poll. `secret` is either the nomination's
+/// secret or the nominee's owner token. A wrong secret gives the same error as an unknown number.
 pub fn find_by_secret(
     ctx: &mut Context<'_>,
     number: &str,
@@ -187,6 +189,7 @@ pub fn send_consent_code(ctx: &mut Context<'_>, number: &str, secret: &str) -> R
     {
         return Err(Refusal::NominationClosed.into());
     }
+
     let community = &poll.row.community_id;
     let phone = rolls::find_sms_number(ctx, community, &stored.row.holder)?;
     let scope = CodeScope { community, purpose: Purpose::Consent, subject: &stored.row.id };

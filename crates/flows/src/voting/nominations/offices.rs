@@ -23,7 +23,7 @@ use crate::{Context, Refusal, Result, StorageLocation};
 const MAX_STAFF: i64 = 1000;
 
 text_enum! {
-    /// What a reviewer has to know about a nominee's part in the current committee.
+    /// A nominee's history on the current committee, as shown to reviewers.
     pub enum SeatRemark { Sitting, Recalled, SoldFlat }
 }
 
@@ -52,7 +52,8 @@ impl RollPerson {
         Self::new(holder, &content.nomination.form().name, content.phone.clone())
     }
 
-    /// Only a member who was not found on the roll is matched by name.
+    /// Whether this person is the given committee member. Names alone are compared only if the
+    /// member is not linked to the roll.
     fn is_member(&self, ctx: &Context<'_>, community: &str, member: &Member) -> bool {
         let Some(holding) = &member.holding else {
             return name::is_same(&typed::name(&member.name), &self.name);
@@ -103,6 +104,7 @@ pub(super) fn find_staff(
     people: &[RollPerson],
 ) -> Result<Vec<StaffMember>> {
     let seat_accounts = list_seat_accounts(ctx, community, people)?;
+
     let mut matching_staff: Vec<StaffMember> = Vec::new();
     for member in membership::page(ctx.conn, community, ("", ""), MAX_STAFF)? {
         let account = member.membership.account_id;
@@ -149,7 +151,7 @@ pub(crate) fn is_nominee(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> R
             .any(|linked| linked == account))
 }
 
-/// What the current term says of a nominee. To have a seat matters only in a by-election.
+/// Looks up the nominee in the current term. Holding a seat is only reported in a by-election.
 pub(super) fn find_seat_remark(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -161,17 +163,20 @@ pub(super) fn find_seat_remark(
         return Ok(None);
     };
 
-    let own: Vec<&Member> =
+    let matching_members: Vec<&Member> =
         term.members.iter().filter(|member| nominee.is_member(ctx, community, member)).collect();
-    if own.iter().any(|member| member.standing() == Standing::Sitting) {
+    if matching_members.iter().any(|member| member.standing() == Standing::Sitting) {
         let fills_vacancies =
             poll.election().is_some_and(|election| election.scope == Scope::Vacancies);
         return Ok((fills_vacancies && poll.revote_of.is_none() && !poll.has_ended())
             .then_some(SeatRemark::Sitting));
     }
 
-    let mut own_events =
-        term.events.iter().rev().filter(|event| own.iter().any(|member| member.id == event.member));
+    let mut own_events = term
+        .events
+        .iter()
+        .rev()
+        .filter(|event| matching_members.iter().any(|member| member.id == event.member));
     Ok(own_events.find_map(|event| match event.kind {
         EventKind::Recalled => Some(SeatRemark::Recalled),
         EventKind::SoldFlat => Some(SeatRemark::SoldFlat),

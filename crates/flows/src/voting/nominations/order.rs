@@ -74,6 +74,7 @@ pub(super) fn accepted_candidates(
             form,
         });
     }
+
     let buildings = distinct_buildings(
         &candidates.iter().map(|entry| (&entry.form, entry.number.as_str())).collect::<Vec<_>>(),
     );

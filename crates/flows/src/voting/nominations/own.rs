@@ -1,8 +1,8 @@
-//! An owner's nominations, reached by the owner's pass.
+//! Lets a signed-in owner manage their nominations with their owner token.
 //!
-//! Staff can change a number on the roll and get a pass. So a number that is not the one with which
-//! the nominee signed up must stand for a week before it changes or withdraws the nomination. The
-//! old number is told, and the owner's sign-ins end.
+//! Staff could obtain a token by changing a phone number on the roll. A new number must therefore
+//! be a week old before it can be used to edit or withdraw a nomination. When a number changes, the
+//! old number is notified and the owner is signed out.
 
 use std::collections::BTreeSet;
 
@@ -44,7 +44,8 @@ pub fn list_own(
     Ok(rows.into_iter().map(|(row, poll_title)| ListedNomination { row, poll_title }).collect())
 }
 
-/// A nomination is about the person, so a co-owner's phone does not stand for them.
+/// Finds the owner's newest nomination in a poll. Nominations are personal, so an owner who signed
+/// in with a co-owner's phone is refused.
 fn find_newest(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -59,7 +60,7 @@ fn find_newest(
     listed.map(|listed| StoredNomination::open(ctx, listed.row)).transpose()
 }
 
-/// The owner's newest nomination in a poll. A remembered owner may read it.
+/// Returns the owner's newest nomination in a poll. A remembered sign-in is enough to read it.
 pub fn find_own(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -70,8 +71,8 @@ pub fn find_own(
     Ok((find_newest(ctx, &poll, &owner)?.ok_or(Refusal::NominationUnknown)?, poll))
 }
 
-/// Hands in the owner's form: as their consent if somebody has recommended them, otherwise as a
-/// self-nomination.
+/// Submits the owner's form. This accepts a pending recommendation if there is one, and creates a
+/// self-nomination otherwise.
 pub fn submit_own(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -90,14 +91,15 @@ pub fn submit_own(
         save_consent(ctx, &poll, &mut stored, phone, input)?.id
     } else {
         check_nominations_open(&poll)?;
-        // Somebody who has sold still gets a pass, and may be on the roll that this poll published.
+        // A former owner can still sign in, and may still be on the roll that this poll published.
         pass::check_on_roll(ctx, community, &owner)?;
         add_self_nomination(ctx, &poll, &owner, phone, input)?.id
     };
     Ok((super::load(ctx, &poll, &id)?, poll))
 }
 
-/// Returns the nomination with this number if `secret` is its nominee's pass, and may change it.
+/// Returns the nomination with this number if `secret` is an owner token that is allowed to edit
+/// it.
 pub(super) fn find_by_pass(
     ctx: &mut Context<'_>,
     number: &str,

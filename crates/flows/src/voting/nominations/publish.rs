@@ -193,6 +193,7 @@ pub(crate) fn differs_from_published(ctx: &mut Context<'_>, poll: &Poll) -> Resu
         building: String::new(),
         ..candidate.clone()
     };
+
     let is_unchanged = |(id, published): (&String, &Candidate)| {
         accepted
             .iter()
@@ -293,6 +294,7 @@ pub fn published_photo(
     if !shows_photo(&poll, digest) {
         return Err(Error::NotFound);
     }
+
     for nomination in published_ids(ctx, &poll)? {
         let owner = Owner(Kind::Nomination, &nomination);
         if let Some(photo) = files::list(ctx, owner)?.into_iter().find(|file| file.digest == digest)

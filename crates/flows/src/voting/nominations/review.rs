@@ -68,8 +68,9 @@ pub struct NominationDetails {
     pub phone_changed_at: Option<Millis>,
 }
 
-/// When the staff last changed the number of a nominee who is known only by a code, if that was
-/// shortly before the nomination or later. Somebody else may then have got the code.
+/// Returns when staff last changed the phone number of a nominee who was identified by an SMS code.
+/// Only changes made shortly before the nomination or after it count, because someone else may then
+/// have received the code.
 pub(super) fn find_phone_change(
     ctx: &mut Context<'_>,
     community: &str,
@@ -203,6 +204,7 @@ pub fn review(
         }
         (false, _) => Verdict::Reject(reasons),
     };
+
     let Actor::Person(role) = access.actor() else { return Err(Refusal::Forbidden.into()) };
     // A member who also counts the ballots reviews as a member.
     let is_member = access.roles().contains(&Role::Member);
@@ -214,15 +216,17 @@ pub fn review(
         verdict,
         note: clean_text(note),
     };
+
     if accepts {
         check_not_sitting(ctx, &poll, &RollPerson::of_nomination(&stored.row.holder, &content))?;
     }
-    // The lock has refused every nominee already.
+    // The list of nominees can be empty, because `lock_any` has already refused them as reviewers.
     content.nomination =
         content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
     if accepts {
         trace(ctx, access.community(), &stored)?.check_on_roll()?;
     }
+
     let previous_status = stored.row.standing;
     let phone = content.phone.clone();
     stored.save_content(ctx, content)?;
@@ -239,6 +243,7 @@ pub fn review(
     if let Some((decision, phone)) = decision.zip(phone) {
         messages::notify_of_decision(ctx, access.community(), decision, &phone, &[])?;
     }
+
     let details = [("poll", poll.row.id.as_str().into()), ("accepts", accepts.into())];
     audit::record_in_community(ctx, access, Action::NominationReviewed, &stored.row.id, &details)?;
     Ok(stored)
@@ -258,6 +263,7 @@ pub fn reset_reviews(
     content.nomination = content.nomination.reopen(poll.phase()).map_err(convert_refusal)?;
     content.removal = None;
     stored.save_content(ctx, content)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -268,7 +274,7 @@ pub fn reset_reviews(
     Ok(stored)
 }
 
-/// How many nominations wait for somebody else, because this account has reviewed them.
+/// Counts the nominations that this account has reviewed and that still need another reviewer.
 pub(crate) fn count_left_to_others(
     ctx: &mut Context<'_>,
     poll: &polls::Poll,
@@ -278,7 +284,7 @@ pub(crate) fn count_left_to_others(
         .into_iter()
         .filter(|stored| stored.row.standing == NominationStatus::InReview);
     let contents = waiting.filter_map(|stored| stored.content);
-    let left = contents
+    let reviewed = contents
         .filter(|content| content.nomination.reviews().iter().any(|review| review.by.0 == account));
-    Ok(left.count())
+    Ok(reviewed.count())
 }

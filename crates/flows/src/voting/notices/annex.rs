@@ -1,4 +1,4 @@
-//! Annexes: the documents that a notice refers to and that are printed with it. A document is
+//! Attachments: the documents that a notice refers to and that are printed with it. A document is
 //! omitted if the poll has a newer version of it, or if its publication period is over.
 
 use std::sync::Arc;
@@ -17,7 +17,7 @@ use crate::voting::shares::{self, ShareTable};
 use crate::voting::ties;
 use crate::{Context, Error, Result};
 
-/// Who asks for the annexes.
+/// The reader for whom the attachments are loaded.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Audience {
     /// The public. It can see the roll only during the roll's publication period.
@@ -72,7 +72,7 @@ pub fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFigures> 
     })
 }
 
-/// The annexes of a notice of this poll, in the order in which they are printed.
+/// The attachments of a notice of this poll, in the order in which they are printed.
 pub fn list_annexes(
     ctx: &mut Context<'_>,
     poll: &Poll,

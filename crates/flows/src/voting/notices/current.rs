@@ -105,7 +105,8 @@ impl CurrentNotice {
         self.missing_places.is_some()
     }
 
-    /// Takes in a frozen notice. It is for the current version if it names `publication`.
+    /// Merges in a frozen notice's posting status. The notice is current if it refers to
+    /// `publication`.
     fn add(
         &mut self,
         notice: &Notice,
@@ -116,6 +117,7 @@ impl CurrentNotice {
             self.earlier_version_posted |= summary.missing.len() < notice.places.len();
             return;
         }
+
         self.posted_since = match (self.posted_since, summary.since) {
             (Some(a), Some(b)) => Some(a.min(b)),
             (a, b) => a.or(b),

@@ -121,8 +121,8 @@ pub(crate) fn list_unposted_corrections(ctx: &mut Context<'_>, poll: &Poll) -> R
     Ok(ids)
 }
 
-/// The phase from which a notice is asked for. Two notices go up a phase before they are needed,
-/// which saves a trip to the boards.
+/// Returns the phase in which staff are first prompted to post a notice. Two notices are posted one
+/// phase early, which saves a trip to the notice boards.
 const fn first_phase(kind: Kind, needed_in: Phase) -> Phase {
     match kind {
         Kind::CallForCandidates => Phase::RollPublished,
@@ -134,15 +134,15 @@ const fn first_phase(kind: Kind, needed_in: Phase) -> Phase {
 fn is_required(poll: &Poll, kind: Kind) -> bool {
     match kind {
         Kind::CallForCandidates | Kind::Candidates => poll.election().is_some(),
-        // It only repeats the meeting notice.
+        // This notice only repeats the meeting notice.
         Kind::VotingOpens => false,
-        // An invitation to the count is of no use afterwards.
+        // There is no point inviting owners to the count once voting has closed.
         Kind::Counting => poll.phase() <= Phase::Open,
         _ => true,
     }
 }
 
-/// Within a phase, the most urgent notice comes first.
+/// Lists the notices that are due, ordered by phase and then by urgency.
 fn list_due_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Kind, Phase)>> {
     let current_phase = poll.phase();
     if matches!(current_phase, Phase::Draft | Phase::Cancelled) {

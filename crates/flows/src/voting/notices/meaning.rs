@@ -1,17 +1,18 @@
-//! What a notice means, stored beside its text because staff can reword all of that.
+//! Structured metadata for a notice. It is stored separately because staff can reword any of the
+//! text.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::notice::{Kind, Part};
 
 use crate::voting::notices::{Notice, Poll};
 
-/// Notices from earlier releases have none of these fields.
+/// A notice's metadata. Notices from earlier releases have none of these fields.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct NoticeMeaning {
     is_delivery: Option<bool>,
-    /// For a call for candidates: the numbers that it was drafted with.
+    /// The numbers of seats and alternates when a call for candidates was drafted.
     pub(super) places: Option<CommitteePlaces>,
-    /// For a result: whether the participation list is printed with it.
+    /// Whether a result notice is printed with the participation list.
     #[serde(default)]
     pub(super) lists_participants: bool,
 }
@@ -32,8 +33,8 @@ impl NoticeMeaning {
 }
 
 impl Notice {
-    /// Whether posting it counts as delivering ballots to the flats that it lists (公告送达). If its
-    /// author did not say, this is guessed from the title.
+    /// Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
+    /// If the author did not specify this, it is inferred from the title.
     pub fn is_delivery(&self) -> bool {
         self.meaning.is_delivery.unwrap_or_else(|| self.part_text(Part::Title).contains("送达公告"))
     }

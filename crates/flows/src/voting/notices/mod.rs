@@ -72,7 +72,7 @@ impl Notice {
         Ok(Self { row, text, places, corrected_by: Vec::new(), meaning })
     }
 
-    /// Empty if the notice has no such part.
+    /// Returns the text of one part, or an empty string if the notice has no such part.
     pub(crate) fn part_text(&self, part: notice::Part) -> &str {
         self.text.parts.iter().find(|entry| entry.part == part).map_or("", |entry| &entry.text)
     }
@@ -80,7 +80,7 @@ impl Notice {
     /// The "entered on behalf" mark (代录) on the signature. It is not part of the frozen text.
     pub fn find_mark(&self, ctx: &mut Context<'_>) -> Result<Option<Enterer>> {
         if self.row.digest.is_none() {
-            // Only a chair can freeze it.
+            // Only a chair can freeze a draft, so preview the mark that a chair would get.
             let has_seat = |mark| matches!(mark, Enterer::Director | Enterer::CommitteeMember);
             let mark = self.decide_mark(ctx, &self.row.created_by)?;
             return Ok(
@@ -90,30 +90,33 @@ impl Notice {
         if self.row.relayed_by.is_some() {
             return Ok(self.row.relayed_by);
         }
+
         // Version 0.3.0 stored no mark.
-        let signers = list_signers(&self.text, &self.load_estate(ctx)?.name);
+        let signers = list_signers(&self.text, &self.load_community(ctx)?.name);
         Ok(signers.into_iter().find_map(|body| Enterer::Staff.mark_for(body, false)))
     }
 
-    /// The mark that it gets if this account freezes it.
+    /// Returns the "entered on behalf" mark that the notice would get if this account froze it.
     fn decide_mark(&self, ctx: &mut Context<'_>, account: &str) -> Result<Option<Enterer>> {
-        let estate = self.load_estate(ctx)?;
+        let community = self.load_community(ctx)?;
         let origin = poll_origin::get(ctx.conn, &self.row.poll_id)?;
-        for body in list_signers(&self.text, &estate.name) {
+        for body in list_signers(&self.text, &community.name) {
             let poll_mark = origin.relayed_by.filter(|_| body == Body::from(origin.convener));
-            if let Some(mark) = relay::find_in_poll(ctx, &estate.id, account, body)?.or(poll_mark) {
+            if let Some(mark) =
+                relay::find_in_poll(ctx, &community.id, account, body)?.or(poll_mark)
+            {
                 return Ok(Some(mark));
             }
         }
         Ok(None)
     }
 
-    fn load_estate(&self, ctx: &mut Context<'_>) -> Result<Community> {
+    fn load_community(&self, ctx: &mut Context<'_>) -> Result<Community> {
         let poll = poll_rows::by_id(ctx.conn, &self.row.poll_id)?.ok_or(Error::NotFound)?;
         community::by_id(ctx.conn, &poll.community_id)?.ok_or(Error::NotFound)
     }
 
-    /// Its text for printing, with the mark behind the signature.
+    /// Returns the text for printing, with any "entered on behalf" mark after the signature.
     pub fn to_marked_text(&self, ctx: &mut Context<'_>) -> Result<notice::Notice> {
         let mut text = self.text.clone();
         let remark = Enterer::remark(self.find_mark(ctx)?);
@@ -141,7 +144,8 @@ pub fn load(ctx: &mut Context<'_>, poll: &Poll, id: &str) -> Result<Notice> {
     Notice::from_row(ctx, row)
 }
 
-/// A page of a poll's frozen notices, oldest first. A draft poll is not found until it has one.
+/// Returns a page of a poll's frozen notices, oldest first. Fails with [`Error::NotFound`] for a
+/// draft poll that has none.
 pub fn public_page(
     ctx: &mut Context<'_>,
     poll: &str,

@@ -12,7 +12,7 @@ use crate::voting::casting::participants;
 use crate::voting::polls::Poll;
 use crate::{Context, Error, Result};
 
-/// Whether a notice that is drafted now gets the list as an annex.
+/// Whether a notice that is drafted now gets the list as an attachment.
 pub(super) fn is_needed(ctx: &Context<'_>, poll: &Poll, kind: Kind) -> bool {
     let warns_by_sms = ctx.sms.includes(Topic::Standard(MessageKind::BallotReceived));
 

@@ -105,6 +105,7 @@ pub fn posting_summary(
     until: Millis,
 ) -> Result<Option<PostingSummary>> {
     let Some(digest) = notice.digest()? else { return Ok(None) };
+
     let mut entries = Vec::new();
     let mut after = String::new();
     loop {
@@ -116,7 +117,8 @@ pub fn posting_summary(
     summarize_postings(entries, digest, &notice.places, until).map(Some)
 }
 
-/// `entries` are all postings of the notice with this digest and these places, oldest first.
+/// Summarises where and for how long a notice was posted. `entries` must hold all of its postings,
+/// oldest first.
 pub(super) fn summarize_postings(
     entries: Vec<rows::Posting>,
     digest: Digest,

@@ -10,7 +10,7 @@ use crate::voting::polls::signed_result::{ItemKind, ItemTotals, SignedResult};
 /// The end of a signed sentence that cites the law.
 const CITATION: &str = "（民法典第二百七十八条）。";
 
-/// The turnout, followed by a line for each item, candidate and offer.
+/// The turnout, followed by a line for each item, candidate and option.
 pub(super) fn describe_result(result: &SignedResult, access: OwnerAccess) -> String {
     let Some(first) = result.items.first().map(ItemTotals::sort_sentences) else {
         return String::new();
@@ -55,7 +55,7 @@ fn shorten_outcome(item: &ItemTotals, sentence: &str) -> String {
     if item.readings.by_rule.run_off.is_empty() {
         remove_citation(outcome)
     } else {
-        // The citation comes before the names of the offers in the run-off.
+        // The citation comes before the names of the options in the run-off.
         outcome.replacen(CITATION, "。", 1)
     }
 }

@@ -8,11 +8,11 @@ use crate::voting::late_owners;
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Result};
 
-/// A notice has to fit on a board, so longer lists end with their total.
+/// A notice has to fit on a board, so longer lists are truncated and followed by a total.
 const MAX_LISTED_UNITS: usize = 60;
 
-/// Adds the flats concerned to a draft of the roll's or the result's notice, and the forms that
-/// were left out to the candidates' notice.
+/// Appends disclosures to a draft. Roll and result notices list the affected flats, and the
+/// candidate notice states how many forms were left out.
 pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
     let notes = match draft.kind {
         Kind::Roll => describe_roll(ctx, poll)?,
@@ -57,11 +57,11 @@ fn describe(heading: &str, groups: &[Vec<UnitAddress>]) -> String {
         return String::new();
     }
 
-    let mut room = MAX_LISTED_UNITS;
+    let mut remaining = MAX_LISTED_UNITS;
     let mut listed = Vec::new();
     for group in groups {
-        let units: Vec<String> = group.iter().take(room).map(ToString::to_string).collect();
-        room = room.saturating_sub(units.len());
+        let units: Vec<String> = group.iter().take(remaining).map(ToString::to_string).collect();
+        remaining = remaining.saturating_sub(units.len());
         if !units.is_empty() {
             listed.push(units.join("、"));
         }

@@ -1,4 +1,4 @@
-//! Compares the seats of an election with those that its call for candidates has promised.
+//! Checks that an election's number of seats still matches its call for candidates.
 
 use yepiao_assembly::notice::draft::format_seats;
 use yepiao_assembly::notice::{Kind, Part};
@@ -8,8 +8,10 @@ use crate::Result;
 use crate::voting::notices::meaning::CommitteePlaces;
 use crate::voting::notices::{Context, Poll, page};
 
-/// Returns the seats and alternates stated in the newest final call for candidates (`应选 5 人，候补不超过 2
-/// 人`), if they no longer match the poll and no correction is final.
+/// Returns the seats and alternates stated in the newest frozen call for candidates, if they no
+/// longer match the poll and no correction has been published.
+///
+/// An example result is `应选 5 人，候补不超过 2 人`.
 pub(crate) fn find_outdated_seats(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
     let Some(election) = poll.election().filter(|_| poll.row.public_since.is_some()) else {
         return Ok(None);
@@ -28,7 +30,7 @@ pub(crate) fn find_outdated_seats(ctx: &mut Context<'_>, poll: &Poll) -> Result<
     let drafted = call.meaning.places.map(|CommitteePlaces { seats, alternates }| {
         format_seats(&CommitteeItem { seats, alternates, ..election.clone() })
     });
-    // If the staff typed other numbers over the drafted ones, those are what the owners were told.
+    // If staff edited the numbers in the draft, use the edited ones, because owners saw those.
     let is_as_drafted = drafted.as_ref().is_some_and(|seats| text.contains(&format!("{seats}。")));
     let promised = if is_as_drafted { drafted } else { find_typed_seats(text).or(drafted) };
 

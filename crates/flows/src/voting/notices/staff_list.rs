@@ -1,5 +1,5 @@
-//! Lists in the meeting notice everybody who handles the vote. Owners can then notice a made-up
-//! colleague, which the service cannot.
+//! Adds the names of all poll staff to the meeting notice. Owners can then spot a fictitious staff
+//! member, which the service cannot detect.
 
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_store::accounts::membership;
@@ -11,7 +11,7 @@ use crate::voting::polls::Poll;
 use crate::voting::team::{self, CHAIR_PLACE, MemberState};
 use crate::{Context, Result};
 
-/// A notice has to fit on a board, so a longer list ends with its total.
+/// A notice has to fit on a board, so longer lists are truncated and followed by a total.
 const MAX_NAMES_PER_ROLE: usize = 60;
 
 #[derive(Default)]

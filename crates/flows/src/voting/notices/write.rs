@@ -102,9 +102,11 @@ pub fn create(
     if with_poll_facts(ctx, poll, corrects, host, |facts| names(kind, facts))?.is_none() {
         return Err(Refusal::NoticeTooEarly.into());
     }
+
     let known = collect_prefill(ctx, access, poll, kind)?;
     let text = with_poll_facts(ctx, poll, corrects, host, |facts| draft_with(kind, facts, &known))?;
     let mut text = text.ok_or(Refusal::NoticeTooEarly)?;
+
     copy_voting_place(ctx, poll, &mut text)?;
     extent::add_to_notice(&mut text, &poll.extent);
     polls::check_offer::add_to_notice(ctx, poll, &mut text)?;
@@ -145,6 +147,7 @@ pub fn create(
         meaning: column::to_json("notices.meaning", &meaning)?,
     };
     rows::add(ctx.conn, &row)?;
+
     audit::record_in_community(
         ctx,
         access,
@@ -159,13 +162,14 @@ pub fn create(
 fn set_nomination_dates(text: &mut notice::Notice, window: Window) {
     text.window = Some(window);
     if let Some(part) = text.parts.iter_mut().find(|part| part.part == Part::TimeWindow) {
-        let [from, until] = [window.from, window.until].map(notice::draft::spoken);
+        let from = notice::draft::spoken(window.from);
+        let until = notice::draft::spoken(window.until);
         part.text = format!("报名时间：{from} 至 {until} 24:00。");
     }
 }
 
-/// Adds the amounts of matters to the notice of the meeting, and the table of shares to its
-/// annexes.
+/// Adds each proposal's cost to the meeting notice, and lists the cost share table as an
+/// attachment.
 fn add_costs(text: &mut notice::Notice, poll: &Poll) {
     for part in &mut text.parts {
         if part.part == Part::Matter {
@@ -195,7 +199,8 @@ fn to_json(text: &notice::Notice) -> Result<String> {
     Ok(column::to_json("notices.text", text)?)
 }
 
-/// Returns the places of the newest notice of a poll, or else of the polls that it began from.
+/// Returns the posting locations of the poll's newest notice, falling back to the polls that it was
+/// copied from.
 pub(crate) fn find_latest_places(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -215,6 +220,7 @@ fn default_places(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) 
     if let Some(places) = find_latest_places(ctx, poll)? {
         return Ok(column::to_json("notices.places", &places)?);
     }
+
     let mut buildings = rolls::units::buildings(ctx, access)?;
     buildings.retain(|(name, _)| {
         poll.extent.is_empty() || poll.extent.iter().any(|part| part.building == *name)

@@ -1,5 +1,5 @@
-//! Finds the voters of a frozen list by a flat. The table has no index for that, and anybody may
-//! ask, so it is kept in memory.
+//! Looks up voters on a frozen list by flat. The table has no index for this and the lookup is
+//! public, so the mapping is cached in memory.
 
 use std::collections::HashMap;
 
@@ -11,12 +11,13 @@ use crate::base::column;
 use crate::owners::masked_lists::SHORT_TEXT_BYTES;
 use crate::{Context, Result};
 
-/// The voters' numbers, by each of their units.
+/// Maps each unit to the numbers of its voters.
 struct VotersByUnit(HashMap<UnitAddress, Vec<i64>>);
 
 impl Cached for VotersByUnit {
     fn size_in_bytes(&self) -> usize {
-        // An address has three texts, and the numbers take as much as a fourth.
+        // An address consists of three strings, and the voter numbers take about as much space as
+        // one more.
         self.0.len().saturating_mul(
             size_of::<(UnitAddress, Vec<i64>)>().saturating_add(SHORT_TEXT_BYTES.saturating_mul(4)),
         )
@@ -31,10 +32,11 @@ pub(crate) fn list_voters_of_unit(
     unit: &UnitAddress,
 ) -> Result<Vec<i64>> {
     let Some(list) = voter::find_voter_list(ctx.conn, poll)? else { return Ok(Vec::new()) };
-    // After a restore, a poll can be frozen once more.
+
+    // The cache key includes the time, because a list can be frozen again after a restore.
     let cache = ctx.cache;
-    let name = format!("{poll} {}", list.frozen_at);
-    let voters = cache.get_or_load(&name, || load_voters_by_unit(ctx, poll))?;
+    let cache_key = format!("{poll} {}", list.frozen_at);
+    let voters = cache.get_or_load(&cache_key, || load_voters_by_unit(ctx, poll))?;
     Ok(voters.0.get(unit).cloned().unwrap_or_default())
 }
 

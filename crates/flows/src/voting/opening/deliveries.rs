@@ -247,12 +247,14 @@ impl SlipBatch {
         let messages: Vec<&str> = slips.iter().filter_map(|slip| slip.message.as_deref()).collect();
         let failed_message_ids = message::failed_ids(ctx.conn, &messages)?.into_iter().collect();
         let valid = slips.into_iter().map(|slip| (slip.number, slip)).collect();
+
         let rows = rows::list_in_range(ctx.conn, poll, from, to)?;
         let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
         let retraction_reasons = rows::retractions(ctx.conn, &ids)?
             .into_iter()
             .map(|row| (row.delivery_id, row.because))
             .collect();
+
         let mut records: HashMap<i64, Vec<Delivery>> = HashMap::new();
         for row in rows {
             records.entry(row.number).or_default().push(row);
@@ -270,6 +272,7 @@ impl SlipBatch {
         {
             return State::HandedOver(row.how);
         }
+
         let sms_failed =
             slip.message.as_ref().is_some_and(|message| self.failed_message_ids.contains(message));
         match (&slip.sent, sms_failed) {
@@ -326,7 +329,7 @@ pub(crate) fn for_each_voter(
     }
 }
 
-/// The number of voters in one stair, grouped by the state of their slip.
+/// The number of voters in one stairwell, grouped by the state of their slip.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct StairCounts {
     /// The number of voters who received their slip in person.
@@ -347,7 +350,7 @@ pub struct StairCounts {
     pub voided: u64,
 }
 
-/// Counts slips by state for each building and stair. A canvasser sees only their assigned
+/// Counts slips by state for each building and stairwell. A canvasser sees only their assigned
 /// buildings.
 pub fn count_slips_by_stair(
     ctx: &mut Context<'_>,
@@ -443,7 +446,7 @@ impl SlipSummary {
 pub struct Filter<'a> {
     /// Selects only the voters in this building. Any spelling of its name is accepted.
     pub building: Option<&'a str>,
-    /// Selects only the voters in this stair.
+    /// Selects only the voters in this stairwell.
     pub stair: Option<&'a str>,
     /// Whether to select only the slips that have not been delivered yet.
     pub waiting: bool,
@@ -458,7 +461,7 @@ impl Filter<'_> {
     }
 }
 
-/// How many voters [`list`] has in all, if that is known without reading them.
+/// Returns the total number of voters in [`list`], if it is known without loading them.
 pub fn find_total(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -486,6 +489,7 @@ pub(crate) fn find_by_voter(
     else {
         return Ok(None);
     };
+
     let mut batch = SlipBatch::load(ctx, id, number, number)?;
     let state = batch.state(number);
     Ok(Some(batch.summary(voter, state)))
@@ -524,9 +528,11 @@ pub fn list(
         let voters = voter::summaries(ctx.conn, id, after, batch_size)?;
         let Some(last) = voters.last() else { return Ok(summaries) };
         after = last.number;
+
         let voters: Vec<VoterSummary> =
             voters.into_iter().filter(|voter| matches_filter(voter)).collect();
         let (Some(first), Some(last)) = (voters.first(), voters.last()) else { continue };
+
         let mut batch = SlipBatch::load(ctx, id, first.number, last.number)?;
         for voter in voters {
             let state = batch.state(voter.number);

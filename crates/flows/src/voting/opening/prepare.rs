@@ -1,5 +1,5 @@
-//! Prepares the opening, a statement that commits to everything decided before the voting
-//! (protocol.md Part I section 4).
+//! Prepares the opening, a statement that commits to everything decided before voting (protocol.md
+//! Part I section 4).
 
 use yepiao_assembly::course::{CourseRefusal, OpeningSummary, Phase};
 use yepiao_crypto::ed25519::VerifyingKey;
@@ -96,6 +96,7 @@ pub(crate) fn load_opened_or_cancelled(
     if poll.course.opening().is_none() {
         return Err(Error::NotFound);
     }
+
     let row = opening::find(ctx.conn, &poll.row.id)?
         .ok_or(Fault::Impossible("an open poll without an opening"))?;
     let opening = Opening::parse(row.opening.as_bytes()).or_corrupt("openings.opening")?;
@@ -151,6 +152,7 @@ fn build_credential_lists(ctx: &mut Context<'_>, poll: &str) -> Result<[Vec<u8>;
         entries.push((text, point, area));
     }
     entries.sort();
+
     let build_weighted_list = |weight: fn(u64) -> u64| {
         let entries: Vec<(Encoding, u64)> =
             entries.iter().map(|(_, point, area)| (*point, weight(*area))).collect();
@@ -164,6 +166,7 @@ fn validate_cosigners(input: &[(String, String)]) -> Result<Vec<Cosigner>> {
     if input.len() > MAX_COSIGNERS {
         return Err(refuse(FieldFault::Long).into());
     }
+
     let parse_cosigner = |(name, key): &(String, String)| -> Result<Cosigner> {
         let key = serde_json::from_value::<VerifyingKey>(key.clone().into())
             .map_err(|_| refuse(FieldFault::Unknown))?;

@@ -8,7 +8,7 @@
 //!
 //! [`notify_slip_voided`] tells the voter by SMS that such a slip is void. Nobody delivers a
 //! replacement to these voters. Without the SMS, they would find out only when the page rejects the
-//! serial, perhaps just before the voting ends.
+//! serial, perhaps just before voting ends.
 
 use yepiao_assembly::message::kind::Kind;
 use yepiao_election::log::opening::Maker;
@@ -51,7 +51,7 @@ pub fn send(
         return Err(Refusal::SlipNeedsIdNumber.into());
     }
 
-    // Fail if the message would arrive after the voting ends: it would be useless, and the voter's
+    // Fail if the message would arrive after voting ends: it would be useless, and the voter's
     // current slip would be voided.
     let community = communities::get(ctx, access)?;
     let ends = poll.course.ends();

@@ -30,8 +30,8 @@ pub fn list_timers(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Timer>> {
     Ok(timer::list(ctx.conn, poll)?)
 }
 
-/// Returns a batch of the timers that are due. It begins behind `after`, so that timers that fail
-/// cannot block the later ones.
+/// Returns a batch of due timers, starting after the given one so that failing timers cannot block
+/// later ones.
 pub fn list_due(ctx: &mut Context<'_>, after: Option<&Timer>) -> Result<Vec<Timer>> {
     let cursor = after.map_or((Millis::MIN, ""), |timer| (timer.try_at, timer.poll_id.as_str()));
     Ok(timer::list_due_timers(ctx.conn, ctx.now, cursor, i64::try_from(BATCH_SIZE)?)?)
@@ -46,6 +46,7 @@ pub fn run(ctx: &mut Context<'_>, timer: &Timer) -> Result<bool> {
     if !timer::claim(ctx.conn, &timer.poll_id, timer.action, ctx.now)? {
         return Ok(false);
     }
+
     match timer.action {
         TimerAction::Open => open(ctx, &mut poll)?,
         TimerAction::Close => close(ctx, &mut poll)?,
@@ -64,16 +65,16 @@ pub fn record_refusal(
     refusal: Refusal,
     code: &str,
 ) -> Result<()> {
-    let is_lasting =
+    let is_persistent =
         matches!(refusal, Refusal::Course(_)) && timer.refused.as_deref() == Some(code);
-    Ok(timer::record_refusal(ctx.conn, timer, code, next_attempt_at(ctx.now, is_lasting))?)
+    Ok(timer::record_refusal(ctx.conn, timer, code, next_attempt_at(ctx.now, is_persistent))?)
 }
 
-/// A lasting refusal waits for a legal period, which ends at midnight, or for the staff, whose work
-/// makes the timer due at once ([`polls::retry_refused_steps`]). So a city's waiting polls are
-/// tried only at each full hour.
-const fn next_attempt_at(now: Millis, is_lasting: bool) -> Millis {
-    if is_lasting {
+/// Returns when to retry a refused step. A persistent refusal is retried only on the hour, because
+/// it is waiting either for a legal period, which ends at midnight, or for a staff action, which
+/// triggers an immediate retry ([`polls::retry_refused_steps`]).
+const fn next_attempt_at(now: Millis, is_persistent: bool) -> Millis {
+    if is_persistent {
         now.div_euclid(HOUR_MS).saturating_add(1).saturating_mul(HOUR_MS)
     } else {
         now.saturating_add(RETRY_DELAY_MS)
@@ -95,8 +96,8 @@ fn open(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
 /// Lets the chair open the voting (投票开始) if it cannot open automatically.
 ///
 /// Before the announced start, this waives the period of a notice that was posted too late, so that
-/// the voting begins on time. After the announced start, the voting begins immediately and is
-/// shorter than announced.
+/// voting begins on time. After the announced start, voting begins immediately and is shorter than
+/// announced.
 pub fn open_voting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -108,6 +109,7 @@ pub fn open_voting(
     }) {
         return polls::waive_notice_period(ctx, access, poll, &reasons);
     }
+
     let row = opening::find(ctx.conn, &poll.row.id)?;
     let summary = row.as_ref().map(prepare::summary_from_row).transpose()?;
     let action = Action::Open { opening: summary, notice_since: polls::notice_posted_since(poll) };
@@ -141,8 +143,8 @@ fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Resu
     Ok(timer::set(ctx.conn, &id, TimerAction::Close, ends)?)
 }
 
-/// 截止: closes the poll. The `close` entry is logged before the poll's state changes. It is
-/// delayed if envelopes still have to be entered ([`offline`]).
+/// Closes the poll (截止). The `close` entry is logged before the poll's state changes, unless
+/// envelopes still have to be entered ([`offline`]).
 fn close(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     nominations::remove_withdrawn_candidates(ctx, poll)?;
     if !offline::must_delay_close(ctx, poll)? {
@@ -151,8 +153,8 @@ fn close(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     polls::apply_as_system(ctx, poll, Action::Close)
 }
 
-/// 延期: extends the voting. This is possible only once, before it ends. Logs the extension and
-/// reschedules the closing timer.
+/// Extends the voting period (延期), logs the extension and reschedules the closing timer. This can
+/// be done only once, before voting ends.
 pub fn extend_voting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -160,6 +162,7 @@ pub fn extend_voting(
     until: Millis,
 ) -> Result<()> {
     polls::apply(ctx, access, poll, Action::Extend { until }, WaiverReasons::default())?;
+
     let id = poll.row.id.clone();
     let end_time = u64::try_from(until).map_err(|_| Refusal::CannotExtend)?;
     log::append(ctx, &id, Entry::Extend { until: end_time })?;

@@ -1,4 +1,4 @@
-//! Remembers which web addresses (`https://host[:port]`) a poll's slips lead to.
+//! Records the web origins (`https://host[:port]`) that a poll's slips link to.
 //!
 //! A voter's proof of possession covers the address of the voting page. Slips cannot be recalled
 //! when the public URL changes, so their address must stay valid for their poll. Only the service's
@@ -30,8 +30,8 @@ pub(crate) fn list(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
     Ok(origins)
 }
 
-/// Finds the addresses on other hosts than `public_url` that owners still need, each with the IDs
-/// of its announced or open polls.
+/// Finds origins that slips still link to but whose host differs from `public_url`. Each maps to
+/// the ids of the announced or open polls that use it.
 pub fn find_former(
     conn: &mut Connection,
     public_url: &str,

@@ -3,7 +3,7 @@
 //! Part I section 11).
 //!
 //! A serial alone gives no access. Together with the slip's link, it proves that the slip was not
-//! replaced. Serials are sealed and looked up by a keyed digest, so that somebody who reads the
+//! replaced. Serials are encrypted and looked up by a keyed digest, so that somebody who reads the
 //! database cannot print slips. A slip whose serial was sent by SMS ([`super::remote`]) is never
 //! printed.
 
@@ -205,6 +205,7 @@ pub fn reissue_slip(
     let id = poll.row.id.as_str();
     poll.check_uses_slips()?;
     check_can_issue_slips(poll)?;
+
     let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
     replace_slip(ctx, access, id, number, reason, SlipChannel::Printed)?;
     audit::record_in_community(
@@ -217,7 +218,7 @@ pub fn reissue_slip(
     Ok(row)
 }
 
-/// Checks that slips can be issued now: from the announcement until the voting ends.
+/// Checks that slips can be issued now: from the announcement until voting ends.
 pub(crate) fn check_can_issue_slips(poll: &Poll) -> Result<(), Refusal> {
     match poll.phase() {
         Phase::Announced | Phase::Open => Ok(()),
@@ -244,6 +245,7 @@ pub(super) fn replace_slip(
     if slip::list_by_voter(ctx.conn, poll, number)?.len() > MAX_SLIPS_PER_VOTER {
         return Err(Refusal::TooManySlips.into());
     }
+
     let audience =
         if channel == SlipChannel::Sent { Audience::Nobody } else { Audience::Requester };
     requests::end(ctx, access, poll, number, RequestKind::Slip, audience)?;
@@ -251,8 +253,8 @@ pub(super) fn replace_slip(
 }
 
 /// Voids a voter's slip without replacing it, for example when somebody else has it or the voter
-/// prefers paper. This is possible only during the voting. Before the voting, the slip must be
-/// replaced instead. Also ends the slip's voting sessions.
+/// prefers paper. This is possible only during voting. Before voting, the slip must be replaced
+/// instead. Also ends the slip's voting sessions.
 pub fn void(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -265,6 +267,7 @@ pub fn void(
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
     voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
+
     let voided = slip::void(ctx.conn, id, number, &access.caller().account, reason, ctx.now)?;
     remote::notify_slip_voided(ctx, access, &voided.ok_or(Refusal::SlipVoid)?, None)?;
     audit::record_in_community(

@@ -112,7 +112,7 @@ impl CeremonyState {
 /// The state of a poll's key ceremony; `None` if no trustees are appointed.
 pub fn load_ceremony_state(ctx: &mut Context<'_>, poll: &str) -> Result<Option<CeremonyState>> {
     match trustee::find_ceremony(ctx.conn, poll)? {
-        Some(board) => Ok(Some(CeremonyState::load(ctx, board)?)),
+        Some(ceremony) => Ok(Some(CeremonyState::load(ctx, ceremony)?)),
         None => Ok(None),
     }
 }
@@ -227,6 +227,7 @@ pub fn renew_link(
     if !trustee::replace_link(ctx.conn, &poll.row.id, position, &token::sha256_hex(&secret))? {
         return Err(Error::NotFound);
     }
+
     let seat = trustee::list(ctx.conn, &poll.row.id)?
         .into_iter()
         .find(|seat| seat.place == position)
@@ -270,6 +271,7 @@ pub fn submit_message(
 ) -> Result<TrusteeCeremony> {
     let seat = trustee::by_link_digest(ctx.conn, &token::sha256_hex(secret))?
         .ok_or(Refusal::TrusteeLinkWorthless)?;
+
     // Only one trustee can hold the lock, so the last one to submit sees all messages and completes
     // the list. If the row no longer exists, new trustees were appointed while this request was
     // waiting.

@@ -4,7 +4,7 @@
 //! Whoever generates the credentials could vote in place of owners who do not vote (protocol.md
 //! Part I section 11). The chair therefore chooses once who does it, and the choice is public. With
 //! an authority, the service never has a private credential: it exports the voter list and imports
-//! public credentials. If the service generates them, the vault seals them, each use is in the
+//! public credentials. If the service generates them, the vault encrypts them, each use is in the
 //! audit log, and they are deleted when the poll is final or cancelled.
 
 use std::collections::BTreeMap;
@@ -34,7 +34,7 @@ use crate::{
     StorageLocation,
 };
 
-/// The column that stores the sealed private credential.
+/// The column that stores the encrypted private credential.
 const CREDENTIAL_COLUMN: &str = "poll_voters.credential";
 const PHONE_COLUMN: &str = "poll_voters.phone";
 /// Maximum length of the reason for letting the service generate the credentials, in characters.
@@ -50,7 +50,7 @@ const ABANDON_AFTER_MS: Millis = 15_000;
 pub struct VoterFilter {
     /// Selects only the voters in this building.
     pub building: Option<String>,
-    /// Selects only the voters in this stair.
+    /// Selects only the voters in this stairwell.
     pub stair: Option<String>,
     /// Selects only the voter who has this number on the roll.
     pub number: Option<i64>,
@@ -103,8 +103,8 @@ pub fn find_frozen_list(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Froz
     Ok(Some(FrozenVoters { list, voters, no_credential_count: waiting }))
 }
 
-/// How many voters were frozen with a phone number that the staff had changed or first given
-/// shortly before. Whoever has that number gets the voter's codes, so the count is public.
+/// Counts the voters whose phone number staff added or changed shortly before the list was frozen.
+/// The count is public, because whoever holds such a number receives the voter's codes.
 pub fn count_changed_phones(ctx: &mut Context<'_>, poll: &str) -> Result<i64> {
     Ok(voter::find_voter_list(ctx.conn, poll)?.map_or(0, |list| list.changed_phones))
 }
@@ -243,10 +243,12 @@ pub fn freeze(
         begin(ctx, poll, prepared)?;
         write(ctx, access, poll, &prepared.voters)?;
     }
+
     check_announced(poll)?;
     if !voter::mark_complete(ctx.conn, id, ctx.now)? {
         return Err(StoreError::Busy.into());
     }
+
     let details = [
         ("made_by", prepared.list.made_by.as_str().into()),
         ("voters", prepared.voters.len().into()),
@@ -271,8 +273,8 @@ pub fn roll_back_batch(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     )?)
 }
 
-/// Creates the voters from a roll, without credentials. Also counts those whose number the staff
-/// changed shortly before.
+/// Builds the voter rows from a roll, without credentials. Also counts the voters whose phone
+/// number staff changed recently.
 fn build_voter_rows(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -314,11 +316,13 @@ fn build_voter_rows(
             )?),
             None => None,
         };
-        // Any right holder counts, because taking the number of one away sends the codes to the
+
+        // Check every co-owner, because removing one owner's number redirects the codes to the
         // next.
         let is_changed =
             phone.is_some() && holders.iter().any(|holder| changes.contains_key(*holder));
         changed_count = changed_count.saturating_add(i64::from(is_changed));
+
         let other_units: Vec<_> = masked
             .units
             .iter()
@@ -366,7 +370,7 @@ pub fn credential(ctx: &Context<'_>, voter: &Voter) -> Result<Option<Zeroizing<S
 }
 
 /// The unit to which a voter's slip is delivered: their first unit with voting rights, ordered by
-/// building, stair and room.
+/// building, stairwell and room.
 fn delivery_address(voter: &MaskedVoter) -> Option<&UnitAddress> {
     let first = voter.units.iter().find(|unit| unit.counts).or_else(|| voter.units.first())?;
     Some(&first.address)
@@ -379,6 +383,7 @@ fn generate_credentials(ctx: &mut Context<'_>, poll: &str, voters: &mut [Voter])
         Point::generator_times(&secret.secret(poll)).encode().to_string()
     };
     let points: Vec<String> = secrets.par_iter().map(point).collect();
+
     for ((row, secret), point) in voters.iter_mut().zip(&secrets).zip(points) {
         row.credential = Some(ctx.vault.seal(
             ctx.rng,

@@ -335,8 +335,9 @@ fn add_difference_hint(
         return error;
     };
 
-    let [expected_area, entered_area, difference] =
-        [expected.area, entered.area, expected.area.abs_diff(entered.area)].map(SquareMetres);
+    let expected_area = SquareMetres(expected.area);
+    let entered_area = SquareMetres(entered.area);
+    let difference = SquareMetres(expected.area.abs_diff(entered.area));
     let papers = expected.people;
     let people = entered.people;
     let [chinese, english] = &error.messages;
@@ -362,6 +363,7 @@ fn check_same_validity(items: &[AgendaItem], questions: &[QuestionTotals]) -> Ve
         let first = next;
         next = next.saturating_add(count);
         let Some(reference) = questions.get(first) else { break };
+
         for index in first..next {
             let differs = |totals: &QuestionTotals| {
                 (totals.valid, totals.blank, totals.invalid)
@@ -402,6 +404,7 @@ fn check_proxy_authority(
         .iter()
         .zip(uncovered_weights)
         .flat_map(|(item, min_blank)| std::iter::repeat_n(*min_blank, count_questions(item)));
+
     let fault = |(index, (min, totals)): (usize, (Weight, &QuestionTotals))| {
         let people = min.people;
         let area = SquareMetres(min.area);

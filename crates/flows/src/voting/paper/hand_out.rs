@@ -36,6 +36,7 @@ pub fn create_stock(
 ) -> Result<Vec<Serial>> {
     check_teller(ctx, access, poll)?;
     check_can_issue_papers(poll)?;
+
     let id = poll.row.id.as_str();
     let count_too_large = Refusal::Field { field: "count", reason: FieldFault::Large };
     if count == 0 {
@@ -118,7 +119,7 @@ pub enum Recipients {
     /// All voters of a building who have no paper yet, except flats whose owner is unknown.
     Building {
         building: String,
-        /// If set, only the voters in this stair get papers.
+        /// If set, only the voters in this stairwell get papers.
         stair: Option<String>,
     },
 }
@@ -148,8 +149,8 @@ impl IssuedPaper {
     }
 }
 
-/// Assigns papers to voters. If `handed_over` is set, also records that the voters received them at
-/// the desk.
+/// Assigns paper ballots to voters. If `is_handed_over` is set, also records that the voters
+/// received them in person.
 pub fn issue(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -168,7 +169,7 @@ pub fn issue(
         i64::try_from(from_stock_count.saturating_add(selected_voters.len())).unwrap_or(i64::MAX);
     let chosen_ids: Vec<String> = selected_voters
         .iter()
-        .filter_map(|(_, chosen_ids)| Some(chosen_ids.as_ref()?.id.clone()))
+        .filter_map(|(_, chosen)| Some(chosen.as_ref()?.id.clone()))
         .collect();
     let mut unused_papers = paper::list_unused_papers(ctx.conn, id, limit)?
         .into_iter()
@@ -184,6 +185,7 @@ pub fn issue(
                 &next
             }
         };
+
         if !paper::issue(ctx.conn, &paper.id, voter.number, &caller.account, ctx.now)? {
             return Err(Refusal::PaperIssued.into());
         }
@@ -209,68 +211,87 @@ fn select_voters(
     poll: &str,
     recipients: Recipients,
 ) -> Result<Vec<(Voter, Option<Paper>)>> {
-    let mut selected_voters = Vec::new();
     match recipients {
         Recipients::Building { building, stair } => {
             let filter = VoterFilter { building: Some(building), stair, number: None };
-            let voters: Vec<Voter> = voter::all(ctx.conn, poll)?
-                .into_iter()
-                .filter(|voter| filter.matches(voter))
-                .collect();
-            if voters.is_empty() {
-                return Err(filter.no_match_refusal().into());
-            }
-            for row in voters {
-                if paper::list_by_voter(ctx.conn, poll, row.number)?.is_empty()
-                    && holders::is_owner_known(ctx, community, &row)?
-                {
-                    selected_voters.push((row, None));
-                }
-            }
-            if selected_voters.is_empty() {
-                return Err(Refusal::PapersComplete.into());
-            }
+            select_building_voters(ctx, community, poll, &filter)
         }
         Recipients::Voters { list, reissue } => {
-            if list.is_empty() || list.len() > MAX_VOTERS_PER_REQUEST {
-                let reason = if list.is_empty() { FieldFault::Empty } else { FieldFault::Large };
-                return Err(Refusal::Field { field: "voters", reason }.into());
-            }
-            for (index, request) in list.iter().enumerate() {
-                let field_error = |field: &str, code, messages: Text<&str>| {
-                    Error::field(format!("/voters/{index}/{field}"), code, messages)
-                };
-                let unknown = ["名册里没有这个序号", "this voter is not on the roll"];
-                let row = voter::by_number(ctx.conn, poll, request.number)?
-                    .ok_or_else(|| field_error("number", "unknown", unknown))?;
-                holders::check_owner_known(ctx, community, &row)?;
-                let duplicate_message = ["这个序号写了两次", "this voter is listed twice"];
-                if selected_voters.iter().any(|(other, _): &(Voter, _)| other.number == row.number)
-                {
-                    return Err(field_error("number", "twice", duplicate_message));
-                }
-                if !reissue && !paper::list_by_voter(ctx.conn, poll, row.number)?.is_empty() {
-                    return Err(Refusal::PaperIssued.into());
-                }
-                let chosen = match &request.serial {
-                    None => None,
-                    Some(text) => {
-                        let not_printed_text =
-                            ["没有印过这个编号", "no ballot was printed with this serial number"];
-                        let serial = Serial::parse(text)
-                            .map_err(|_| field_error("serial", "unknown", not_printed_text))?;
-                        let digest = digest(ctx, poll, &serial);
-                        let stored = paper::by_digest(ctx.conn, poll, &digest)?;
-                        Some(
-                            stored.ok_or_else(|| {
-                                field_error("serial", "unknown", not_printed_text)
-                            })?,
-                        )
-                    }
-                };
-                selected_voters.push((row, chosen));
-            }
+            select_listed_voters(ctx, community, poll, &list, reissue)
         }
+    }
+}
+
+fn select_building_voters(
+    ctx: &mut Context<'_>,
+    community: &str,
+    poll: &str,
+    filter: &VoterFilter,
+) -> Result<Vec<(Voter, Option<Paper>)>> {
+    let voters: Vec<Voter> =
+        voter::all(ctx.conn, poll)?.into_iter().filter(|voter| filter.matches(voter)).collect();
+    if voters.is_empty() {
+        return Err(filter.no_match_refusal().into());
+    }
+
+    let mut selected_voters = Vec::new();
+    for row in voters {
+        if paper::list_by_voter(ctx.conn, poll, row.number)?.is_empty()
+            && holders::is_owner_known(ctx, community, &row)?
+        {
+            selected_voters.push((row, None));
+        }
+    }
+    if selected_voters.is_empty() {
+        return Err(Refusal::PapersComplete.into());
+    }
+    Ok(selected_voters)
+}
+
+fn select_listed_voters(
+    ctx: &mut Context<'_>,
+    community: &str,
+    poll: &str,
+    list: &[PaperRequest],
+    reissue: bool,
+) -> Result<Vec<(Voter, Option<Paper>)>> {
+    if list.is_empty() || list.len() > MAX_VOTERS_PER_REQUEST {
+        let reason = if list.is_empty() { FieldFault::Empty } else { FieldFault::Large };
+        return Err(Refusal::Field { field: "voters", reason }.into());
+    }
+
+    let mut selected_voters = Vec::new();
+    for (index, request) in list.iter().enumerate() {
+        let field_error = |field: &str, code, messages: Text<&str>| {
+            Error::field(format!("/voters/{index}/{field}"), code, messages)
+        };
+        let unknown = ["名册里没有这个序号", "this voter is not on the roll"];
+        let row = voter::by_number(ctx.conn, poll, request.number)?
+            .ok_or_else(|| field_error("number", "unknown", unknown))?;
+        holders::check_owner_known(ctx, community, &row)?;
+
+        let duplicate_message = ["这个序号写了两次", "this voter is listed twice"];
+        if selected_voters.iter().any(|(other, _): &(Voter, _)| other.number == row.number) {
+            return Err(field_error("number", "twice", duplicate_message));
+        }
+        if !reissue && !paper::list_by_voter(ctx.conn, poll, row.number)?.is_empty() {
+            return Err(Refusal::PaperIssued.into());
+        }
+
+        let chosen = match &request.serial {
+            None => None,
+            Some(text) => {
+                let not_printed_text =
+                    ["没有印过这个编号", "no ballot was printed with this serial number"];
+                let serial = Serial::parse(text)
+                    .map_err(|_| field_error("serial", "unknown", not_printed_text))?;
+                let digest = digest(ctx, poll, &serial);
+                let stored = paper::by_digest(ctx.conn, poll, &digest)?;
+                Some(stored.ok_or_else(|| field_error("serial", "unknown", not_printed_text))?)
+            }
+        };
+
+        selected_voters.push((row, chosen));
     }
     Ok(selected_voters)
 }

@@ -90,8 +90,7 @@ fn wrong_phase_error(poll: &Poll) -> Error {
     Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into()
 }
 
-/// Checks that papers can be printed and handed out now: from the announcement until the voting
-/// ends.
+/// Checks that papers can be printed and handed out now: from the announcement until voting ends.
 pub(crate) fn check_can_issue_papers(poll: &Poll) -> Result<()> {
     if matches!(poll.phase(), Phase::Announced | Phase::Open) {
         Ok(())

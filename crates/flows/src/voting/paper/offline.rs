@@ -1,9 +1,9 @@
 //! Envelopes received during a network outage (补录) are listed on a printed form. Two tellers
 //! later enter each line.
 //!
-//! The outage can last until after the voting ends, but no paper can be logged after the log's
-//! `close` entry. So if the form was requested, or boxes could hold envelopes ([`seals`]), `close`
-//! is delayed until the opening of the boxes is recorded. The delay is at most [`GRACE_PERIOD_MS`].
+//! The outage can last until after voting ends, but no paper can be logged after the log's `close`
+//! entry. So if the form was requested, or boxes could hold envelopes ([`seals`]), `close` is
+//! delayed until the opening of the boxes is recorded. The delay is at most [`GRACE_PERIOD_MS`].
 //! Electronic voting still ends on time. The log's entries stay hidden until `close`, because they
 //! show who has not voted.
 
@@ -29,7 +29,7 @@ use crate::voting::polls::Poll;
 use crate::voting::{documents, log};
 use crate::{CommunityAccess, Context, Fault, Refusal, Result};
 
-/// How long envelopes can be entered after the voting ends, in milliseconds.
+/// How long envelopes can be entered after voting ends, in milliseconds.
 pub(crate) const GRACE_PERIOD_MS: Millis = ENVELOPE_GRACE_HOURS * HOUR_MS;
 
 /// A memo which records that the tellers requested the offline form.
@@ -41,7 +41,7 @@ impl MemoContent for FormRequested {
     const ACTION: Action = Action::OfflinePrepared;
 }
 
-/// Records that the tellers requested the offline form. Allowed only before the voting ends.
+/// Records that the tellers requested the offline form. Allowed only before voting ends.
 pub fn record_form_request(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -60,7 +60,7 @@ pub fn is_form_requested(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     Ok(!memos::list::<FormRequested>(ctx, poll)?.is_empty())
 }
 
-/// Whether the log's `close` entry must wait for envelopes after the voting ends.
+/// Whether the log's `close` entry must wait for envelopes after voting ends.
 pub(crate) fn must_delay_close(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     Ok(is_form_requested(ctx, poll)? || seals::may_hold_envelopes(ctx, poll)?)
 }
@@ -150,7 +150,8 @@ pub fn enter_form_line(
             ctx,
             access,
             poll,
-            (caller, paper),
+            caller,
+            paper,
             condition,
             Some(DelayedRecord { entry, ballot_box: None }),
         )
@@ -200,6 +201,7 @@ pub fn list_pending_serials(
     poll: &Poll,
 ) -> Result<Vec<(String, Vec<String>)>> {
     check_teller(ctx, access, poll)?;
+
     let mut waiting = Vec::new();
     for entries in
         envelope::entries(ctx.conn, &poll.row.id)?.chunk_by(|a, b| a.paper_id == b.paper_id)

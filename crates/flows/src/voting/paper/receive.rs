@@ -140,7 +140,7 @@ pub fn receive(
         return Err(Refusal::PaperSameHand.into());
     }
 
-    record_return(ctx, access, poll, (caller, paper), envelope, None)
+    record_return(ctx, access, poll, caller, paper, envelope, None)
 }
 
 fn is_late(poll: &Poll, at: Millis) -> bool {
@@ -148,14 +148,15 @@ fn is_late(poll: &Poll, at: Millis) -> bool {
 }
 
 /// Decides and records whether an envelope counts. A `delayed_record` is a statement by two tellers
-/// about when it arrived. During the voting, that statement also counts as proof that the paper was
-/// handed over. After the voting it does not, because the tellers then know the turnout and could
-/// raise it with papers that never left the office.
+/// about when it arrived. During voting, that statement also counts as proof that the paper was
+/// handed over. After voting it does not, because the tellers then know the turnout and could raise
+/// it with papers that never left the office.
 pub(super) fn record_return(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    (caller, OutstandingPaper { row, serial, number }): (Appointee, OutstandingPaper),
+    caller: Appointee,
+    OutstandingPaper { row, serial, number }: OutstandingPaper,
     envelope: EnvelopeVerdict,
     delayed_record: Option<DelayedRecord>,
 ) -> Result<ReceivedPaper> {
@@ -180,12 +181,14 @@ pub(super) fn record_return(
         }
         // Earlier releases issued papers to flats whose owner is unknown.
         casting::holders::check_owner_known(ctx, access.community(), &voter)?;
+
         let mandate = mandates::find_for_envelope(ctx, poll, number, envelope, arrived_at)?;
         let credential_text = voter
             .point
             .clone()
             .ok_or(Fault::Impossible("an open poll with a voter without a credential"))?;
         let credential = credential_text.parse().or_fault("a credential that is no point")?;
+
         // Lock the log first, so that a concurrent electronic ballot is logged entirely before or
         // entirely after this paper.
         let mut writer = log::Writer::lock(ctx, id)?;
@@ -205,6 +208,7 @@ pub(super) fn record_return(
                     writer.append(ctx, Entry::Notice { sha256 })?;
                 }
                 writer.finish(ctx)?;
+
                 let idx = i64::try_from(appended.leaf.index)?;
                 logged =
                     Some((idx, casting::serial_digest(ctx, id, &serial.to_string())?.to_string()));

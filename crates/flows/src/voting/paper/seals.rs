@@ -1,4 +1,4 @@
-//! Ballot boxes that are sealed (封箱) before the voting ends and are emptied afterwards.
+//! Ballot boxes that are sealed (封箱) before voting ends and are emptied afterwards.
 //!
 //! Two tellers confirm when a box was sealed and how many envelopes it held. One teller can then
 //! scan at most that many envelopes, so a single person cannot add any. The log's `close` entry is
@@ -75,8 +75,8 @@ impl SealedBox {
     }
 }
 
-/// Records that ballot boxes are in use and may hold envelopes when the voting ends. The caller
-/// must have locked the poll.
+/// Records that ballot boxes are in use and may hold envelopes when voting ends. The caller must
+/// have locked the poll.
 pub fn mark_boxes_in_use(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -89,7 +89,7 @@ pub fn mark_boxes_in_use(
     }
 }
 
-/// Whether the poll uses ballot boxes that must be emptied after the voting.
+/// Whether the poll uses ballot boxes that must be emptied after voting.
 pub fn uses_ballot_boxes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     Ok(!memos::list::<BoxesInUse>(ctx, poll)?.is_empty())
 }
@@ -226,14 +226,15 @@ pub fn receive(
         ctx,
         access,
         poll,
-        (caller, paper),
+        caller,
+        paper,
         envelope,
         Some(DelayedRecord { entry, ballot_box: Some(sealed_box.seal.name) }),
     )
 }
 
-/// Checks that the voting has ended and the log still waits for envelopes. Returns the time at
-/// which the voting ended.
+/// Checks that voting has ended and the log still waits for envelopes. Returns the time at which
+/// voting ended.
 fn check_accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Millis> {
     let is_waiting = offline::envelope_deadline(ctx, poll)?.is_some_and(|until| ctx.now < until);
     Ok(poll.course.ends().filter(|_| is_waiting).ok_or(Refusal::BoxesNotAwaited)?)

@@ -39,6 +39,7 @@ fn check_counted_by_caller(
     if poll.phase() != Phase::Closed {
         return Err(wrong_phase_error(poll));
     }
+
     let (count, tallies) = load_agreed_count(ctx, poll)?;
     if count.sheet.is_some() {
         return Err(Refusal::PapersCounted.into());
@@ -84,9 +85,11 @@ pub fn save_scan(
     let owner = Owner(Kind::PaperSheet, &poll.row.id);
     files::delete_all(ctx, owner)?;
     let file = files::save(ctx, access.community(), owner, scan, None)?;
+
     count.scan = Some(file.digest.clone());
     count.scan_by = Some(caller.account);
     paper::save_count(ctx.conn, &count, true)?;
+
     let details = [("scan", file.digest.as_str().into())];
     audit::record_in_community(ctx, access, Action::PaperSheetScanned, &poll.row.id, &details)?;
     Ok(file.digest)
@@ -149,6 +152,7 @@ fn log_sheet(
     let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
     let digest = Digest::of(&bytes);
     log::append(ctx, id, Entry::Sheet { sha256: digest })?;
+
     count.sheet = Some(String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?);
     count.sealed_at = Some(ctx.now);
     let exists = paper::find_count(ctx.conn, id)?.is_some();

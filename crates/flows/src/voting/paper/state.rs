@@ -133,7 +133,7 @@ pub fn list(
         .collect()
 }
 
-/// How many papers [`list`] has in all.
+/// Returns the total number of paper ballots in [`list`].
 pub fn count_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<i64> {
     Ok(paper::count(ctx.conn, &poll.row.id)?)
 }
@@ -164,6 +164,7 @@ fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSumm
             ))
         }
     };
+
     let state = match (row.fate, row.handed_at, row.issued_at) {
         (Some(PaperStatus::Valid), ..) => PaperState::Valid,
         (Some(PaperStatus::Void), ..) => PaperState::Void,
@@ -173,6 +174,7 @@ fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSumm
         (None, None, Some(_)) => PaperState::Issued,
         (None, None, None) => PaperState::Unused,
     };
+
     Ok(PaperSummary {
         serial: decrypt_serial(ctx, &row)?.grouped(),
         voter,

@@ -1,4 +1,4 @@
-//! Loads and stores a poll's extent and annexes, and the links between a first round and its
+//! Loads and stores a poll's scope and attachments, and the link between a first round and its
 //! run-off.
 
 use yepiao_store::voting::poll;
@@ -41,8 +41,8 @@ pub(super) fn save_agenda(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     copy_agenda(ctx, poll, &poll.row.id, poll.follows.clone())
 }
 
-/// Gives the poll `target` the extent and the annexes of `source`. `follows` is the first round if
-/// `target` is a run-off.
+/// Copies the scope and attachments from `source` to `target`. If `target` is a run-off, `follows`
+/// is the id of its first round.
 pub(crate) fn copy_agenda(
     ctx: &mut Context<'_>,
     source: &Poll,

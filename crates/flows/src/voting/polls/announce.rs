@@ -19,13 +19,13 @@ use crate::{Result, ResultExt as _};
 /// When the owners vote, in UTC milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Meeting {
-    /// The start of the voting.
+    /// The start of voting.
     pub opens: i64,
-    /// The end of the voting (exclusive).
+    /// The end of voting (exclusive).
     pub closes: i64,
 }
 
-/// Announces the meeting, using the roll's newest corrections, and draws the order of offers. The
+/// Announces the meeting, using the roll's newest corrections, and draws the order of options. The
 /// roll, questions and rules are then fixed, and the community's open roll imports are discarded.
 /// See [`roll::apply_corrections`] for `keep_version`.
 pub fn announce(
@@ -39,8 +39,10 @@ pub fn announce(
     nominations::check_candidates(ctx, poll)?;
     roll::apply_corrections(ctx, access, poll, keep_version)?;
     offers::draw_offer_order(poll, ctx.now)?;
+
     let (action, package) = prepare_announcement(ctx, access, poll, meeting)?;
     apply(ctx, access, poll, action, reasons)?;
+
     let bytes = package.to_bytes().or_corrupt("announced_packages.package")?;
     let row = AnnouncedPackage {
         poll_id: poll.row.id.clone(),
@@ -48,6 +50,7 @@ pub fn announce(
         package: String::from_utf8(bytes).or_corrupt("announced_packages.package")?,
     };
     published::save_package(ctx.conn, &row)?;
+
     nominations::delete_form_photos(ctx, poll)?;
     sms_signature::request_check(ctx)?;
     complete::discard_open_imports(ctx, access)
@@ -67,6 +70,7 @@ pub(crate) fn prepare_announcement(
     }
     let checked = CheckedPackage::from_agenda(&package, &poll.rules)
         .map_err(|fault| package_error(&fault))?;
+
     let Meeting { opens, closes } = meeting;
     let objections =
         steps::count_unanswered(ctx, poll, &[ObjectionTopic::Roll, ObjectionTopic::Candidates])?;
@@ -84,6 +88,7 @@ fn build_package(
     if poll.items.is_empty() {
         return Err(Refusal::NothingAsked.into());
     }
+
     let package = poll.draft_package(&communities::get(ctx, access)?);
     if let Some(stored_roll) = stored_roll {
         package

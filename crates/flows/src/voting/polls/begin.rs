@@ -26,19 +26,19 @@ const MAX_TITLE_LEN: usize = 200;
 /// A poll's texts and items, as entered.
 #[derive(Debug, Clone)]
 pub struct PollContent {
-    /// `None` keeps the poll's convener.
+    /// The convener, or `None` to leave it unchanged.
     pub convener: Option<Convener>,
     pub title: String,
     /// Description; may be empty.
     pub text: String,
     /// The questions, in order.
     pub items: Vec<NewItem>,
-    /// Anything that is not stated here keeps the meaning that it has.
+    /// Structured metadata for the poll and its items. Omitted values are left unchanged.
     pub meaning: PollMeaning,
-    /// The buildings and stairs that decide alone; empty for the whole estate.
+    /// The buildings and stairwells that vote. Empty if the whole community votes.
     pub extent: Vec<Part>,
     pub annexes: Vec<Annex>,
-    /// The id of the petition that the poll answers. `None` keeps the one that it has.
+    /// The id of the petition that the poll responds to, or `None` to leave it unchanged.
     pub petition: Option<String>,
 }
 
@@ -56,14 +56,14 @@ pub enum NewItem {
         seats: u16,
         alternates: u16,
     },
-    /// A matter that is answered with yes or no.
+    /// A yes-or-no proposal.
     Matter(AgendaMatter),
-    /// One of several offers.
+    /// A choice between several options.
     Choice(ChoiceItem),
 }
 
 impl NewItem {
-    /// Converts the question to an item, and removes from its texts what pasting brings along.
+    /// Converts the question to an agenda item, removing stray characters from pasted text.
     fn into_item(self, vote: CommitteeVote) -> AgendaItem {
         match self {
             Self::Committee { title, text, scope, seats, alternates } => {
@@ -156,8 +156,8 @@ pub(crate) fn add_title_suffix(title: &str, suffix: &str) -> String {
         .collect()
 }
 
-/// Creates a poll under its estate's rules. `last` is the poll whose rules apply if the estate has
-/// saved none.
+/// Creates a poll under the community's saved rules. If there are none, it uses the rules of
+/// `last`.
 pub fn create(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -199,10 +199,12 @@ pub fn update(
     if poll.phase() >= Phase::Announced {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
+
     super::origin::set_convener(ctx, access, poll, content.convener)?;
     super::link_petition(ctx, poll, content.petition.clone())?;
     set_content(ctx, access, poll, content)?;
     super::gaps::check_public_texts(poll)?;
+
     save(ctx, poll)?;
     super::agenda::save_agenda(ctx, poll)?;
     audit::record_in_community(

@@ -1,4 +1,4 @@
-//! Which polls accept in-person checks made in advance, and what owners are told about them.
+//! Decides which polls accept advance identity checks, and tells owners how to get one.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::{Kind, Notice, Part};
@@ -16,7 +16,7 @@ use crate::{Context, Error, Result};
 const MAX_NAMED_WITNESSES: usize = 4;
 const NOTICE_SENTENCE: &str = "带身份证和手机，请工作人员事先当面核验一次，就能自己扫码投票。";
 
-/// Where an owner can be checked.
+/// Information for owners on how to get an in-person identity check.
 pub struct CheckOffer {
     /// Whether a check will let the owner vote in the poll, as well as open My Home.
     pub opens_ballot: bool,
@@ -72,7 +72,8 @@ pub fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>
     Ok(Some(CheckOffer { opens_ballot, witnesses: list_witnesses(ctx, &poll)?, contact }))
 }
 
-/// Leaves out canvassers, who can check owners only in their own buildings.
+/// Lists the tellers who can check owners. Canvassers are omitted, because they can only work in
+/// their own buildings.
 fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     let mut names = Vec::new();
     for (appointment, name) in poll_staff::page(ctx.conn, &poll.row.id, ("", ""), i64::MAX)? {
@@ -86,7 +87,7 @@ fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     Ok(names)
 }
 
-/// Announces the method in a draft of the meeting notice.
+/// Adds a sentence about advance checks to a draft meeting notice.
 pub(crate) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
     if draft.kind == Kind::Meeting
         && ctx.has_public_address

@@ -110,6 +110,7 @@ pub fn set_contact(
     if poll.phase() >= Phase::Final {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
+
     let contact = contact.validate()?;
     let Contact { name, phone, place, hours, boxes } = contact.clone();
     let boxes = column::to_json(BOXES_COLUMN, &boxes)?;
@@ -117,6 +118,7 @@ pub fn set_contact(
         ctx.conn,
         &PollContact { poll_id: poll.row.id.clone(), name, phone, place, hours, boxes },
     )?;
+
     poll.contact = Some(contact);
     // Saving increments the poll's version, so clients that have the old contact reload it.
     save(ctx, poll)?;

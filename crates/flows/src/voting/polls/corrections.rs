@@ -26,7 +26,8 @@ pub(super) struct Corrections {
 impl Corrections {
     /// Finds the corrections to a poll's roll. `None` if there is no roll or no correction.
     pub(super) fn find(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Self>> {
-        let (community, Some(id)) = (&poll.row.community_id, &poll.row.roll_version_id) else {
+        let community = &poll.row.community_id;
+        let Some(id) = &poll.row.roll_version_id else {
             return Ok(None);
         };
         let current = roll::by_id(ctx.conn, community, id)?
@@ -102,7 +103,7 @@ pub(crate) fn current_version_id(ctx: &mut Context<'_>, poll: &Poll) -> Result<O
         .or_else(|| poll.row.roll_version_id.clone()))
 }
 
-/// Whether the roll has public corrections. They stay public until the voting ends, because many
+/// Whether the roll has public corrections. They stay public until voting ends, because many
 /// corrections are made after the roll's publication period has ended.
 pub fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     if poll.phase() > Phase::Open {
@@ -113,7 +114,7 @@ pub fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool
 }
 
 /// Returns the corrected list of a public poll, or `None` if there are no corrections. Fails after
-/// the voting has ended.
+/// voting has ended.
 pub fn load_public_corrections(ctx: &mut Context<'_>, id: &str) -> Result<Option<Arc<MaskedList>>> {
     let (poll, _) = load_public(ctx, id)?;
     if poll.phase() > Phase::Open {

@@ -1,4 +1,5 @@
-//! When the record, the candidates' details and the personal data of an ended poll expire.
+//! Computes the retention deadlines for a finished poll's record, candidate details and personal
+//! data.
 
 use yepiao_assembly::course::Phase;
 use yepiao_store::Millis;

@@ -1,5 +1,5 @@
-//! What a counted poll has decided. Its state does not say that: a poll with too small a turnout
-//! also becomes final.
+//! Reads the decisions of a counted poll. Its phase alone does not show them, because a poll that
+//! misses the quorum also becomes final.
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::outcome::Subject;
@@ -12,10 +12,10 @@ use crate::{Context, Result};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ItemDecision {
-    /// Too few took part, or nothing has the majority that it needs.
+    /// Turnout was too low, or no option reached the required majority.
     Undecided,
     Rejected,
-    /// A matter is carried, a committee is elected, or the offer at this position is chosen.
+    /// The proposal passed, a committee was elected, or the option at this position won.
     Carried(Option<usize>),
 }
 
@@ -28,7 +28,7 @@ impl Poll {
             && proposals.all(|(_, decision)| !matches!(decision, ItemDecision::Carried(_)))
     }
 
-    /// The questions that the count has left open.
+    /// Lists the items that are still undecided after the count.
     pub(crate) fn list_undecided(&self) -> impl Iterator<Item = &AgendaItem> {
         self.items
             .iter()
@@ -37,30 +37,31 @@ impl Poll {
             .map(|(item, _)| item)
     }
 
-    /// Whether the count has left every question open.
+    /// Whether the poll has been counted and every item is undecided.
     pub fn has_decided_nothing(&self) -> bool {
         !self.decisions.is_empty()
             && self.decisions.iter().all(|decision| *decision == ItemDecision::Undecided)
     }
 
-    /// Whether its election was counted, and gave somebody a seat.
+    /// Whether the election has been counted and at least one seat was filled.
     pub fn has_elected_members(&self) -> bool {
         !self.decisions.is_empty() && self.election().is_some() && !self.has_elected_nobody()
     }
 
-    /// Whether its election was counted, and gave nobody a seat.
+    /// Whether the election has been counted and no seat was filled.
     pub(crate) fn has_elected_nobody(&self) -> bool {
         self.list_undecided().any(|item| matches!(item, AgendaItem::Committee(_)))
     }
 }
 
-/// Loads the decisions of those polls that are counted, with one statement.
+/// Loads the decisions of all counted polls in a single query.
 pub(crate) fn load_decisions(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Result<()> {
     let is_counted = |poll: &&Poll| (Phase::Counted..=Phase::Filed).contains(&poll.phase());
     let ids: Vec<&str> = polls.iter().filter(is_counted).map(|poll| poll.row.id.as_str()).collect();
     if ids.is_empty() {
         return Ok(());
     }
+
     for (id, _, certificate) in duty::list_certificates(ctx.conn, &ids)? {
         if let Some(poll) = polls.iter_mut().find(|poll| poll.row.id == id) {
             poll.decisions = read_decisions(&certificate)?;
@@ -69,9 +70,9 @@ pub(crate) fn load_decisions(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Resul
     Ok(())
 }
 
-/// Reads a certificate without checking its signature, which would take statements for each poll.
-/// Tasks, tags and proposals depend on it. A result's figures and a term's members always come from
-/// the checked certificate.
+/// Reads the decisions from a certificate. The signature is not verified, because that would take
+/// extra queries for each poll. This is used only for tasks, labels and suggestions. Result figures
+/// and committee members always come from a verified certificate.
 pub(crate) fn read_decisions(certificate: &str) -> Result<Vec<ItemDecision>> {
     let to_decision = |item: &ItemTotals| match item.readings.by_rule.verdict {
         Verdict::Carried | Verdict::Complete | Verdict::SeatsEmpty | Verdict::Tied => {

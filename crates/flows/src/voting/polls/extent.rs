@@ -1,5 +1,5 @@
-//! The extent (表决范围) of a poll. Its roll is derived from a version of the community's roll: see
-//! [`rolls::open_part`].
+//! A poll's scope (表决范围), meaning the buildings and stairwells that vote. Its roll is derived from
+//! a version of the community's roll by [`rolls::open_part`].
 
 use std::sync::Arc;
 
@@ -16,13 +16,13 @@ use crate::voting::polls::{Context, Error, Poll, Refusal, current_version_id};
 use crate::{Explanation, Result};
 
 impl Poll {
-    /// The title for sheets and lists, which names the extent if there is one.
+    /// Returns the title for printouts and lists, including the scope if it is limited.
     pub fn title_with_extent(&self) -> String {
         add_to_title(&self.row.title, &self.extent)
     }
 }
 
-/// The position of the first part in which nobody has a vote.
+/// Returns the index of the first building or stairwell that has no voters.
 fn find_empty_part(extent: &[Part], roll: &Roll) -> Option<usize> {
     let units = roll
         .voters()
@@ -32,8 +32,8 @@ fn find_empty_part(extent: &[Part], roll: &Roll) -> Option<usize> {
     extent.iter().position(|part| !units.clone().any(|unit| part.covers(&unit.address)))
 }
 
-/// Checks an extent that was just entered. It is fixed while a roll is published, because it
-/// decides who is on that roll.
+/// Validates a new scope. The scope determines who is on the roll, so it cannot change once the
+/// roll is published.
 pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.phase() != Phase::Draft {
         let messages = [
@@ -57,6 +57,7 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
 
     let roll = rolls::load_part(ctx, community, &version.id, &poll.extent)?;
     let Some(position) = find_empty_part(&poll.extent, &roll) else { return Ok(()) };
+
     let label = poll.extent.get(position).map(Part::label).unwrap_or_default();
     let label_en = poll.extent.get(position).map(english_part).unwrap_or_default();
     let messages = [
@@ -68,8 +69,8 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     Err(Error::field(format!("/extent/{position}"), "no_unit", messages))
 }
 
-/// Refuses a roll that has no voter in a part of the extent. The roll may have changed since the
-/// extent was entered.
+/// Fails if any building or stairwell in the scope has no voters. The roll may have changed since
+/// the scope was entered.
 pub(super) fn check_parts_on_roll(poll: &Poll, roll: &Roll) -> Result<()> {
     if find_empty_part(&poll.extent, roll).is_some() {
         Err(Refusal::ExtentEmpty.into())
@@ -78,13 +79,12 @@ pub(super) fn check_parts_on_roll(poll: &Poll, roll: &Roll) -> Result<()> {
     }
 }
 
-/// Whether a version of the roll has no voter in some part of an extent. A version never changes,
-/// so this is kept in memory.
+/// The cached result of [`has_empty_part`]. It stays valid because roll versions are immutable.
 struct HasEmptyPart(bool);
 
 impl Cached for HasEmptyPart {
     fn size_in_bytes(&self) -> usize {
-        // With its key.
+        // This estimate includes the cache key.
         256
     }
 }
@@ -94,6 +94,7 @@ pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &str) 
     if poll.extent.is_empty() {
         return Ok(false);
     }
+
     let cache: &Cache = ctx.cache;
     let found = cache.get_or_load(
         &format!("{version} {:?}", poll.extent),
@@ -105,8 +106,8 @@ pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &str) 
     Ok(found.0)
 }
 
-/// The version that a poll goes by: the published one with its corrections, or the newest while the
-/// poll is a draft.
+/// Returns the roll version that applies to a poll. This is the published version with its
+/// corrections, or the newest version if the poll is a draft.
 pub(crate) fn find_effective_version(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
     match current_version_id(ctx, poll)? {
         Some(version) => Ok(Some(version)),
@@ -123,25 +124,27 @@ pub(crate) fn load_voter_list(
     rolls::version::load_masked_part(ctx, &poll.row.community_id, version, &poll.extent)
 }
 
-/// The number of voters in the extent, if they are so few that totals can show choices.
+/// Returns the number of voters in scope if it is so small that the totals could reveal their
+/// choices.
 pub(crate) fn count_few_voters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<u64>> {
     if poll.extent.is_empty() {
         return Ok(None);
     }
+
     let Some(version) = find_effective_version(ctx, poll)? else { return Ok(None) };
     let people = load_voter_list(ctx, poll, &version)?.entitled().people;
     Ok((1..FEW_VOTERS).contains(&people).then_some(people))
 }
 
-/// Tells somebody who entered an address outside the extent why it is not on this poll's lists. The
-/// answer depends only on the address, so it does not reveal whether the flat exists.
+/// Fails with an explanation if the address is outside the poll's scope. The result depends only on
+/// the address, so it does not reveal whether the flat exists.
 pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) -> Result<()> {
     if poll.extent.is_empty() {
         return Ok(());
     }
 
     let unit = rolls::normalize_address(ctx, &poll.row.community_id, typed)?;
-    // An address without building or stair may be an incomplete one inside the extent.
+    // An address with no building or stairwell may just be incomplete, and could still be in scope.
     let may_cover = |part: &Part| {
         part.covers(&unit) || (part.building == unit.building && unit.stair.is_empty())
     };

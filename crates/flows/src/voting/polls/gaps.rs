@@ -1,5 +1,5 @@
-//! Keeps the unfilled gaps of a template, such as `【请填写：公司名称】`, from the public. A draft
-//! may have them. The hints of model texts are removed instead.
+//! Prevents unfilled template placeholders, such as `【请填写：公司名称】`, from being published. Drafts may
+//! contain them. Editing hints in model texts are simply removed.
 
 use serde_json::Value;
 use yepiao_assembly::course::Phase;
@@ -11,17 +11,18 @@ use crate::base::column;
 use crate::voting::polls::{Error, Poll};
 use crate::{InvalidField, Refusal, Result};
 
-/// How a gap begins. What belongs there follows, up to the closing bracket.
+/// The prefix of a placeholder. It is followed by the placeholder's name and a closing bracket.
 pub(crate) const GAP_START: &str = "【请填写：";
-/// Maximum length of a gap's name in a message, in characters.
+/// Maximum length of a placeholder's name in an error message, in characters.
 const MAX_NAME_LEN: usize = 20;
 
-/// Removes a model's hint from questions that an earlier release has stored with it. Announced
-/// texts keep their bytes.
+/// Removes template hints that an earlier release stored in a poll's questions. Texts that have
+/// been announced are never changed.
 pub(super) fn remove_stored_hints(row: &mut Row, phase: Phase) -> Result<()> {
     if phase >= Phase::Announced || !row.items.contains(MODEL_HINT_START) {
         return Ok(());
     }
+
     let mut items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
     for item in &mut items {
         let text = match item {
@@ -35,44 +36,49 @@ pub(super) fn remove_stored_hints(row: &mut Row, phase: Phase) -> Result<()> {
     Ok(())
 }
 
-/// Refuses a poll that has a gap, before a step that shows its texts.
+/// Fails if the poll has unfilled placeholders. Call this before any step that publishes its texts.
 pub(crate) fn check_no_gaps(poll: &Poll) -> Result<()> {
-    if find_gaps(poll)?.is_empty() { Ok(()) } else { Err(Refusal::GapsUnfilled.into()) }
+    if find_placeholders(poll)?.is_empty() { Ok(()) } else { Err(Refusal::GapsUnfilled.into()) }
 }
 
-/// Returns an error for each text of the poll that has a gap.
-fn find_gaps(poll: &Poll) -> Result<Vec<InvalidField>> {
-    let mut gaps = Vec::new();
-    gaps.extend(find_gap("/title", &poll.row.title));
-    gaps.extend(find_gap("/text", &poll.row.text));
-    collect_gaps("/items", &column::from_json::<Value>("polls.items", &poll.row.items)?, &mut gaps);
-    Ok(gaps)
+/// Returns an error for each of the poll's texts that contains a placeholder.
+fn find_placeholders(poll: &Poll) -> Result<Vec<InvalidField>> {
+    let mut errors = Vec::new();
+    errors.extend(find_placeholder("/title", &poll.row.title));
+    errors.extend(find_placeholder("/text", &poll.row.text));
+    collect_placeholders(
+        "/items",
+        &column::from_json::<Value>("polls.items", &poll.row.items)?,
+        &mut errors,
+    );
+    Ok(errors)
 }
 
-/// Refuses gaps in a poll that is public, because its texts are shown as soon as they are saved.
+/// Rejects placeholders in a public poll, whose texts are shown as soon as they are saved.
 pub(super) fn check_public_texts(poll: &Poll) -> Result<()> {
-    let gaps = if poll.row.public_since.is_some() { find_gaps(poll)? } else { Vec::new() };
-    if gaps.is_empty() { Ok(()) } else { Err(Error::InvalidFields(gaps)) }
+    let errors =
+        if poll.row.public_since.is_some() { find_placeholders(poll)? } else { Vec::new() };
+    if errors.is_empty() { Ok(()) } else { Err(Error::InvalidFields(errors)) }
 }
 
-fn collect_gaps(pointer: &str, value: &Value, gaps: &mut Vec<InvalidField>) {
+fn collect_placeholders(pointer: &str, value: &Value, errors: &mut Vec<InvalidField>) {
     match value {
-        Value::String(text) => gaps.extend(find_gap(pointer, text)),
+        Value::String(text) => errors.extend(find_placeholder(pointer, text)),
         Value::Array(values) => {
             for (index, value) in values.iter().enumerate() {
-                collect_gaps(&format!("{pointer}/{index}"), value, gaps);
+                collect_placeholders(&format!("{pointer}/{index}"), value, errors);
             }
         }
         Value::Object(fields) => {
             for (name, value) in fields {
-                collect_gaps(&format!("{pointer}/{name}"), value, gaps);
+                collect_placeholders(&format!("{pointer}/{name}"), value, errors);
             }
         }
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
     }
 }
 
-fn find_gap(pointer: &str, text: &str) -> Option<InvalidField> {
+fn find_placeholder(pointer: &str, text: &str) -> Option<InvalidField> {
     let (_, rest) = text.split_once(GAP_START)?;
     let name: String =
         rest.chars().take_while(|character| *character != '】').take(MAX_NAME_LEN).collect();

@@ -50,8 +50,8 @@ pub struct MissingHolidays {
     pub is_fixable: bool,
 }
 
-/// Finds the polls that lack holiday data for some year: of all that run, or only `among` those
-/// with these ids. Also returns the year for which a new poll would lack it, if any.
+/// Finds running polls that are missing a year's holidays, optionally limited to the ids in
+/// `among`. Also returns the year that would be missing for a new poll, if any.
 pub fn find_missing_holidays(
     conn: &mut Connection,
     now: Millis,
@@ -132,8 +132,9 @@ mod tests {
     fn missing_holidays_are_reported_sixty_days_before_the_table_ends() {
         let rules = RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap();
         let last = *rules.rules().calendar.value.years.iter().max().unwrap();
-        // 24:00 of the last day in China.
+        // Midnight at the end of the year, China time.
         let end = parse_time(&format!("{last}-12-31T16:00:00Z"));
+
         assert_eq!(
             first_missing_year(&rules, end - LOOKAHEAD_MS - 1, end - LOOKAHEAD_MS - 1),
             None
@@ -148,6 +149,7 @@ mod tests {
             "a period ends then"
         );
         assert_eq!(first_missing_year(&rules, end, end), Some(last + 1));
+
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         yepiao_store::migrate(&mut conn).unwrap();
         assert_eq!(

@@ -1,4 +1,4 @@
-//! Works out what a poll means after an edit.
+//! Merges a poll's structured metadata ([`PollMeaning`]) after an edit.
 
 use yepiao_assembly::fund::ShareBasis;
 use yepiao_assembly::meaning::{ItemMeaning, PollMeaning, list_annexes};
@@ -7,8 +7,8 @@ use yepiao_election::package::AgendaItem;
 use crate::voting::polls::Poll;
 use crate::{Error, Result};
 
-/// Combines what a request states about its `items` with what was stated before, so that a client
-/// that knows nothing about meanings does not erase them.
+/// Merges the metadata in a request with the stored metadata, so that older clients that omit it do
+/// not erase it.
 pub(super) fn merge(
     poll: &Poll,
     items: &[AgendaItem],
@@ -18,7 +18,7 @@ pub(super) fn merge(
     for (position, item) in items.iter().enumerate() {
         let meaning = stated.of_item(position).clone().limit_to(item.subject());
 
-        // The ballot will refer owners to the annex, instead of showing what they have to pay.
+        // The ballot will refer owners to the attachment, instead of showing what they have to pay.
         if meaning.share_basis == Some(ShareBasis::Agreement) && list_annexes(item).is_empty() {
             let messages = [
                 "请把业主约定的分摊表加为这一项的附件，或者改为按面积分摊",
@@ -39,13 +39,14 @@ pub(super) fn merge(
     })
 }
 
-/// Items have no ids, but their titles are unique within a poll.
+/// Finds an item's stored metadata by its title. Items have no ids, but titles are unique within a
+/// poll.
 fn find_earlier_meaning(poll: &Poll, item: &AgendaItem) -> ItemMeaning {
     let earlier = poll.items.iter().enumerate().find(|(_, old)| old.title() == item.title());
     let Some((position, old_item)) = earlier else { return ItemMeaning::default() };
 
     let mut meaning = poll.meaning.of_item(position).clone().limit_to(item.subject());
-    // Older clients choose the basis by adding or removing an annex.
+    // Older clients choose the basis by adding or removing an attachment.
     if list_annexes(old_item) != list_annexes(item) {
         meaning.share_basis = None;
     }

@@ -116,8 +116,8 @@ use crate::voting::log;
 use crate::voting::notices::CurrentNotice;
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 
-/// A poll with its parsed columns. Of what other tables store, only the agenda and the decisions
-/// are loaded when polls are listed.
+/// A poll with its parsed columns. When polls are listed, the only related data loaded is the
+/// agenda and the decisions.
 #[derive(Debug)]
 pub struct Poll {
     pub row: Row,
@@ -129,11 +129,11 @@ pub struct Poll {
     /// The questions. The committee election includes the published candidates and the voting
     /// method from the rule set.
     pub items: Vec<AgendaItem>,
-    /// What the poll and its questions mean, as far as that was stated.
+    /// Optional structured metadata for the poll and its questions.
     pub meaning: PollMeaning,
-    /// The buildings and stairs that decide alone. Empty if the whole estate decides.
+    /// The buildings and stairwells that vote. Empty if the whole community votes.
     pub extent: Vec<Part>,
-    /// The annexes of the whole poll. Items and offers have their own.
+    /// The poll's general attachments. Items and options have their own.
     pub annexes: Vec<Annex>,
     /// For a run-off: the id of the first round.
     pub follows: Option<String>,
@@ -145,15 +145,15 @@ pub struct Poll {
     pub removed_candidates: Vec<RemovedCandidate>,
     /// The notice for the poll's current publication. It is not loaded when polls are listed.
     pub notice: Option<CurrentNotice>,
-    /// The convener, and the poll that this one began from. They are not loaded when polls are
+    /// The convener, and the poll that this one was copied from. Neither is loaded when polls are
     /// listed.
     pub origin: Origin,
-    /// One for each question. Empty until the poll is counted.
+    /// The decision on each question. Empty until the poll is counted.
     decisions: Vec<ItemDecision>,
 }
 
 impl Poll {
-    /// Builds a poll from its row alone, without what other tables store.
+    /// Builds a poll from its row alone, without loading related data.
     pub fn from_row(mut row: Row) -> Result<Self> {
         let course: Course = column::from_json("polls.course", &row.course)?;
         let mut rules = estate_rules::parse_rules(&row.rules)?;
@@ -203,6 +203,7 @@ impl Poll {
         let struck = strikes::list_removed_candidates(ctx, &row.id)?;
         let mut poll =
             Self { revote_of, contact, removed_candidates: struck, ..Self::from_row(row)? };
+
         poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
         agenda::load_agenda(ctx, &mut poll)?;
         reasons::reload_notice(ctx, &mut poll)?;
@@ -210,8 +211,7 @@ impl Poll {
         Ok(poll)
     }
 
-    /// Builds polls with only as much from other tables as a list needs to name them and to say
-    /// where they stand.
+    /// Builds polls with only the related data needed to show their titles and status in a list.
     fn read_for_list(ctx: &mut Context<'_>, rows: Vec<Row>) -> Result<Vec<Self>> {
         let mut polls = rows.into_iter().map(Self::from_row).collect::<Result<Vec<_>>>()?;
         for poll in &mut polls {
@@ -281,7 +281,7 @@ impl Poll {
         })
     }
 
-    /// Whether a question asks for one of several offers.
+    /// Whether any question is a choice between several options.
     pub(crate) fn has_choice(&self) -> bool {
         self.items.iter().any(|item| matches!(item, AgendaItem::Choice(_)))
     }
@@ -334,15 +334,17 @@ impl Poll {
             annexes: self.annexes.clone(),
             follows: self.follows.clone(),
         };
-        // Released verifiers read only version 1, so it is used whenever it can say everything.
+        // Released verifiers only read version 1, so use it unless the package needs a newer
+        // feature.
         package.version = package.least_version();
         package
     }
 }
 
-/// Loads a poll of the caller's community. Refused if the operation needs personal data that were
-/// erased, and for anything but seeing it if the poll asks the caller's recall. A candidate cannot
-/// run it.
+/// Loads a poll in the caller's community.
+///
+/// Fails if the operation needs personal data that has been erased. A member who faces recall in
+/// the poll can only view it, and a candidate cannot run it.
 pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
     let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == access.community());
     let poll = Poll::read(ctx, row.ok_or(Error::NotFound)?)?;
@@ -361,8 +363,8 @@ pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
     load(ctx, access, id)
 }
 
-/// Has the scheduler try again what it was refused. Whatever staff do to a poll may have removed
-/// the reason.
+/// Makes the scheduler retry the poll's refused steps, because any staff action may have unblocked
+/// them.
 pub(crate) fn retry_refused_steps(ctx: &mut Context<'_>, id: &str) -> Result<()> {
     Ok(timer::retry_refused(ctx.conn, id, ctx.now)?)
 }
@@ -439,7 +441,8 @@ pub fn public_page(
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     let rows = poll::page(ctx.conn, community, true, after, limit)?;
     let mut polls = Poll::read_for_list(ctx, rows)?;
-    // Its notice decides whether a poll begins at its time.
+
+    // The notice determines whether voting will start on time.
     for poll in polls.iter_mut().filter(|poll| poll.phase() == Phase::Announced) {
         reasons::reload_notice(ctx, poll)?;
     }
@@ -514,13 +517,13 @@ pub(crate) fn apply(
                 reasons.general.filter(|_| matches!(act.action, Action::PublishResult { .. }));
             let mut reason = override_reason(&poll.course, &next).or(publish_reason);
             if matches!(act.action, Action::Announce { .. })
-                && let Some(despite_renewal) =
+                && let Some(renewal_reason) =
                     term_guards::check_renewal_pause(ctx, poll, reasons.renewal.as_deref())?
             {
-                reason = Some(
-                    reason.into_iter().chain([despite_renewal]).collect::<Vec<_>>().join("\n"),
-                );
+                reason =
+                    Some(reason.into_iter().chain([renewal_reason]).collect::<Vec<_>>().join("\n"));
             }
+
             transition(ctx, Some(&access.caller().account), poll, act.action, reason, next)
         }
         Err(refusal) => Err(reasons::step_error(poll, &act, &reasons, refusal)),

@@ -1,8 +1,8 @@
-//! Draws the order of offers (方案) by lot, because the first on a ballot gets more votes.
+//! Randomises the order of options (方案), because the first one on a ballot gets more votes.
 //!
-//! The seed is the poll's id and the millisecond of its announcement. Both are public, so anybody
-//! can repeat the draw. The chair cannot aim at a millisecond, and names are fixed at that same
-//! moment, so trying out spellings beforehand gains nothing.
+//! The seed is the poll's id and the time of its announcement in milliseconds. Both are public, so
+//! anyone can reproduce the draw. The chair cannot control the exact millisecond, and the names are
+//! frozen at that moment, so trying different spellings in advance does not help.
 
 use yepiao_assembly::nomination::order::draw::draw;
 
@@ -11,8 +11,8 @@ use crate::voting::polls::{AgendaItem, Millis, Poll};
 use crate::{Result, ResultExt as _};
 
 impl Poll {
-    /// The seed that ordered the offers. `None` before the announcement, or if the poll has no
-    /// offers.
+    /// The seed that ordered the options. `None` before the announcement, or if the poll has no
+    /// options.
     pub fn offer_seed(&self) -> Option<String> {
         self.course
             .announced()
@@ -25,9 +25,10 @@ fn format_seed(poll: &str, announced_at: Millis) -> String {
     format!("{poll}-{announced_at}")
 }
 
-/// Orders the offers for an announcement at this time. Does not save the poll.
+/// Orders the options for an announcement at this time. Does not save the poll.
 pub(super) fn draw_offer_order(poll: &mut Poll, announced_at: Millis) -> Result<()> {
     let seed = format_seed(&poll.row.id, announced_at);
+
     // The stored items have no candidates, so they are ordered separately from the loaded ones.
     let mut stored_items: Vec<AgendaItem> = column::from_json("polls.items", &poll.row.items)?;
     for item in stored_items.iter_mut().chain(&mut poll.items) {
@@ -37,6 +38,7 @@ pub(super) fn draw_offer_order(poll: &mut Poll, announced_at: Millis) -> Result<
         choice.offers =
             order.into_iter().filter_map(|position| choice.offers.get(position).cloned()).collect();
     }
+
     poll.row.items = column::to_json("polls.items", &stored_items)?;
     Ok(())
 }

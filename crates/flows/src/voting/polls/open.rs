@@ -1,4 +1,4 @@
-//! Checks or waives the meeting notice's period before the voting begins (投票开始).
+//! Checks or waives the meeting notice's period before voting begins (投票开始).
 
 use jiff::civil::Date;
 use yepiao_assembly::course::{LegalPeriod, NoticeRecord, Phase};
@@ -14,21 +14,21 @@ use crate::voting::polls::{
 };
 
 impl Poll {
-    /// Whether its time for voting has passed without its opening. It stays announced until the
-    /// chair cancels it.
+    /// Whether the voting period ended without the poll ever opening. Such a poll stays announced
+    /// until the chair cancels it.
     pub fn has_lapsed(&self, now: Millis) -> bool {
         self.phase() == Phase::Announced && self.course.ends().is_some_and(|end| end <= now)
     }
 
-    /// The latest end to which the voting can still be extended. `None` if it never could be, or
-    /// has been.
+    /// Returns the latest time to which voting can be extended, or `None` if an extension is not
+    /// allowed or has already been used.
     pub fn find_extension_limit(&self) -> Option<Millis> {
         self.course.latest_end().filter(|_| self.course.extended().is_none())
     }
 }
 
-/// Returns since when the meeting notice has been posted in all required places. The voting cannot
-/// begin while this is `None`.
+/// Returns when the meeting notice was posted at the last required location. Voting cannot start
+/// while this is `None`.
 pub fn notice_posted_since(poll: &Poll) -> Option<Millis> {
     match poll.notices().get(&LegalPeriod::Notice) {
         Some(NoticeRecord::HangsSince(since)) => Some(*since),
@@ -37,8 +37,7 @@ pub fn notice_posted_since(poll: &Poll) -> Option<Millis> {
 }
 
 /// Waives the rule that the notice must be posted for its whole period. This must be done before
-/// the voting and needs a public reason. The voting then begins at its announced time and is not
-/// shortened.
+/// voting and needs a public reason. Voting then begins at its announced time and is not shortened.
 pub(crate) fn waive_notice_period(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -66,27 +65,28 @@ pub(crate) fn waive_notice_period(
     record_step(ctx, Some(&access.caller().account), poll, StepAction::ExcuseNotice, None, reason)
 }
 
-/// The timer needs a moment, so a start counts as missed only after so many milliseconds.
+/// How late the opening timer may fire before the start counts as missed, in milliseconds.
 const START_GRACE_MS: Millis = 5 * 60_000;
 
-/// A meeting's notice that was hung, or can only be hung, too late for the voting to begin by
-/// itself.
+/// A meeting notice that was not posted in time for voting to open automatically.
 pub(crate) struct LateNotice {
-    /// The day from which its period counts. Today, while it does not hang.
+    /// The day from which the notice period is counted. This is today if the notice is not posted
+    /// yet.
     pub(crate) since: Date,
-    /// The last day of its period.
+    /// The last day of the notice period.
     pub(crate) last_day: Date,
-    /// Whether that day has passed, so that the chair can begin without a reason.
+    /// Whether the notice period has ended, so the chair can open voting without giving a reason.
     pub(crate) is_over: bool,
 }
 
 impl Poll {
-    /// `None` once the chair has given a reason for a shorter period.
+    /// Returns the notice's dates if it is late and the chair has not waived the notice period.
     pub(crate) fn find_late_notice(&self, now: Millis) -> Option<LateNotice> {
         let is_waived =
             self.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
         let meeting =
             self.course.announced().filter(|_| self.phase() == Phase::Announced && !is_waived)?;
+
         let rules = self.rules.rules();
         let since =
             local_day(self, notice_posted_since(self).unwrap_or(now).max(meeting.at)).ok()?;
@@ -99,7 +99,7 @@ impl Poll {
         })
     }
 
-    /// A voting that begins late still has to last the least number of days.
+    /// Returns the latest start time that still leaves the minimum number of voting days.
     pub(crate) fn find_last_start(&self) -> Option<Millis> {
         let min = self.rules.rules().vote_window_days.value.min;
         self.course
@@ -107,8 +107,8 @@ impl Poll {
             .map(|meeting| meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS)))
     }
 
-    /// The day after a late notice's period. `None` if the notice does not hang yet, if that day
-    /// has passed, or if it would leave too few days for the voting.
+    /// Returns the day after a late notice's period ends. Returns `None` if the notice is not
+    /// posted yet, if that day has passed, or if too few voting days would remain.
     pub fn find_expected_start(&self, now: Millis) -> Option<Date> {
         notice_posted_since(self)?;
         let day = self.find_late_notice(now)?.last_day.tomorrow().ok()?;
@@ -117,7 +117,7 @@ impl Poll {
             .then_some(day)
     }
 
-    /// Whether the voting has not begun at its announced time, or will not by itself.
+    /// Whether voting has missed its announced start or will not open automatically.
     pub fn is_start_delayed(&self, now: Millis) -> bool {
         let is_missed = self
             .course

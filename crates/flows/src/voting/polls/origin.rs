@@ -1,4 +1,4 @@
-//! Who convenes a poll (召集人), and what it finds in the polls that it began from.
+//! Tracks a poll's convener (召集人) and the earlier polls that it was copied from.
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -10,13 +10,14 @@ use crate::voting::polls::{Context, Poll};
 use crate::{CommunityAccess, Result};
 
 impl Poll {
-    /// The mark 代录 of its convener. Version 0.3.0 stored none.
+    /// Returns who entered the poll on the convener's behalf (代录). Version 0.3.0 did not store
+    /// this, so it is inferred for older polls.
     pub fn relayed_by(&self) -> Option<Enterer> {
         self.origin.relayed_by.or_else(|| Enterer::assume(self.origin.convener))
     }
 }
 
-/// Names the convener of a stored poll. `None` keeps the one that it has.
+/// Sets the convener of a stored poll. `None` leaves it unchanged.
 pub(super) fn set_convener(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -24,7 +25,8 @@ pub(super) fn set_convener(
     convener: Option<Convener>,
 ) -> Result<()> {
     let Some(convener) = convener else { return Ok(()) };
-    // Saving the texts again must not take the mark off a poll that owners have seen.
+    // Editing a poll that owners have already seen must not remove its "entered on behalf of"
+    // label.
     if convener != poll.origin.convener || poll.phase() == Phase::Draft {
         poll.origin.relayed_by = None;
     }
@@ -32,7 +34,8 @@ pub(super) fn set_convener(
     record_mark(ctx, access, poll)
 }
 
-/// Marks the poll if the caller does not speak for its convener. An earlier mark stays.
+/// Labels the poll as entered on the convener's behalf if the caller does not represent the
+/// convener. An existing label is kept.
 pub(super) fn record_mark(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -48,7 +51,7 @@ pub(super) fn record_mark(
     Ok(poll_origin::set(ctx.conn, &poll.row.id, &poll.origin)?)
 }
 
-/// Records that the new poll `target` began from `source`.
+/// Records that the new poll `target` was copied from `source`.
 pub(crate) fn record_origin(
     ctx: &mut Context<'_>,
     source: &Poll,
@@ -65,15 +68,14 @@ pub(crate) fn record_origin(
     Ok(poll_origin::set(ctx.conn, target, &origin)?)
 }
 
-/// Returns the first thing that `find` finds in a poll, in the poll that it began from, and so on.
-/// A draft has neither notices nor trustees yet, so a vote that begins from a draft looks further
-/// back.
+/// Calls `find` on a poll and then on each of its predecessors, and returns the first match. The
+/// direct predecessor is not always enough, because it may be a draft with no notices or trustees.
 pub(crate) fn find_in_lineage<T>(
     ctx: &mut Context<'_>,
     poll: &Poll,
     mut find: impl FnMut(&mut Context<'_>, &str) -> Result<Option<T>>,
 ) -> Result<Option<T>> {
-    // The walk ends, because a poll can only begin from an older one.
+    // The loop terminates because a poll's predecessor is always older.
     let mut next = Some(poll.row.id.clone());
     while let Some(id) = next {
         if let Some(found) = find(ctx, &id)? {

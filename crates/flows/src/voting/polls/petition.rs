@@ -1,4 +1,4 @@
-//! The petition (联名) that a poll answers.
+//! Links a poll to the petition (联名) that requested it.
 
 use jiff::civil::Date;
 use yepiao_assembly::petition::PetitionRules;
@@ -9,7 +9,7 @@ use crate::base::column;
 use crate::voting::polls::{Context, Poll, local_day};
 use crate::{FieldFault, Refusal, Result};
 
-/// Records that a stored poll answers a petition. `None` keeps the one that it has.
+/// Links a stored poll to a petition. `None` leaves the link unchanged.
 pub(crate) fn link_petition(
     ctx: &mut Context<'_>,
     poll: &mut Poll,
@@ -20,11 +20,12 @@ pub(crate) fn link_petition(
     if !petition::list_handed_in(ctx.conn, &poll.row.community_id)?.iter().any(|row| row.id == id) {
         return Err(Refusal::Field { field: "petition", reason: FieldFault::Unknown }.into());
     }
+
     poll.origin.petition_id = Some(id);
     Ok(poll_origin::set(ctx.conn, &poll.row.id, &poll.origin)?)
 }
 
-/// The last day on which the voting can begin if it is to answer its petition in time.
+/// Returns the last day on which voting can start and still meet the petition's deadline.
 pub(super) fn find_petition_limit(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Date>> {
     let Some(id) = &poll.origin.petition_id else { return Ok(None) };
     let Some(row) = petition::by_id(ctx.conn, &poll.row.community_id, id)? else { return Ok(None) };

@@ -74,18 +74,18 @@ fn count_voters(ctx: &mut Context<'_>, community: &Community) -> Result<Option<u
     Ok(Some(rolls::read_total(&version)?.people))
 }
 
-fn takes_nominations(poll: &Poll) -> bool {
+fn accepts_nominations(poll: &Poll) -> bool {
     poll.election().is_some() && matches!(poll.phase(), Phase::RollPublished | Phase::Nominating)
 }
 
-/// The last day for nominations, according to the call for candidates. If owners have not been
-/// called by the time the reviews begin, they get the usual number of days from then.
+/// Returns the last day for nominations, as stated in the call for candidates. If there is no call
+/// by the time reviews start, owners get the usual number of days from that date.
 fn find_nomination_deadline(
     ctx: &mut Context<'_>,
     poll: &Poll,
     history: &History,
 ) -> Result<Option<Date>> {
-    if !takes_nominations(poll) {
+    if !accepts_nominations(poll) {
         return Ok(None);
     }
 
@@ -122,21 +122,23 @@ pub fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<CalendarPlan>
     let Some(history) = read_history(ctx, poll)?.filter(|_| !has_lapsed) else {
         return Ok(CalendarPlan::default());
     };
+
     let planner = Planner::new(poll.rules.rules());
     let voting =
         planner.propose_voting(history.today, &history).ok().filter(|_| history.voting.is_none());
+
     let mut stages = planner.plan(&history).unwrap_or_default();
     if poll.has_decided_nothing() {
         stages.retain(|stage| stage.phase != Phase::Filed);
     } else if !history.elects || poll.has_elected_nobody() {
-        date_report(ctx, poll, &mut stages)?;
+        set_filing_deadline(ctx, poll, &mut stages)?;
     }
     Ok(CalendarPlan { stages, voting })
 }
 
-/// Where the place has a period for reporting a decision, that is the filing's last day, as in the
-/// duty.
-fn date_report(ctx: &mut Context<'_>, poll: &Poll, stages: &mut [Stage]) -> Result<()> {
+/// Uses the jurisdiction's deadline for reporting a decision, if it has one, as the end of the
+/// filing stage. This keeps the plan consistent with [`Duty::ReportDecision`].
+fn set_filing_deadline(ctx: &mut Context<'_>, poll: &Poll, stages: &mut [Stage]) -> Result<()> {
     let community = community::by_id(ctx.conn, &poll.row.community_id)?
         .ok_or(Fault::Impossible("a poll of no community"))?;
     let law = law::of_community(&community)?;
@@ -144,6 +146,7 @@ fn date_report(ctx: &mut Context<'_>, poll: &Poll, stages: &mut [Stage]) -> Resu
         .iter()
         .find(|stage| stage.phase == Phase::Counted)
         .and_then(|stage| law.due(Duty::ReportDecision, stage.from));
+
     if let Some(filing) = stages.iter_mut().find(|stage| stage.phase == Phase::Filed) {
         filing.until = due.or(filing.until);
     }
@@ -159,6 +162,7 @@ pub(crate) fn plan_first_assembly(
     let Some(formed_date) = group_formation_date(community) else { return Ok(Vec::new()) };
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
     let voters = count_voters(ctx, community)?;
+
     let plan = || -> Result<Vec<Stage>, CalendarFault> {
         let planner = Planner::new(rules.rules());
         let today = rules.rules().calendar.value.date_at(ctx.now)?;
@@ -171,7 +175,7 @@ pub(crate) fn plan_first_assembly(
     Ok(plan().unwrap_or_default())
 }
 
-/// The rules and the history of a poll that is begun today.
+/// Returns the rules and planning dates that a poll created today would have.
 pub(crate) fn read_prospect(
     ctx: &mut Context<'_>,
     community: &Community,
@@ -185,7 +189,7 @@ pub(crate) fn read_prospect(
     Ok((rules, history))
 }
 
-/// The year in which the owners would vote on a poll that is begun today, for its title.
+/// Returns the year in which a poll created today would be voted on, for use in its title.
 pub(crate) fn propose_voting_year(
     ctx: &mut Context<'_>,
     community: &Community,
@@ -200,17 +204,17 @@ pub(crate) fn propose_voting_year(
         .year())
 }
 
-/// The announced deadline for nominations. `None` unless owners can stand now.
+/// Returns the announced nomination deadline, or `None` if nominations are not open.
 pub fn find_nomination_end(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
-    if !takes_nominations(poll) {
+    if !accepts_nominations(poll) {
         return Ok(None);
     }
     let until = read_history(ctx, poll)?.and_then(|history| history.nomination_until);
     Ok(until.and_then(|day| poll.rules.rules().calendar.value.end_of(day).ok()))
 }
 
-/// Proposes the dates for a new call for candidates. It repeats those of a call that is still
-/// running, and otherwise gives owners the full time, however late it is drafted.
+/// Suggests dates for a new call for candidates. If an earlier call is still open, its dates are
+/// reused. Otherwise owners get the full period, however late the call is drafted.
 pub(crate) fn propose_nomination_dates(
     ctx: &mut Context<'_>,
     poll: &Poll,

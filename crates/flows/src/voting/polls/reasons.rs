@@ -19,7 +19,8 @@ pub struct WaiverReasons {
     pub general: Option<String>,
     /// A separate reason for each waived period.
     pub by_period: BTreeMap<LegalPeriod, String>,
-    /// The reason for announcing a major matter during 换届, where the law allows none.
+    /// The reason for announcing a major proposal during a committee renewal (换届), where local law
+    /// forbids it.
     pub renewal: Option<String>,
 }
 
@@ -140,8 +141,7 @@ pub fn refused_period(poll: &Poll, refusal: CourseRefusal) -> Option<LegalPeriod
     }
 }
 
-/// Builds the message that tells the user the earliest and latest allowed end of an extended
-/// voting.
+/// Builds the message that states the range of end times allowed for an extension.
 pub(crate) fn explain_latest_end(poll: &Poll, ends: i64, latest: i64) -> Explanation {
     let calendar = &poll.rules.rules().calendar.value;
     let messages = match (describe_deadline(calendar, ends), describe_deadline(calendar, latest)) {

@@ -19,8 +19,8 @@ use crate::voting::polls::{
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
 
-/// 结果公示: publishes the result and sets the timer that makes it final. Objections are possible
-/// until the result is final.
+/// Publishes the result (结果公示) and sets the timer that makes it final. Owners can object until
+/// then.
 ///
 /// Unanswered objections block the publication, because they could affect the result (for example,
 /// somebody says that they never voted). The chair may still publish by giving a public reason.
@@ -93,7 +93,7 @@ pub(crate) fn finalize_by_timer(ctx: &mut Context<'_>, poll: &mut Poll) -> Resul
     apply_as_system(ctx, poll, action)
 }
 
-/// 备案: records that the result was filed with the authority.
+/// Records that the result was filed with the authority (备案).
 pub fn record_filing(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

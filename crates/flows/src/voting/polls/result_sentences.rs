@@ -7,18 +7,18 @@ use yepiao_election::weight::Weight;
 
 use crate::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
 
-/// The number of answers that follow the offers of a choice: 都不同意 and 弃权.
+/// The number of fixed answers after a choice's options: "none of these" (都不同意) and "abstain" (弃权).
 const ANSWERS_AFTER_OFFERS: usize = 2;
 
 /// An item's result in Chinese sentences.
 pub struct ResultSentences {
-    /// Which part of the estate voted. `None` if all of it did.
+    /// The sentence that says which part of the community voted. `None` if all of it did.
     pub extent: Option<String>,
-    /// Whether enough owners took part.
+    /// The sentence that says whether the quorum was met.
     pub turnout: String,
-    /// What was decided. For a matter or a choice, it starts with the title.
+    /// The sentence that states the decision. For a proposal or a choice, it starts with the title.
     pub outcome: String,
-    /// One for each candidate or offer.
+    /// One sentence for each candidate or option.
     pub options: Vec<String>,
     /// The result under the other rule for blank and invalid ballots, if its figures differ.
     pub comparison: Vec<String>,
@@ -58,8 +58,9 @@ impl ItemTotals {
         sentences
     }
 
-    /// The signed sentences call everybody with both majorities elected (当选), even if no committee
-    /// was formed. They cannot be changed, but owners would take those candidates for members.
+    /// Rewords the result of an election that formed no committee. The signed sentences, which
+    /// cannot change, describe everyone with both majorities as elected (当选), so owners could
+    /// mistake those candidates for members.
     fn reword_failed_election(&self, sentences: &mut ResultSentences) {
         let with_majority = &self.readings.by_rule.elected;
         sentences.outcome = format!(

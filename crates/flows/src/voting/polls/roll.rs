@@ -1,4 +1,4 @@
-//! 名册公示: publishes a poll's masked roll. The roll is public only during the legal period.
+//! Publishes a poll's masked roll (名册公示). The roll is public only during the legal period.
 
 use std::sync::Arc;
 
@@ -66,13 +66,16 @@ fn add_new_holidays(
     if poll.phase() != Phase::Draft {
         return Ok(());
     }
+
     let text = add_missing_holidays(ctx, &poll.row.rules)?;
     if text == poll.row.rules {
         return Ok(());
     }
+
     poll.rules =
         RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("rules that take no holidays")?;
     poll.row.rules = text;
+
     let details =
         [("rules", poll.rules.digest().to_string().into()), ("chosen", vec!["calendar"].into())];
     audit::record_in_community(ctx, access, Entry::RulesChosen, &poll.row.id, &details)
@@ -144,7 +147,7 @@ pub(super) fn apply_corrections(
         latest.number.saturating_sub(old.version.number),
     )?;
     let are_all_corrections = newer_versions.iter().all(rolls::version::Version::is_amendment);
-    // A new file that differs only outside the extent does not concern this poll.
+    // A new import does not affect this poll if all of its changes are outside the poll's scope.
     if !are_all_corrections && !poll.extent.is_empty() && new.roll == old.roll {
         return Ok(());
     }
@@ -252,6 +255,7 @@ pub(crate) fn load_original_roll(
     let refusal = Refusal::RollTakenDown;
     let (published_at, shown_until) =
         published::roll_publication_period(ctx.conn, id)?.ok_or(refusal)?;
+
     // The period is extended if the notice is posted late. If its end is unknown (the notice is not
     // posted everywhere, or the year's holidays are missing), the list stays public as long as the
     // poll is in `roll_published`.
@@ -264,6 +268,7 @@ pub(crate) fn load_original_roll(
     if !is_public {
         return Err(refusal.into());
     }
+
     let list = masked_lists::get_list(ctx, &digest, |ctx| {
         let masked = published::roll(ctx.conn, id)?.ok_or(refusal)?;
         let masked: MaskedRoll = column::from_json("published_rolls.masked", &masked)?;

@@ -1,4 +1,4 @@
-//! The result that a certificate states, as the flows use it.
+//! Parses the parts of a result certificate that the flows need.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -14,10 +14,10 @@ use crate::{Fault, Result, ResultExt as _};
 #[derive(Debug, Deserialize)]
 pub struct SignedResult {
     pub participation: Participation,
-    /// Empty if the whole estate voted.
+    /// The buildings and stairwells that voted. Empty if the whole community did.
     #[serde(default)]
     extent: Vec<Part>,
-    /// In ballot order.
+    /// The totals for each item, in ballot order.
     pub items: Vec<ItemTotals>,
 }
 
@@ -76,7 +76,7 @@ pub struct ItemTotals {
     #[serde(rename = "type")]
     pub kind: ItemKind,
     pub title: String,
-    /// `None` for an election.
+    /// The required majority. `None` for an election.
     pub majority: Option<Majority>,
     pub turnout: CombinedTotal<BlankAndInvalid>,
     pub options: Vec<OptionVotes>,
@@ -84,9 +84,9 @@ pub struct ItemTotals {
     /// The number of seats, if the item is an election.
     #[serde(default)]
     pub(super) seats: usize,
-    /// Use [`Self::sort_sentences`] to tell them apart.
+    /// The signed result sentences. [`Self::sort_sentences`] groups them by purpose.
     pub(super) sentences: Vec<ResultSentence>,
-    /// Whether only part of the estate voted.
+    /// Whether only part of the community voted.
     #[serde(skip)]
     pub(super) has_extent: bool,
 }
@@ -126,12 +126,12 @@ pub struct ItemOutcome {
     pub elected: Vec<usize>,
     #[serde(default)]
     pub alternates: Vec<usize>,
-    /// Ordered by rank.
+    /// The ties, ordered by rank.
     #[serde(default)]
     pub ties: Vec<Tie>,
-    /// The offer that was chosen, if the item is a choice.
+    /// The option that was chosen, if the item is a choice.
     pub winner: Option<usize>,
-    /// The offers that may go into a run-off.
+    /// The options that may go into a run-off.
     #[serde(default)]
     pub run_off: Vec<usize>,
 }

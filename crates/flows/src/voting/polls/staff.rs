@@ -38,6 +38,7 @@ pub fn appoint(
 ) -> Result<()> {
     let role = parse_poll_role(role)?;
     check_not_counted(poll)?;
+
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
     if memberships.is_empty() {
         return Err(Error::NotFound);
@@ -45,6 +46,7 @@ pub fn appoint(
     if !memberships.iter().any(|membership| membership.role == role) {
         return Err(Refusal::Field { field: "role", reason: FieldFault::Unknown }.into());
     }
+
     add_appointment(ctx, poll, account, role, &access.caller().account)
 }
 
@@ -80,10 +82,11 @@ pub(crate) fn add_appointment(
     audit::record(ctx, community, Some(chair), Entry::PollStaffNamed, &poll.row.id, &details)
 }
 
-/// Refuses people with a conflict of interest: the poll's candidates, a member whose recall it
-/// asks, and anybody marked as property company staff in any role.
-/// This is checked when they are appointed and whenever they handle a vote, because a conflict can
-/// arise later.
+/// Refuses anyone with a conflict of interest: a candidate, a member who faces recall in this poll,
+/// or an employee of the property company.
+///
+/// A conflict can arise at any time, so this is checked on appointment and whenever the person
+/// handles a vote.
 pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
     let property_staff = memberships.iter().any(|membership| membership.property_staff);
@@ -108,6 +111,7 @@ pub fn dismiss(
     if !poll_staff::remove(ctx.conn, &poll.row.id, account, role)? {
         return Err(Error::NotFound);
     }
+
     let details = [("account", account.into()), ("role", role.as_str().into())];
     audit::record_in_community(ctx, access, Entry::PollStaffDismissed, &poll.row.id, &details)
 }

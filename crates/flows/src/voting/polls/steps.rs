@@ -13,7 +13,7 @@ use crate::voting::nominations;
 use crate::voting::polls::{Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply};
 use crate::{Result, ResultExt as _};
 
-/// 报名: opens the nomination period.
+/// Opens the nomination period (报名).
 pub fn open_nomination(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -25,8 +25,8 @@ pub fn open_nomination(
     apply(ctx, access, poll, Action::OpenNomination { objections }, reasons)
 }
 
-/// 候选人公示: publishes these candidates in this order. Replaces an earlier list. `undecided` is
-/// the number of nominations without a decision.
+/// Publishes the candidates in the given order (候选人公示), replacing any earlier list. `undecided` is
+/// the number of nominations still awaiting a decision.
 pub fn publish_candidates(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -38,10 +38,12 @@ pub fn publish_candidates(
     let digest = candidates_digest(&[&candidates]).or_corrupt("polls.candidates")?;
     let count = u32::try_from(candidates.len()).unwrap_or(u32::MAX);
     poll.set_candidates(Some(candidates))?;
+
     // Check that these candidates can be printed on a ballot. Otherwise the problem would appear
     // after a week of publication.
     let community = communities::get(ctx, access)?;
     poll.draft_package(&community).check_draft(&poll.rules).map_err(|_| Refusal::PackageUnsound)?;
+
     apply(
         ctx,
         access,
@@ -68,7 +70,7 @@ pub fn go_back(
     )
 }
 
-/// 取消: cancels the poll, with a public reason.
+/// Cancels the poll with a public reason.
 pub fn cancel(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -24,7 +24,7 @@ pub struct RemovedCandidate {
     pub strike: Strike,
     /// The time of the removal.
     pub at: Millis,
-    /// Index of the log entry that contains the removal's digest. `None` until the voting begins.
+    /// Index of the log entry that contains the removal's digest. `None` until voting begins.
     pub log_index: Option<i64>,
 }
 
@@ -114,6 +114,7 @@ pub(crate) fn remove_candidate(
         new.recorded_by.as_ref().map_or_else(|| name.clone(), |(_, title)| title.clone());
     let strike =
         Strike::new(&poll.row.id, (item, new.candidate), name, (new.cause, reason), authority);
+
     let candidate = i64::try_from(new.candidate).map_err(|_| Error::NotFound)?;
     let document = strike.to_bytes().or_corrupt("candidate_strikes.document")?;
     let row = Row {
@@ -157,9 +158,11 @@ fn log_candidate_removal(ctx: &mut Context<'_>, poll: &str, strike: &Strike) -> 
     if writer.has_count_sheet() {
         return Err(Refusal::CountedAlready.into());
     }
+
     let sha256 = strike.digest().or_corrupt("candidate_strikes.document")?;
     let appended = writer.append(ctx, LogEntry::Notice { sha256 })?;
     writer.finish(ctx)?;
+
     let candidate = i64::try_from(strike.candidate)?;
     Ok(candidate_strike::set_log_index(
         ctx.conn,
@@ -169,7 +172,7 @@ fn log_candidate_removal(ctx: &mut Context<'_>, poll: &str, strike: &Strike) -> 
     )?)
 }
 
-/// Logs the candidate removals made before the voting began. Called right after the log is started.
+/// Logs the candidate removals made before voting began. Called right after the log is started.
 pub(crate) fn log_pending_removals(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     poll.removed_candidates
         .iter()

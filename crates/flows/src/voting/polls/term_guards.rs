@@ -1,5 +1,5 @@
-//! The checks that the committee's term adds to a poll: recalls, candidates, the convener, and the
-//! pause during a renewal.
+//! Checks a poll against the committee's current term. The checks cover recalls, conflicts of
+//! interest, the convener and the ban on major proposals during a renewal.
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::nomination::conflict::Conflict;
@@ -17,8 +17,8 @@ use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
 /// Maximum length of a public reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
 
-/// Stores whom each recall is about. Refuses a matter about the committee that is not the recall of
-/// one current member.
+/// Links each recall item to the member it concerns. Rejects any proposal about the committee other
+/// than the recall of a single sitting member.
 pub(super) fn link_recalls(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     let recalls = list_recalls(&poll.items, &poll.meaning);
     let Some(first) = recalls.first().map(|recall| recall.position) else { return Ok(()) };
@@ -61,35 +61,38 @@ pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &s
     if recalls.is_empty() {
         return Ok(());
     }
+
     let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else { return Ok(()) };
     let linked =
         stored_term.term.members.iter().filter(|member| member.account.as_deref() == Some(account));
-    let mut own = linked.chain(committee::guards::list_own_seats(ctx, &stored_term, account)?);
-    let is_concerned =
-        own.any(|member| recalls.iter().any(|recall| recall.is_about(&stored_term.term, member)));
-    if is_concerned && !poll.has_ended() { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
+    let mut own_seats =
+        linked.chain(committee::guards::list_own_seats(ctx, &stored_term, account)?);
+    let faces_recall = own_seats
+        .any(|member| recalls.iter().any(|recall| recall.is_about(&stored_term.term, member)));
+    if faces_recall && !poll.has_ended() { Err(Refusal::OwnRecall.into()) } else { Ok(()) }
 }
 
-/// Whether the poll is a draft that no longer binds the member with this account.
+/// Whether the poll is a draft recall whose restrictions on this account's member have expired.
 fn has_lapsed_for(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
     if poll.row.public_since.is_some() || list_recalls(&poll.items, &poll.meaning).is_empty() {
         return Ok(false);
     }
+
     let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else { return Ok(false) };
     let seats = committee::guards::list_own_seats(ctx, &stored_term, account)?;
-    let is_free = |bound: &[String]| {
+    let is_unrestricted = |bound: &[String]| {
         !seats.is_empty() && seats.iter().all(|member| !bound.contains(&member.id))
     };
     Ok(list_running_polls(ctx, &stored_term)?
         .iter()
-        .any(|other| other.id == poll.row.id && is_free(&other.bound)))
+        .any(|other| other.id == poll.row.id && is_unrestricted(&other.bound)))
 }
 
-/// Refuses a caller whom the poll is about: a member whose recall it asks, or a candidate who would
-/// run the election.
+/// Refuses a caller who faces recall in this poll, or a candidate who is trying to run the
+/// election.
 ///
-/// A member can get at a draft that no longer binds them, in order to cancel it. To change or
-/// publish it stays refused.
+/// Once a draft recall's restrictions have expired, the member can access it in order to cancel it.
+/// They still cannot edit or publish it.
 pub(super) fn check_impartial(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -99,6 +102,7 @@ pub(super) fn check_impartial(
     if access.right() != Right::See && !has_lapsed_for(ctx, poll, account)? {
         check_not_recalled(ctx, poll, account)?;
     }
+
     let runs_poll =
         matches!(access.right(), Right::Conduct | Right::Prepare | Right::AnswerObjections);
     if runs_poll
@@ -119,7 +123,8 @@ pub(super) fn check_convener(
 ) -> Result<()> {
     check_not_recalled(ctx, poll, &access.caller().account)?;
 
-    // The estate's own rules are often revised with a renewal. A re-vote only finishes an election.
+    // A renewal often includes revising the community's rules, and a re-vote merely completes an
+    // election.
     let belongs_to_renewal = |item: &AgendaItem| {
         matches!(
             item.subject(),

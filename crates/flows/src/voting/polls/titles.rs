@@ -1,5 +1,5 @@
-//! Keeps the titles that the service proposes apart: slips, ballots and lists name a poll by its
-//! title alone.
+//! Makes suggested poll titles unique, because slips, ballots and lists identify a poll only by its
+//! title.
 
 use yepiao_assembly::course::Phase;
 use yepiao_store::Millis;
@@ -8,8 +8,8 @@ use yepiao_store::voting::poll;
 use crate::voting::polls::add_title_suffix;
 use crate::{Context, Result};
 
-/// Returns a title that no other poll of the estate has, such as `…补选业主委员会委员（第2次）`, and
-/// its number. `own_number` is the number that `title` was given before, if that is known.
+/// Returns a title that is unique in the community, such as `…补选业主委员会委员（第2次）`, and its sequence
+/// number. `own_number` is the number already in `title`, if known.
 pub(crate) fn find_free_title(
     ctx: &mut Context<'_>,
     community: &str,
@@ -26,20 +26,21 @@ pub(crate) fn find_free_title(
         None => strip_number(title),
     };
 
-    let mut free = title.to_owned();
+    let mut unique_title = title.to_owned();
     let mut number = 1_u32;
-    while rows.iter().any(|row| row.title == free) {
+    while rows.iter().any(|row| row.title == unique_title) {
         number = number.saturating_add(1);
-        free = add_title_suffix(stem, &format_suffix(number));
+        unique_title = add_title_suffix(stem, &format_suffix(number));
     }
-    Ok((free, if number == 1 { own_number } else { Some(number) }))
+    Ok((unique_title, if number == 1 { own_number } else { Some(number) }))
 }
 
 fn format_suffix(number: u32) -> String {
     format!("（第{number}次）")
 }
 
-/// Removes what looks like a number from [`find_free_title`], for a poll that did not store one.
+/// Strips a suffix added by [`find_free_title`], for polls that did not store their sequence
+/// number.
 fn strip_number(title: &str) -> &str {
     let parts = title.strip_suffix("次）").and_then(|front| front.rsplit_once("（第"));
     parts.filter(|(_, number)| number.parse::<u32>().is_ok()).map_or(title, |(plain, _)| plain)

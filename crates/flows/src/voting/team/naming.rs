@@ -1,4 +1,4 @@
-//! Names or changes a poll's team.
+//! Appoints or changes a poll's team.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,7 +17,7 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::team::{CHAIR_PLACE, is_teller, joining};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-/// With two of three, nobody decrypts alone and one lost key does no harm.
+/// Requiring two of three keys means that no one can decrypt alone and one key can safely be lost.
 const THRESHOLD: u32 = 2;
 
 text_enum! {
@@ -55,8 +55,8 @@ pub struct TeamInput {
     pub restart: bool,
 }
 
-/// Names the caller and two colleagues as the team, and returns the new invitations by place.
-/// Anybody who keeps their place also keeps their invitation. The poll must be locked.
+/// Appoints the caller and two colleagues as the team, and returns the new invitations by position.
+/// Anyone whose position is unchanged keeps their invitation. The poll must be locked.
 pub fn appoint(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -139,8 +139,8 @@ fn build_members(
     Ok(members)
 }
 
-/// Supervisors and auditors oversee the team, so the chair cannot put them on it without an
-/// invitation that they accept.
+/// Returns the name of a staff member who can be added to the team. Supervisors and auditors
+/// oversee the team, so they can only join by accepting an invitation.
 fn load_staff_name(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -175,7 +175,7 @@ fn check_distinct(members: &[TeamMember]) -> Result<()> {
     Ok(())
 }
 
-/// Whether both rows put the same person in the same place.
+/// Whether both rows have the same person in the same position.
 fn is_same(one: &TeamMember, other: &TeamMember) -> bool {
     one.place == other.place
         && one.account_id == other.account_id
@@ -188,7 +188,7 @@ fn has_same_trustees(previous: &[TeamMember], members: &[TeamMember]) -> bool {
     before.len() == after.len() && before.iter().zip(after).all(|(one, other)| is_same(one, other))
 }
 
-/// Ends a replaced member's part in this poll. They keep their roles, which other polls may need.
+/// Removes a replaced member from this poll. They keep their roles, which other polls may need.
 fn release(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

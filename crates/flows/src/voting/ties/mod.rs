@@ -1,5 +1,5 @@
 //! Ties (得票相同): reads the unresolved ties between candidates from a certificate. A draw or a
-//! re-vote resolves them. A run-off resolves an undecided choice among offers.
+//! re-vote resolves them. A run-off resolves an undecided choice among options.
 
 mod lot;
 mod revote;

@@ -1,8 +1,8 @@
-//! Run-offs (第二轮表决): if enough owners took part but no offer has both majorities, they choose
-//! among the leading offers.
+//! Run-offs (第二轮表决): if enough owners took part but no option has both majorities, they choose
+//! among the leading options.
 //!
-//! A run-off is a [second round](super::second_round). The certificate says which offers take part.
-//! There is no third round.
+//! A run-off is a [second round](super::second_round). The certificate says which options take
+//! part. There is no third round.
 
 use yepiao_assembly::meaning::ItemMeaning;
 use yepiao_election::package::{AgendaItem, ChoiceItem};
@@ -12,7 +12,7 @@ use crate::voting::polls::Poll;
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
-/// The undecided choices of a counted poll, each with only the offers that go into the run-off.
+/// The undecided choices of a counted poll, each with only the options that go into the run-off.
 fn list_run_off_items(
     ctx: &mut Context<'_>,
     first_round: &Poll,
@@ -55,6 +55,7 @@ pub fn create_run_off(
     if first_round.run_off.is_some() {
         return Err(Refusal::RunOffBegun.into());
     }
+
     let items = list_run_off_items(ctx, first_round)?;
     if items.is_empty() {
         return Err(Refusal::NoRunOff.into());

@@ -1,8 +1,8 @@
-//! What re-votes and run-offs have in common.
+//! Logic shared by re-votes and run-offs.
 //!
 //! A second round is a separate poll, because a poll's question, keys, roll and ballots belong to
-//! exactly one count. It copies the first round's rules, extent, annexes, convener and contact. It
-//! follows the normal steps: roll and notice are published for their full periods, so that
+//! exactly one count. It copies the first round's rules, scope, attachments, convener and contact.
+//! It follows the normal steps: roll and notice are published for their full periods, so that
 //! everybody knows them, and it needs its own quorum.
 
 use yepiao_assembly::course::Phase;
@@ -25,7 +25,7 @@ pub(super) const fn check_result_published(first_round: &Poll) -> Result<(), Ref
     }
 }
 
-/// Why there is a second round.
+/// The kind of second round.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum SecondRound {
     Revote,
@@ -33,7 +33,7 @@ pub(super) enum SecondRound {
 }
 
 impl SecondRound {
-    /// Marks the title of a poll or of a question as that of this round.
+    /// Appends this round's suffix to the title of a poll or question.
     pub(super) fn mark_title(self, title: &str) -> String {
         let suffix = match self {
             Self::Revote => "（再次表决）",
@@ -42,7 +42,7 @@ impl SecondRound {
         polls::add_title_suffix(title, suffix)
     }
 
-    /// Creates the poll of this round, which asks `items`.
+    /// Creates the poll for this round, with `items` as its agenda.
     pub(super) fn create(
         self,
         ctx: &mut Context<'_>,
@@ -61,6 +61,7 @@ impl SecondRound {
             ..polls::copy_poll_row(ctx, first_round)?
         };
         poll::add(ctx.conn, &row)?;
+
         polls::copy_agenda(
             ctx,
             first_round,
@@ -76,6 +77,7 @@ impl SecondRound {
             }
             Self::RunOff => "follows",
         };
+
         let poll = Poll::read(ctx, row)?;
         let details =
             [("rules", poll.rules.digest().to_string().into()), (link, first_id.as_str().into())];
