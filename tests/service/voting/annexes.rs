@@ -1,5 +1,5 @@
-//! Annexes: uploaded by the staff, named by a poll, and open to everybody from the announcement
-//! until the record is erased.
+//! Tests of attachments. Staff upload them and add them to a poll, and they are public from the
+//! announcement until the record is erased.
 
 use std::io::{Cursor, Write as _};
 
@@ -14,12 +14,13 @@ use crate::upkeep::retention::wait_days;
 use crate::voting::notices::{begun, encoded, filled, froze};
 use crate::voting::polls::{ROLL, Stage, matter};
 
-/// `community` is a path. The type that is claimed is always that of a PDF, as for a renamed file.
+/// Uploads a file to the community at the given path. The content type is always PDF, as it would
+/// be for a renamed file.
 fn upload(person: &Person<'_>, community: &str, file: &[u8]) -> Answer {
     person.request("POST", &format!("{community}/annexes")).raw("application/pdf", file).send()
 }
 
-/// Uploads a file, and returns the annex that names it.
+/// Uploads a file and returns an attachment that refers to it.
 pub(crate) fn attach(person: &Person<'_>, community: &str, title: &str, file: &[u8]) -> Value {
     let stored = upload(person, community, file).ok(201);
     json!({ "title": title, "sha256": stored["sha256"], "bytes": stored["bytes"] })
@@ -40,7 +41,7 @@ fn zip_of(name: &str, content: &[u8]) -> Vec<u8> {
     zip.finish().unwrap().into_inner()
 }
 
-fn the_digest_is_that_of_the_stored_file(server: &Server) {
+fn an_upload_returns_the_digest_of_the_stored_file(server: &Server) {
     let Stage { chair, community, .. } = Stage::new(server, &[matter("是否续聘")]);
     let contract = attach(&chair, &community, "合同", PAPER.as_bytes());
     assert_eq!(
@@ -61,11 +62,12 @@ fn the_digest_is_that_of_the_stored_file(server: &Server) {
         (&json!(Digest::of(&stored).to_string()), &json!(stored.len()))
     );
     assert!(!contains(&stored, GPS.as_bytes()));
+
     let log = chair.get(&format!("{community}/audit?limit=200")).text;
     assert_eq!(log.matches("\"annex.uploaded\"").count(), 2);
 }
 
-fn a_file_that_cannot_be_an_annex_gets_its_advice(server: &Server) {
+fn an_unsupported_file_is_rejected_with_advice(server: &Server) {
     let Stage { chair, community, .. } = Stage::new(server, &[matter("是否续聘")]);
     let office = ("annex_is_office_file", "输出为 PDF");
     let damaged = ("annex_damaged", "重新下载");
@@ -85,23 +87,25 @@ fn a_file_that_cannot_be_an_annex_gets_its_advice(server: &Server) {
         (b"\0\0\0\x18ftypmp42\0\0\0\0mp42isom", other),
         (b"<svg xmlns='http://www.w3.org/2000/svg'/>", other),
     ];
+
     for (file, (code, advice)) in files {
         let refusal = upload(&chair, &community, file).problem(415, code);
         assert!(refusal["title"].as_str().unwrap().contains(advice), "{refusal}");
     }
+
     let padded = |size: usize| [PAPER.as_bytes(), &vec![0; size - PAPER.len()]].concat();
     upload(&chair, &community, &padded(10 << 20)).ok(201);
     let refusal = upload(&chair, &community, &padded((10 << 20) + 1)).problem(413, "too_large");
     assert!(refusal["detail"].as_str().unwrap().contains("分成几份"), "{refusal}");
 }
 
-/// A PDF that differs from all others.
+/// Builds a PDF that is made unique by `words`.
 pub(crate) fn pdf(words: &str) -> Vec<u8> {
     PAPER.replace("trailer", &format!("% {words}\ntrailer")).into_bytes()
 }
 
-/// A poll with an annex in each place: its own, a matter's, a choice's and an offer's.
-fn naming([meeting, contract, plan, offer]: [&Value; 4]) -> Value {
+/// Builds a poll with attachments on the poll itself, a proposal, a choice and an option.
+fn poll_with_attachments([meeting, contract, plan, offer]: [&Value; 4]) -> Value {
     json!({ "title": "业主大会", "annexes": [meeting], "items": [
         {
             "type": "matter",
@@ -115,25 +119,25 @@ fn naming([meeting, contract, plan, offer]: [&Value; 4]) -> Value {
 }
 
 impl Stage<'_> {
-    fn attaches(&self, title: &str) -> Value {
+    fn attach_pdf(&self, title: &str) -> Value {
         attach(&self.chair, &self.community, title, &pdf(title))
     }
 
-    fn edits(&self, body: &Value) -> Answer {
+    fn update_draft(&self, body: &Value) -> Answer {
         self.chair.put(&self.poll, &self.etag(), body)
     }
 
-    fn announces(&mut self) {
+    fn announce_after_display(&mut self) {
         self.wait_for("roll");
-        self.step("announce", &self.meeting()).ok(200);
+        self.step("announce", &self.voting_dates()).ok(200);
     }
 
-    fn stores(&self, annex: &Value) -> bool {
+    fn is_stored(&self, annex: &Value) -> bool {
         self.chair.get(&format!("{}{}", self.community, path_of(annex))).status == 200
     }
 }
 
-fn a_draft_names_only_files_of_its_estate_with_their_size(server: &Server) {
+fn an_attachment_must_belong_to_the_community_and_have_the_right_size(server: &Server) {
     let operator = server.operator();
     let [here, there] = ["湖光小区", "南湖小区"].map(|name| {
         let id = operator.founds(name);
@@ -143,7 +147,9 @@ fn a_draft_names_only_files_of_its_estate_with_their_size(server: &Server) {
         [&here, &there].map(|(chair, community)| attach(chair, community, "合同", &pdf(community)));
     let mut resized = ours.clone();
     resized["bytes"] = json!(1);
-    let create = |annexes| here.0.post(&format!("{}/polls", here.1), &naming(annexes));
+
+    let create =
+        |annexes| here.0.post(&format!("{}/polls", here.1), &poll_with_attachments(annexes));
     for (index, parent) in ["", "/items/0", "/items/1", "/items/1/offers/1"].into_iter().enumerate()
     {
         for (wrong, field, code) in
@@ -158,25 +164,28 @@ fn a_draft_names_only_files_of_its_estate_with_their_size(server: &Server) {
             );
         }
     }
+
     assert_eq!(create([&ours; 4]).ok(201)["annexes"], json!([ours]));
 }
 
-fn the_announcement_freezes_annexes_and_opens_them_to_everybody(server: &Server) {
+fn the_announcement_freezes_and_publishes_attachments(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否续聘")]);
-    let [meeting, contract, offer, unnamed] =
-        ["会议议程", "合同/<草案>", "绿园报价", "没有用上"].map(|title| stage.attaches(title));
+    let [meeting, contract, offer, unused] =
+        ["会议议程", "合同/<草案>", "绿园报价", "没有用上"].map(|title| stage.attach_pdf(title));
     let plan = attach(&stage.chair, &stage.community, "屋顶照片", &photo(60, 80));
     let all = [&meeting, &contract, &plan, &offer];
-    stage.edits(&naming(all)).ok(200);
+    stage.update_draft(&poll_with_attachments(all)).ok(200);
     let contact = json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站" });
     stage.chair.put(&format!("{}/contact", stage.poll), &stage.etag(), &contact).ok(200);
+
     stage.public(&path_of(&contract)).problem(404, "not_found");
     stage.publishes(ROLL);
     stage.public(&path_of(&contract)).problem(404, "not_found");
+
     stage.wait_for("roll");
-    // Its first upload has expired during the roll's period.
-    assert_eq!(stage.attaches("没有用上"), unnamed);
-    stage.announces();
+    // The first upload expired while the roll was on display.
+    assert_eq!(stage.attach_pdf("没有用上"), unused);
+    stage.announce_after_display();
 
     let package = stage.public("/package.json").text;
     for annex in all {
@@ -184,9 +193,12 @@ fn the_announcement_freezes_annexes_and_opens_them_to_everybody(server: &Server)
         assert_eq!(Digest::of(&file.bytes).to_string(), annex["sha256"]);
         assert!(package.contains(annex["sha256"].as_str().unwrap()));
     }
-    assert!(stage.stores(&unnamed));
-    stage.public(&path_of(&unnamed)).problem(404, "not_found");
-    stage.edits(&naming([&meeting, &unnamed, &plan, &offer])).problem(409, "wrong_state");
+
+    assert!(stage.is_stored(&unused));
+    stage.public(&path_of(&unused)).problem(404, "not_found");
+    stage
+        .update_draft(&poll_with_attachments([&meeting, &unused, &plan, &offer]))
+        .problem(409, "wrong_state");
 
     let file = stage.public(&path_of(&contract));
     let name = format!(
@@ -202,6 +214,7 @@ fn the_announcement_freezes_annexes_and_opens_them_to_everybody(server: &Server)
     let policy = file.header("content-security-policy").unwrap();
     assert!(policy.starts_with("default-src 'none'") && !policy.contains("script"), "{policy}");
     assert_eq!(stage.public(&path_of(&plan)).header("content-type"), Some("image/jpeg"));
+
     let again = || {
         server.request("GET", &format!("/api/v1/public/polls/{}{}", stage.id, path_of(&contract)))
     };
@@ -214,6 +227,7 @@ fn the_announcement_freezes_annexes_and_opens_them_to_everybody(server: &Server)
     let digest =
         froze(&stage.chair, &notice, "\"2\"").ok(200)["digest"].as_str().unwrap().to_owned();
     let printed = server.get(&format!("/api/v1/public/notices/{digest}/print")).text;
+
     let lines = [
         "附件目录（4 份）",
         "1. 会议议程",
@@ -225,43 +239,49 @@ fn the_announcement_freezes_annexes_and_opens_them_to_everybody(server: &Server)
     assert!(lines.map(|line| printed.find(line).unwrap_or_else(|| panic!("{line}"))).is_sorted());
     let digits = offer["sha256"].as_str().unwrap();
     assert!(printed.contains(&format!("文件校验码 {} {} ", &digits[..8], &digits[8..16])));
-    // In the list and on the sample ballot.
+    // The sentence appears in both the attachment list and the sample ballot.
     assert_eq!(printed.matches("附件的纸质件放在社区服务站").count(), 2);
 }
 
-fn a_file_is_kept_while_a_poll_names_it(server: &Server) {
+fn a_file_is_retained_while_a_poll_refers_to_it(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否续聘")]);
-    let [contract, shared, unnamed, renewed] =
-        ["合同", "图纸", "没有用上", "又传一次"].map(|title| stage.attaches(title));
-    stage.edits(&naming([&shared, &contract, &contract, &contract])).ok(200);
+    let [contract, shared, unused, renewed] =
+        ["合同", "图纸", "没有用上", "又传一次"].map(|title| stage.attach_pdf(title));
+    stage.update_draft(&poll_with_attachments([&shared, &contract, &contract, &contract])).ok(200);
+
     wait_days(server, &mut stage.chair, 6);
-    stage.attaches("又传一次");
+    stage.attach_pdf("又传一次");
     wait_days(server, &mut stage.chair, 2);
-    wait_for("the file that no poll names is deleted", || !stage.stores(&unnamed));
-    assert!([&contract, &shared, &renewed].iter().all(|annex| stage.stores(annex)));
+    wait_for("the file that no poll names is deleted", || !stage.is_stored(&unused));
+    assert!([&contract, &shared, &renewed].iter().all(|annex| stage.is_stored(annex)));
 
     stage.publishes(ROLL);
-    stage.announces();
+    stage.announce_after_display();
     stage.step("cancel", &json!({ "reason": "重新表决" })).ok(200);
-    stage.chair.post(&format!("{}/polls", stage.community), &naming([&shared; 4])).ok(201);
+    stage
+        .chair
+        .post(&format!("{}/polls", stage.community), &poll_with_attachments([&shared; 4]))
+        .ok(201);
+
     let upcoming = |stage: &Stage<'_>| {
         stage.chair.get(&format!("{}/retention", stage.community)).ok(200)["upcoming"].clone()
     };
     wait_days(server, &mut stage.chair, 3 * 365);
     wait_for("the erasure is announced", || upcoming(&stage) != json!([]));
     assert_eq!(stage.public(&path_of(&contract)).bytes, pdf("合同"));
+
     wait_days(server, &mut stage.chair, 31);
     wait_for("the poll is erased", || upcoming(&stage) == json!([]));
-    assert_eq!([&contract, &shared].map(|annex| stage.stores(annex)), [false, true]);
+    assert_eq!([&contract, &shared].map(|annex| stage.is_stored(annex)), [false, true]);
     for annex in [&contract, &shared] {
         stage.public(&path_of(annex)).problem(410, "erased");
     }
 }
 
 stories!(
-    the_digest_is_that_of_the_stored_file,
-    a_file_that_cannot_be_an_annex_gets_its_advice,
-    a_draft_names_only_files_of_its_estate_with_their_size,
-    the_announcement_freezes_annexes_and_opens_them_to_everybody,
-    a_file_is_kept_while_a_poll_names_it,
+    an_upload_returns_the_digest_of_the_stored_file,
+    an_unsupported_file_is_rejected_with_advice,
+    an_attachment_must_belong_to_the_community_and_have_the_right_size,
+    the_announcement_freezes_and_publishes_attachments,
+    a_file_is_retained_while_a_poll_refers_to_it,
 );

@@ -1,4 +1,4 @@
-//! One of several offers: from the draft through both rounds to the bundle for the office.
+//! Tests of choosing between several options, from the draft through both rounds to the filing.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -63,13 +63,14 @@ fn vote_and_publish(open: &mut Open<'_>, answers: &[&str]) -> Value {
     for (voter, answer) in answers.iter().enumerate() {
         open.votes(&teller, voter, answer_position(open, answer), 1);
     }
+
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);
     open.result()["certified"]["items"][0].clone()
 }
 
-fn a_draft_keeps_its_offers_and_says_what_is_wrong_with_them(server: &Server) {
+fn a_draft_normalises_and_validates_its_options(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -81,6 +82,7 @@ fn a_draft_keeps_its_offers_and_says_what_is_wrong_with_them(server: &Server) {
             &json!({ "title": "业主大会", "items": [item] }),
         )
     };
+
     let pasted = json!({
         "name": " 绿园\u{200b}物业\t",
         "cells": ["1.80 元\r\n含电梯费", ""],
@@ -110,7 +112,7 @@ fn a_draft_keeps_its_offers_and_says_what_is_wrong_with_them(server: &Server) {
         assert_eq!(refused["errors"][0]["pointer"], pointer, "{refused}");
     }
 
-    // Offers may come in while the roll is published, but the announcement needs two.
+    // Options can be added while the roll is on display, but the announcement needs at least two.
     let poll =
         create("offers", json!([offer("绿园物业")])).ok(201)["id"].as_str().unwrap().to_owned();
     let version = chair.takes(&community, roll(3).as_bytes())["id"].clone();
@@ -120,7 +122,7 @@ fn a_draft_keeps_its_offers_and_says_what_is_wrong_with_them(server: &Server) {
     assert!(poll.chair.get(&format!("{}/road", poll.path)).text.contains("too_few_offers"));
 }
 
-fn a_poll_that_uses_nothing_new_has_the_package_of_version_1(server: &Server) {
+fn a_poll_without_newer_features_uses_package_version_1(server: &Server) {
     let poll = Announced::new(server);
     let view = poll.chair.get(&poll.path).ok(200);
     let expected = format!(
@@ -134,9 +136,9 @@ fn a_poll_that_uses_nothing_new_has_the_package_of_version_1(server: &Server) {
     assert!(view.get("offer_seed").is_none());
 }
 
-fn the_announcement_orders_the_offers_by_a_lot_that_anybody_can_repeat(server: &Server) {
+fn the_announcement_orders_options_by_a_reproducible_draw(server: &Server) {
     let mut item = choice();
-    // Of nine offers, the order entered is drawn once in 362,880 times.
+    // With nine options, the chance of drawing the original order is 1 in 362,880.
     item["offers"] = (1..=9).map(|number| offer(&format!("第{number}家"))).collect();
     let poll = Announced::asking(server, &roll(3), &json!([item]));
     let view = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);
@@ -144,6 +146,7 @@ fn the_announcement_orders_the_offers_by_a_lot_that_anybody_can_repeat(server: &
         view["meeting"]["announced_at"].as_str().unwrap().parse().unwrap();
     let seed = format!("{}-{}", poll.poll, announced_at.as_millisecond());
     assert_eq!(view["offer_seed"], seed);
+
     let mut drawn = offer_names(&item);
     drawn.sort_by_key(|name| {
         Digest::of(format!("yepiao/draw/v1|{seed}|{name}").as_bytes()).to_string()
@@ -156,7 +159,7 @@ fn the_announcement_orders_the_offers_by_a_lot_that_anybody_can_repeat(server: &
     );
     assert_eq!(package["version"], 2);
 
-    // Nobody is elected, so nothing asks for candidates.
+    // The poll has no election, so no task or notice mentions candidates.
     for path in [format!("{}/road", poll.path), "/api/v1/work".to_owned()] {
         let text = poll.chair.get(&path).text;
         assert!(
@@ -164,6 +167,7 @@ fn the_announcement_orders_the_offers_by_a_lot_that_anybody_can_repeat(server: &
             "{text}"
         );
     }
+
     let notice =
         poll.chair.post(&format!("{}/notices", poll.path), &json!({ "kind": "meeting" })).text;
     assert!(
@@ -187,8 +191,8 @@ fn record_mandate(desk: &Desk<'_>, voter: usize, mut mandate: Value) {
     teller.request("POST", &folder).raw("application/pdf", PAPER.as_bytes()).send().ok(201);
 }
 
-/// Eleven of twelve vote, in every way there is: five for the first offer, four for the second, one
-/// for the third, one for none.
+/// Eleven of twelve owners vote, using every voting method. The three options get five, four and
+/// one votes, and one owner rejects them all.
 fn count_first_round(desk: &mut Desk<'_>) -> Value {
     let [first, second, third] = OFFERS;
     record_mandate(
@@ -201,6 +205,7 @@ fn count_first_round(desk: &mut Desk<'_>) -> Value {
     {
         desk.open.votes(&desk.tellers[0], voter, answer_position(&desk.open, answer), 1);
     }
+
     let proxy = json!({ "kind": "proxy", "agent": "司马代理", "id_number": "990104196705178472", "property_staff": false,
         "items": [0], "instructed": true, "until": later(desk.open.poll.waited, 1) });
     record_mandate(desk, 9, proxy);
@@ -224,11 +229,13 @@ fn count_first_round(desk: &mut Desk<'_>) -> Value {
         json!({ "pile": { "unused": 0, "valid": 3, "void": 0, "duplicate": 0 },
             "questions": [{ "options": options, "valid": all, "blank": none, "invalid": none }] })
     };
+
     desk.closes();
     desk.does(0, "tally", &tally(&options[..3])).problem(422, "field_invalid");
     for teller in 0..2 {
         desk.does(teller, "tally", &tally(&options)).ok(200);
     }
+
     desk.does(1, "seal", &desk.scans(0, PAPER.as_bytes()).ok(200)).ok(200);
     desk.open.count_comes_to("signing");
     desk.open.opens();
@@ -276,7 +283,7 @@ fn assert_filed_sheets_name_the_offers(chair: &Person<'_>, path: &str, offers: &
     assert_eq!(chair.get(&format!("{path}/filing/bundle")).status, 200);
 }
 
-/// A calendar that knows all years of two rounds.
+/// Returns a calendar rule that covers enough years for two rounds.
 fn long_calendar() -> Vec<Value> {
     let years: Vec<i16> = (2020..2100).collect();
     let calendar = json!({
@@ -288,7 +295,7 @@ fn long_calendar() -> Vec<Value> {
     vec![json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "测试" })]
 }
 
-fn three_companies_need_a_run_off(server: &Server) {
+fn a_run_off_decides_when_no_option_has_a_majority(server: &Server) {
     let [first, second, _] = OFFERS;
     let mut desk = Desk::asking(server, 12, &json!([choice()]), &long_calendar(), 3);
     let certified = count_first_round(&mut desk);
@@ -302,16 +309,19 @@ fn three_companies_need_a_run_off(server: &Server) {
         "{item}"
     );
     assert_eq!(certified["participation"]["assisted"]["people"], 1);
+
     let round_one = &desk.open.poll;
-    // Each of the three papers is the whole total of its answer.
+    // Each paper ballot is the only one for its option, so the totals expose all three.
     assert_eq!(
         round_one.chair.get(&format!("{}/secrecy", round_one.path)).ok(200)["paper"]["exposed"],
         3
     );
+
     create_run_off(round_one).problem(409, "not_published");
     assert!(!is_run_off_offered(round_one));
     desk.open.step("publish-result").ok(200);
     assert!(is_run_off_offered(round_one));
+
     let list = read_list(&round_one.chair, &round_one.community);
     let is_filing =
         |task: &Value| task["kind"] == "file_result" || task["kind"] == "report_decision";
@@ -327,6 +337,7 @@ fn three_companies_need_a_run_off(server: &Server) {
     assert!(!is_run_off_offered(round_one));
     cancelled.step("cancel", &json!({ "reason": "建错了" }));
     assert!(is_run_off_offered(round_one));
+
     let begin_again =
         || cancelled.chair.request("POST", &format!("{}/begin-again", cancelled.path)).send();
     let draft = begin_again().ok(201);
@@ -337,6 +348,7 @@ fn three_companies_need_a_run_off(server: &Server) {
         (names, &draft["follows"]),
         (vec![first.to_owned(), second.to_owned()], &json!(round_one.poll))
     );
+
     let mut round_two = open_draft(server, round_one, &draft);
     let public_link = || {
         server.get(&format!("/api/v1/public/polls/{}", round_one.poll)).ok(200)["run_off"].clone()
@@ -361,11 +373,13 @@ fn three_companies_need_a_run_off(server: &Server) {
     update(&cheaper).problem(409, "run_off_fixed");
     update(&choice()["offers"]).problem(409, "run_off_fixed");
     update(&draft["items"][0]["offers"]).ok(200);
+
     announce(server, &mut round_two);
     assert_eq!(
         (public_link(), &read_package(&round_two)["follows"]),
         (draft["id"].clone(), &json!(round_one.poll))
     );
+
     let notice = round_two
         .chair
         .post(&format!("{}/notices", round_two.path), &json!({ "kind": "meeting" }))
@@ -386,7 +400,7 @@ fn three_companies_need_a_run_off(server: &Server) {
 
     let timeline = round_two.chair.get(&format!("{}/road", round_two.path)).text;
     assert!(timeline.contains("trustees_missing"), "a run-off needs keys of its own: {timeline}");
-    let mut open = Open::planned(server, round_two, &json!({}));
+    let mut open = Open::with_plan(server, round_two, &json!({}));
     assert!(
         open.voters.iter().all(|voter| desk
             .open
@@ -394,6 +408,7 @@ fn three_companies_need_a_run_off(server: &Server) {
             .iter()
             .all(|before| before.credential != voter.credential))
     );
+
     let item = vote_and_publish(
         &mut open,
         &[second, second, second, second, second, second, first, first, first],
@@ -410,7 +425,7 @@ fn three_companies_need_a_run_off(server: &Server) {
     create_run_off(&open.poll).problem(409, "no_run_off");
 }
 
-fn there_is_no_third_round(server: &Server) {
+fn an_undecided_run_off_has_no_third_round(server: &Server) {
     let [first, second, third] = OFFERS;
     let mut plan = choice();
     plan["meaning"] = json!({ "company_decision": "plan" });
@@ -422,7 +437,7 @@ fn there_is_no_third_round(server: &Server) {
 
     let mut round_two = open_draft(server, &open.poll, &run_off);
     announce(server, &mut round_two);
-    let mut open = Open::planned(server, round_two, &json!({}));
+    let mut open = Open::with_plan(server, round_two, &json!({}));
     let answers = open.election.parameters().questions[0].answers.clone();
     let item = vote_and_publish(&mut open, &[&answers[0], &answers[1], "弃权"]);
     assert_eq!(item["readings"]["by_rule"]["verdict"], "no_decision", "{item}");
@@ -439,10 +454,10 @@ fn owners_who_reject_all_offers_get_no_run_off(server: &Server) {
 }
 
 stories!(
-    a_draft_keeps_its_offers_and_says_what_is_wrong_with_them,
-    a_poll_that_uses_nothing_new_has_the_package_of_version_1,
-    the_announcement_orders_the_offers_by_a_lot_that_anybody_can_repeat,
-    three_companies_need_a_run_off,
-    there_is_no_third_round,
+    a_draft_normalises_and_validates_its_options,
+    a_poll_without_newer_features_uses_package_version_1,
+    the_announcement_orders_options_by_a_reproducible_draw,
+    a_run_off_decides_when_no_option_has_a_majority,
+    an_undecided_run_off_has_no_third_round,
     owners_who_reject_all_offers_get_no_run_off,
 );

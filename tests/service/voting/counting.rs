@@ -1,6 +1,6 @@
-//! From the close to the end of the objections: trustees who check the public record with their own
-//! programs, sign and decrypt; the result; and the record, which the library's audit and
-//! `belenios-tool` accept.
+//! Tests from the close of voting to the end of the objection period. Trustees check the public
+//! record with their own clients, then sign and decrypt the tally. The final record must pass both
+//! the library's audit and `belenios-tool`.
 
 use std::io::Cursor;
 
@@ -23,23 +23,23 @@ use crate::voting::opening::{Program, TRUSTEES};
 
 const DAY: u32 = 24 * 3600;
 
-/// A second opinion beside `yepiao verify`. The stories also run without it; CI fails where it is
-/// not installed.
-fn ask_installed_belenios(archive: &std::path::Path) {
+/// Verifies the archive independently of `yepiao verify`. The tests can run without Belenios, but
+/// CI fails if it is not installed.
+fn verify_with_belenios(archive: &std::path::Path) {
     for tool in Tool::installed() {
         tool.agrees(archive).unwrap();
     }
 }
 
-/// The share with a factor in place of another: canonical, and false.
+/// Replaces one decryption factor with another, so that the share is well-formed but invalid.
 pub(crate) fn falsified(share: &str) -> String {
     let parsed: Value = serde_json::from_str(share).unwrap();
     let factor = |at: usize| parsed["people"]["decryption_factors"][0][at].as_str().unwrap();
     share.replacen(factor(0), factor(1), 1)
 }
 
-/// The share with both shares as they are, and a strong proof that does not hold.
-fn weakened(share: &str) -> String {
+/// Corrupts the strong proof, leaving both partial decryptions intact.
+fn with_invalid_strong_proof(share: &str) -> String {
     let parsed: Value = serde_json::from_str(share).unwrap();
     let response = parsed["strong"]["proof"]["response"].as_str().unwrap();
     let last = if response.ends_with('1') { '2' } else { '1' };
@@ -47,18 +47,18 @@ fn weakened(share: &str) -> String {
 }
 
 #[derive(diesel::QueryableByName)]
-struct Left {
+struct CountRow {
     #[diesel(sql_type = diesel::sql_types::BigInt)]
     count: i64,
 }
 
-/// Voters of whom the database still has a credential or a phone, as whoever owns it would look.
-fn secrets_left(database: &str) -> i64 {
+/// Counts the voters whose credential or phone number is still in the database.
+fn count_voters_with_secrets(database: &str) -> i64 {
     use diesel::{Connection as _, RunQueryDsl as _};
     let left = diesel::sql_query(
         "SELECT count(*) AS count FROM poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL",
     );
-    let left: Result<Left, _> = match database.strip_prefix("sqlite:") {
+    let left: Result<CountRow, _> = match database.strip_prefix("sqlite:") {
         Some(path) => left.get_result(&mut connect_sqlite(path)),
         None => left.get_result(&mut diesel::PgConnection::establish(database).unwrap()),
     };
@@ -66,7 +66,7 @@ fn secrets_left(database: &str) -> i64 {
 }
 
 impl Program {
-    pub(crate) fn what(&mut self, what: &ToDecrypt) -> Value {
+    pub(crate) fn signature_body(&mut self, what: &ToDecrypt) -> Value {
         self.custody.lock(&what.statement).unwrap();
         let signed = self.custody.sign(what, &mut rng()).unwrap();
         json!({
@@ -75,13 +75,13 @@ impl Program {
         })
     }
 
-    /// Signs what there is to sign.
-    pub(crate) fn signs(&mut self, server: &Server, what: &ToDecrypt) -> Answer {
-        server.post("/api/v1/public/trustee/signature", &self.what(what))
+    /// Signs the closing statement and submits the signature.
+    pub(crate) fn submit_signature(&mut self, server: &Server, what: &ToDecrypt) -> Answer {
+        server.post("/api/v1/public/trustee/signature", &self.signature_body(what))
     }
 
-    /// Makes both shares.
-    pub(crate) fn share(&mut self, what: &ToDecrypt, closing: &Closing) -> String {
+    /// Computes the partial decryptions of the headcount and area tallies.
+    pub(crate) fn compute_share(&mut self, what: &ToDecrypt, closing: &Closing) -> String {
         String::from_utf8(self.custody.decrypt(what, closing, &mut rng()).unwrap()).unwrap()
     }
 
@@ -92,7 +92,7 @@ impl Program {
 }
 
 impl Open<'_> {
-    /// A voter votes, with a witness.
+    /// Casts a ballot for a voter whose identity is confirmed by `witness`.
     pub(crate) fn votes(&self, witness: &Person<'_>, voter: usize, choice: usize, seed: u8) {
         let voter = &self.voters[voter];
         let ballot = self.ballot(voter, choice, seed);
@@ -100,7 +100,7 @@ impl Open<'_> {
         self.cast(&self.token(witness, voter), &ballot, Some(&hints)).ok(201);
     }
 
-    /// The end of the voting comes, and the sums are made.
+    /// Advances the clock past the close of voting and waits for the encrypted tally.
     pub(crate) fn ends(&mut self, beside: Option<&Server>) {
         if let Some(beside) = beside {
             beside.wait(10 * DAY);
@@ -122,7 +122,7 @@ impl Open<'_> {
         });
     }
 
-    /// The record as anybody gets it, with nothing wrong in it.
+    /// Downloads the public record and asserts that it passes the audit.
     #[track_caller]
     pub(crate) fn record(&self, stage: RecordStage) -> AuditedRecord {
         let answer = self.server.get(&self.path("record"));
@@ -132,6 +132,7 @@ impl Open<'_> {
             "{}",
             answer.text
         );
+
         let record = Record::open(Cursor::new(answer.bytes)).unwrap();
         let audited = audit(&record, &mut |_| {});
         let wrong: Vec<String> = audited
@@ -146,57 +147,62 @@ impl Open<'_> {
         audited
     }
 
-    /// What trustees find in the record by themselves.
+    /// Derives the data to decrypt from the public record, as a trustee would.
     pub(crate) fn to_decrypt(&self, stage: RecordStage) -> ToDecrypt {
         self.record(stage).decryption.unwrap()
     }
 
-    /// Two of the three trustees do all that they have to do.
+    /// Has two of the three trustees sign and decrypt the tally.
     pub(crate) fn opens(&mut self) {
         let what = self.to_decrypt(RecordStage::Closed);
         let server = self.server;
         for trustee in [0, 2] {
-            self.trustees[trustee].signs(server, &what).ok(200);
+            self.trustees[trustee].submit_signature(server, &what).ok(200);
         }
+
         self.count_comes_to("decrypting");
         let what = self.to_decrypt(RecordStage::Signed);
         let closing = what.closing.clone().unwrap();
         for trustee in [0, 2] {
-            let share = self.trustees[trustee].share(&what, &closing);
+            let share = self.trustees[trustee].compute_share(&what, &closing);
             self.trustees[trustee].gives(server, &share).ok(200);
         }
         self.count_comes_to("counted");
         self.poll.comes_to("counted");
     }
 
-    /// The result; record and archives hold, by everybody's programs.
+    /// Returns the result after checking the record and archives with every available verifier.
     pub(crate) fn result(&self) -> Value {
         let result = self.server.get(&self.path("result")).ok(200);
         let counted = self.record(RecordStage::Counted);
+
         let folder = tempfile::tempdir().unwrap();
-        let kept = |name: &str, path: &str| {
+        let download = |name: &str, path: &str| {
             let answer = self.server.get(&self.path(path));
             let file = folder.path().join(name);
             std::fs::write(&file, &answer.bytes).unwrap();
             (file, answer)
         };
-        let (record, answer) = kept("record.zip", "record");
+        let (record, answer) = download("record.zip", "record");
         assert_eq!(result["record_digest"], Digest::of(&answer.bytes).to_string());
         program(&["verify", record.to_str().unwrap()]).ok();
+
         for archive in ["people.bel", "area.bel"] {
-            let (file, answer) = kept(archive, archive);
+            let (file, answer) = download(archive, archive);
             assert_eq!(
                 result["certified"]["files"][archive],
                 Digest::of(&answer.bytes).to_string()
             );
             program(&["verify", file.to_str().unwrap()]).ok();
-            ask_installed_belenios(&file);
+            verify_with_belenios(&file);
         }
+
         let certificate = self.server.get(&self.path("certificate.jws"));
         assert_eq!(
             result["certificate_digest"],
             Digest::of(certificate.text.as_bytes()).to_string()
         );
+
         let expected = counted.decision.unwrap();
         assert_eq!(result["certified"]["items"], serde_json::to_value(&expected.items).unwrap());
         assert_eq!(
@@ -206,9 +212,9 @@ impl Open<'_> {
         result
     }
 
-    /// Whoever was interrupted gets the rest of a file, unless it is another one by now.
+    /// Asserts that an interrupted download can be resumed unless the file has changed.
     #[track_caller]
-    fn goes_on_with_a_download(&self, file: &str) {
+    fn assert_download_resumes(&self, file: &str) {
         let path = self.path(file);
         let whole = self.server.get(&path);
         let etag = whole.etag();
@@ -217,7 +223,8 @@ impl Open<'_> {
             (whole.header("accept-ranges"), whole.header("content-length")),
             (Some("bytes"), Some(&*length.to_string()))
         );
-        let asks = |method: &str, headers: &[(&str, &str)]| {
+
+        let send = |method: &str, headers: &[(&str, &str)]| {
             let asked = self.server.request(method, &path);
             headers.iter().fold(asked, |asked, (name, value)| asked.header(name, value)).send()
         };
@@ -227,7 +234,7 @@ impl Open<'_> {
             (&*format!("bytes={middle}-"), middle..length),
             ("bytes=-100", length - 100..length),
         ] {
-            let got = asks("GET", &[("Range", range), ("If-Range", &etag)]);
+            let got = send("GET", &[("Range", range), ("If-Range", &etag)]);
             let named = format!("bytes {}-{}/{length}", part.start, part.end - 1);
             assert_eq!(
                 (got.status, got.header("content-range"), got.etag()),
@@ -237,75 +244,81 @@ impl Open<'_> {
             assert_eq!(got.header("content-length"), Some(&*part.len().to_string()));
             assert!(got.bytes == whole.bytes[part], "{range}: other bytes");
         }
-        let beyond = asks("GET", &[("Range", &format!("bytes={length}-"))]);
+
+        let beyond = send("GET", &[("Range", &format!("bytes={length}-"))]);
         beyond.problem(416, "range_beyond_end");
         assert_eq!(beyond.header("content-range"), Some(&*format!("bytes */{length}")));
-        // Of what is another file by now, of several parts, and of what is not asked by GET, there
-        // are no parts.
+
+        // The range is ignored if the file has changed, if there are several ranges, or if the
+        // method is not GET.
         for headers in [
             [("Range", "bytes=5-"), ("If-Range", "\"00\"")],
             [("Range", "bytes=0-1,4-5"), ("Accept", "*/*")],
         ] {
-            let got = asks("GET", &headers);
+            let got = send("GET", &headers);
             assert!((got.status, got.bytes == whole.bytes) == (200, true), "{headers:?}");
         }
-        assert_eq!(asks("GET", &[("Range", "bytes=5-"), ("If-None-Match", &etag)]).status, 304);
-        let head = asks("HEAD", &[("Range", "bytes=5-")]);
+
+        assert_eq!(send("GET", &[("Range", "bytes=5-"), ("If-None-Match", &etag)]).status, 304);
+        let head = send("HEAD", &[("Range", "bytes=5-")]);
         assert_eq!((head.status, head.bytes.len(), head.etag()), (200, 0, etag));
         assert_eq!(head.header("content-length"), Some(&*length.to_string()));
-        let wrong = asks("DELETE", &[]);
+        let wrong = send("DELETE", &[]);
         wrong.problem(405, "method_not_allowed");
         assert_eq!(wrong.header("allow"), Some("GET, HEAD"));
     }
 
-    /// A head that was fetched now, when the log has gone on behind the record, is compared with
-    /// the entries since.
-    pub(crate) fn a_head_of_today_holds(&self, state: &str) {
+    /// Asserts that a checkpoint newer than the record verifies once the later log entries are
+    /// supplied.
+    pub(crate) fn assert_latest_checkpoint_verifies(&self, state: &str) {
         let folder = tempfile::tempdir().unwrap();
-        let kept = |name: &str, path: &str| {
+        let download = |name: &str, path: &str| {
             let file = folder.path().join(name);
             std::fs::write(&file, self.server.get(path).bytes).unwrap();
             file.to_str().unwrap().to_owned()
         };
-        let record = kept("record.zip", &self.path("record"));
-        let head = kept("checkpoint", &self.path("log/checkpoint"));
+        let record = download("record.zip", &self.path("record"));
+        let head = download("checkpoint", &self.path("log/checkpoint"));
+
         let alone = program(&["verify", &record, "--checkpoint", &head]);
         assert_eq!(alone.code, Some(1), "{alone:?}");
         assert!(!alone.out.contains("is false"), "nobody is accused: {}", alone.out);
+
         let address = alone
             .out
             .lines()
             .find_map(|line| line.strip_prefix("https://vote.example.cn"))
             .expect("an address");
-        let later = kept("later.json", address);
-        let told = program(&["verify", &record, "--checkpoint", &head, "--later", &later]).ok();
-        // Wherever the line is broken.
-        let words = told.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(words.contains(&format!("the poll's latest state is: {state}")), "{told}");
+        let later = download("later.json", address);
+        let output = program(&["verify", &record, "--checkpoint", &head, "--later", &later]).ok();
+        // Ignore line wrapping.
+        let words = output.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(words.contains(&format!("the poll's latest state is: {state}")), "{output}");
     }
 
-    /// Everybody but the last of six is on the list, by room; of what they chose it says nothing,
-    /// nor by which way.
+    /// Asserts that five of the six voters are listed in flat order, without their choices or
+    /// voting methods.
     #[track_caller]
-    fn says_who_took_part(&self, result: &Value) {
+    fn assert_lists_participants(&self, result: &Value) {
         let list = |rest: &str| self.server.get(&self.path(&format!("participants{rest}")));
         let all = list("");
         assert_eq!(
             (all.header("x-robots-tag"), all.header("cache-control")),
             (Some("noindex, nofollow, noarchive"), Some("public, max-age=60"))
         );
-        let told = all.ok(200);
+        let page = all.ok(200);
         let took_part = &result["certified"]["participation"]["took_part"];
         assert_eq!(
-            told["took_part"],
+            page["took_part"],
             json!({ "people": took_part["people"], "area_centi_m2": took_part["area"] }),
-            "{told}"
+            "{page}"
         );
         assert_eq!(
-            (&told["published_at"], &told["until"]),
+            (&page["published_at"], &page["until"]),
             (&result["published_at"], &result["comments_until"])
         );
-        let rooms = |told: &Value| -> Vec<String> {
+
+        let rooms = |page: &Value| -> Vec<String> {
             let unit = |voter: &Value| {
                 format!(
                     "{}-{}",
@@ -313,16 +326,18 @@ impl Open<'_> {
                     voter["units"][0]["room"].as_str().unwrap()
                 )
             };
-            told["voters"]["items"].as_array().unwrap().iter().map(unit).collect()
+            page["voters"]["items"].as_array().unwrap().iter().map(unit).collect()
         };
-        assert_eq!(rooms(&told), ["1-101", "1-102", "1-103", "2-101", "2-102"]);
-        assert_eq!(told["voters"]["items"][0]["name"], "业**");
-        // Who looks for the own flat, as they write it; and who did not vote is not there.
+        assert_eq!(rooms(&page), ["1-101", "1-102", "1-103", "2-101", "2-102"]);
+        assert_eq!(page["voters"]["items"][0]["name"], "业**");
+
+        // Owners can search for their flat in any spelling. Those who did not vote are not listed.
         assert_eq!(rooms(&list("?room=2-1-101").ok(200)), ["2-101"]);
         assert_eq!(
             list("?building=2%E5%8F%B7%E6%A5%BC&stair=1&room=103").ok(200)["voters"]["items"],
             json!([])
         );
+
         let first = list("?limit=2").ok(200);
         let next =
             list(&format!("?limit=4&cursor={}", first["voters"]["next"].as_str().unwrap())).ok(200);
@@ -330,13 +345,14 @@ impl Open<'_> {
             (rooms(&first).len(), rooms(&next)),
             (2, vec!["1-103".into(), "2-101".into(), "2-102".into()])
         );
+
         for hidden in [
             "option",
             "favour",
             "paper",
             "electronic",
             "138043",
-            &told["voters"]["items"][0]["name"].as_str().unwrap().replace("**", "甲"),
+            &page["voters"]["items"][0]["name"].as_str().unwrap().replace("**", "甲"),
         ] {
             assert!(!all.text.contains(hidden), "{hidden}: {}", all.text);
         }
@@ -353,8 +369,7 @@ impl Open<'_> {
 }
 
 fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Server) {
-    // A calendar that knows all years of the story: without it nobody can say when a period is
-    // over.
+    // Deadlines can only be computed if the calendar covers every year that the test reaches.
     let calendar = json!({
         "utc_offset_minutes": 480,
         "years": (2020..2100).collect::<Vec<i16>>(),
@@ -373,6 +388,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     for voter in 0..5 {
         open.votes(&teller, voter, usize::from(voter == 4), 1);
     }
+
     assert_eq!(open.count()["stage"], "voting");
     server.get(&open.path("record")).problem(404, "record_not_ready");
     server.get(&open.path("result")).problem(404, "not_counted");
@@ -394,8 +410,8 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     assert_eq!((&seen["place"], &seen["name"]), (&json!(2), &json!(TRUSTEES[1])));
     assert_eq!(seen["count"]["statement_digest"], what.statement.digest().to_string());
 
-    // Nobody decrypts before enough have signed; nobody signs for another; nobody signs twice.
-    let first = open.trustees[0].what(&what);
+    // A trustee cannot sign for someone else, sign twice, or decrypt before enough have signed.
+    let first = open.trustees[0].signature_body(&what);
     let mut forged = first.clone();
     forged["secret"] = json!(open.trustees[2].secret);
     let refused =
@@ -405,39 +421,46 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
         named.contains(TRUSTEES[2]) && refused["errors"][0]["code"] == "other_trustee",
         "{refused}"
     );
+
     server.post("/api/v1/public/trustee/signature", &first).ok(200);
     server.post("/api/v1/public/trustee/signature", &first).ok(200);
-    let again = open.trustees[0].what(&what);
+    let again = open.trustees[0].signature_body(&what);
     server.post("/api/v1/public/trustee/signature", &again).problem(409, "message_given");
+
     let unsigned = open.trustees[0].gives(server, "{}");
     unsigned.problem(409, "too_few_signed");
     assert_eq!(open.count()["stage"], "signing");
-    open.trustees[2].signs(server, &what).ok(200);
+    open.trustees[2].submit_signature(server, &what).ok(200);
     assert_eq!(open.count()["stage"], "decrypting");
 
-    // The shares, as the record with the signatures lets programs make them.
+    // The trustees compute their shares from the signed record.
     let what = open.to_decrypt(RecordStage::Signed);
     let closing = what.closing.clone().unwrap();
-    let share = open.trustees[0].share(&what, &closing);
+    let share = open.trustees[0].compute_share(&what, &closing);
     let wrong = falsified(&share);
     let refused = open.trustees[0].gives(server, &wrong).problem(422, "field_invalid");
     assert!(refused["errors"][0]["detail"].as_str().unwrap().contains(TRUSTEES[0]), "{refused}");
     assert_eq!(refused["errors"][0]["code"], "share");
-    let refused = open.trustees[0].gives(server, &weakened(&share)).problem(422, "field_invalid");
+    let refused = open.trustees[0]
+        .gives(server, &with_invalid_strong_proof(&share))
+        .problem(422, "field_invalid");
     assert!(refused["errors"][0]["detail"].as_str().unwrap().contains(TRUSTEES[0]), "{refused}");
     assert_eq!(refused["errors"][0]["code"], "strong");
+
     let stolen = json!({ "secret": open.trustees[2].secret, "share": share });
     let refused =
         server.post("/api/v1/public/trustee/share", &stolen).problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["code"], "other_trustee");
+
     open.trustees[0].gives(server, &share).ok(200);
     open.trustees[0].gives(server, &share).ok(200);
     open.trustees[0].gives(server, &wrong).problem(409, "message_given");
     assert_eq!(open.count()["stage"], "decrypting");
-    let second = open.trustees[2].share(&what, &closing);
+    let second = open.trustees[2].compute_share(&what, &closing);
     open.trustees[2].gives(server, &second).ok(200);
-    // The third comes when nothing is needed any more.
-    let late = open.trustees[1].signs(server, &what);
+
+    // The third trustee arrives after the threshold has been met.
+    let late = open.trustees[1].submit_signature(server, &what);
     late.problem(409, "shares_complete");
     open.poll.comes_to("counted");
 
@@ -451,17 +474,18 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     );
     assert_eq!(item["readings"]["by_rule"]["verdict"], "carried");
     assert!(item["sentences"][1]["zh"].as_str().unwrap().contains("通过"), "{item}");
+
     let again = server.get(&open.path("record"));
     let same =
         server.request("GET", &open.path("record")).header("If-None-Match", &again.etag()).send();
     assert_eq!((same.status, same.bytes.len()), (304, 0));
     assert_eq!(again.header("cache-control"), Some("public, max-age=3600"));
 
-    open.goes_on_with_a_download("record");
-    open.goes_on_with_a_download("people.bel");
+    open.assert_download_resumes("record");
+    open.assert_download_resumes("people.bel");
 
-    // It hangs out, somebody objects, and it is final when the time is over and the objection is
-    // answered.
+    // The result is published and someone objects. It becomes final once the period has ended and
+    // the objection has been answered.
     let ahead = open.poll.chair.get(&format!("{}/road", open.poll.path)).ok(200);
     assert_eq!(
         (&ahead["next"]["action"], &ahead["next"]["ready"]),
@@ -476,13 +500,15 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
             .collect::<Vec<_>>()
     };
     assert_eq!(duties(), ["post_result"]);
+
     open.step("publish-result").ok(200);
     let result = server.get(&open.path("result")).ok(200);
     assert!(result["published_at"].is_string() && result["comments_until"].is_string(), "{result}");
-    // The period for the filing runs too, and ends later.
+    // The filing period is also running, but it ends later.
     let work = open.poll.chair.get("/api/v1/work").ok(200);
     assert_eq!(work["communities"][0]["polls"][0]["until"], result["comments_until"], "{work}");
     assert_eq!(duties(), ["report_decision"]);
+
     let notice = open
         .poll
         .chair
@@ -496,6 +522,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
             && !decided.contains('【'),
         "{notice}"
     );
+
     let sheet = |name: &str| open.poll.chair.get(&format!("{}/{name}", open.poll.path));
     let minutes = sheet("sheets/minutes").text;
     let text = "第一条　爱护&lt;公物&gt;。";
@@ -517,7 +544,8 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
         &sheet("filing/bundle").bytes,
         "11-管理规约.html".as_bytes()
     ));
-    open.says_who_took_part(&result);
+    open.assert_lists_participants(&result);
+
     let objection = json!({
         "about": "result",
         "name": "王小明",
@@ -532,7 +560,8 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     let ending =
         due["due"].as_array().unwrap().iter().find(|due| due["action"] == "final").unwrap();
     assert_eq!(ending["refused"], "objections_unanswered", "{due}");
-    // The time for objections is over: nobody holds the result up for ever.
+
+    // Late objections are rejected, so nobody can delay the result indefinitely.
     server.post(&open.path("objections"), &objection).problem(409, "objections_over");
     let answer = json!({
         "decision": "rejected",
@@ -540,47 +569,52 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
         "answer": "已复核",
         "disputed": { "people": 1, "area_centi_m2": 8000 }
     });
-    assert_eq!(secrets_left(server.database()), 6);
-    // The answer brings the next attempt forward.
+
+    assert_eq!(count_voters_with_secrets(server.database()), 6);
+    // Answering makes the scheduler retry immediately.
     open.poll
         .chair
         .put(&format!("{}/objections/1/answer", open.poll.path), "\"1\"", &answer)
         .ok(200);
     open.poll.comes_to("final");
-    // Whoever reads the database from now on can vote for nobody.
-    assert_eq!(secrets_left(server.database()), 0);
+
+    // The credentials are erased, so a copy of the database cannot be used to vote.
+    assert_eq!(count_voters_with_secrets(server.database()), 0);
     server.get(&open.path("participants")).problem(410, "participants_taken_down");
     open.step("file").ok(200);
     assert_eq!(open.result()["state"], "filed");
-    open.a_head_of_today_holds("filed");
+    open.assert_latest_checkpoint_verifies("filed");
 }
 
-fn a_poll_called_off_while_people_vote_has_a_record_without_a_result(server: &Server) {
+fn a_poll_cancelled_during_voting_has_a_record_without_a_result(server: &Server) {
     let open = Open::new(server, 4);
     let teller = open.poll.appoints("teller");
     for voter in 0..3 {
         open.votes(&teller, voter, 0, 1);
     }
     server.get(&open.path("record")).problem(404, "record_not_ready");
+
     open.poll.step("cancel", &json!({ "reason": "名册有误" }));
     let record = open.record(RecordStage::Cancelled);
     assert_eq!((record.report.log.ballots, record.report.log.leaves), (3, 5));
     assert_eq!(record.report.cancelled.unwrap().reason, "名册有误");
     assert!(record.decryption.is_none(), "trustees have nothing to open");
+
     let folder = tempfile::tempdir().unwrap();
     for file in ["record", "people.bel", "area.bel"] {
         let answer = server.get(&open.path(file));
         assert_eq!(answer.header("cache-control"), Some("public, max-age=3600"));
-        let kept = folder.path().join(if file == "record" { "record.zip" } else { file });
-        std::fs::write(&kept, &answer.bytes).unwrap();
-        program(&["verify", kept.to_str().unwrap()]).ok();
+        let saved = folder.path().join(if file == "record" { "record.zip" } else { file });
+        std::fs::write(&saved, &answer.bytes).unwrap();
+        program(&["verify", saved.to_str().unwrap()]).ok();
         if file != "record" {
-            ask_installed_belenios(&kept);
+            verify_with_belenios(&saved);
         }
     }
     assert_eq!(open.count()["stage"], "cancelled");
     server.get(&open.path("result")).problem(404, "not_counted");
-    // What happens later does not change it.
+
+    // The record does not change as time passes.
     let etag = server.get(&open.path("record")).etag();
     server.wait(20 * DAY);
     wait_for_round(&[server], &[Job::Scheduler, Job::Counting]);
@@ -598,19 +632,21 @@ fn a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted(server: &Serve
     open.votes(&teller, 1, 1, 2);
     open.ends(None);
     let what = open.to_decrypt(RecordStage::Closed);
-    open.trustees[0].signs(server, &what).ok(200);
+    open.trustees[0].submit_signature(server, &what).ok(200);
+
     open.poll.step("cancel", &json!({ "reason": "街道责令重新表决" }));
     let record = open.record(RecordStage::Cancelled);
     assert_eq!(record.report.log.ballots, 2);
     assert!(record.report.statement.is_some(), "the sums stand in it");
+
     let folder = tempfile::tempdir().unwrap();
     for file in ["people.bel", "area.bel"] {
-        let kept = folder.path().join(file);
-        std::fs::write(&kept, server.get(&open.path(file)).bytes).unwrap();
-        program(&["verify", kept.to_str().unwrap()]).ok();
-        ask_installed_belenios(&kept);
+        let saved = folder.path().join(file);
+        std::fs::write(&saved, server.get(&open.path(file)).bytes).unwrap();
+        program(&["verify", saved.to_str().unwrap()]).ok();
+        verify_with_belenios(&saved);
     }
-    let refused = open.trustees[2].signs(server, &what);
+    let refused = open.trustees[2].submit_signature(server, &what);
     assert!(refused.status == 409, "{}", refused.text);
 }
 
@@ -623,7 +659,8 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
         open.votes(&teller, voter, 0, 1);
     }
     open.ends(Some(&beside));
-    // Both have the same record, though one of them made it.
+
+    // Both instances serve the same record, although only one of them built it.
     let here = server.get(&open.path("record"));
     let there = beside.get(&open.path("record"));
     assert_eq!((here.status, here.etag()), (200, there.etag()));
@@ -632,6 +669,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
         find_task(&tasks, "finish_count")["details"].to_string().contains("离三分之二还差 1 人"),
         "{tasks}"
     );
+
     open.opens();
     let result = open.result();
     assert_eq!(
@@ -639,6 +677,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
         "too_few_took_part"
     );
     assert_eq!(beside.get(&open.path("record")).etag(), server.get(&open.path("record")).etag());
+
     wait_for_round(&[server, &beside], &[Job::Scheduler, Job::Counting]);
     let steps = open.poll.chair.get(&format!("{}/steps", open.poll.path)).ok(200);
     for action in ["close", "count"] {
@@ -653,6 +692,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
             "{steps}"
         );
     }
+
     let entries = server.get(&open.path("log/entries?limit=200")).ok(200)["items"].clone();
     let sheets = entries
         .as_array()
@@ -660,16 +700,18 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
         .iter()
         .filter(|entry| entry["entry"].as_str().unwrap().contains("\"type\":\"sheet\""));
     assert_eq!(sheets.count(), 1);
-    // The chair ends the time for objections with a reason, where the holidays of that year are not
-    // known yet.
+
+    // If the year's holidays are not known yet, the chair ends the objection period manually and
+    // gives a reason.
     let end = |reason: Value| {
         let etag = open.poll.chair.get(&open.poll.path).etag();
         let path = format!("{}/make-final", open.poll.path);
         open.poll.chair.request("POST", &path).header("If-Match", &etag).json(&reason).send()
     };
     end(json!({})).problem(409, "wrong_state");
-    // Somebody says that they never voted, and nobody has answered: the result does not pass over
-    // it in silence.
+
+    // An owner denies having voted. The published result must disclose that this objection is
+    // unanswered.
     let denial = json!({
         "about": "ballot",
         "name": "王小明",
@@ -681,6 +723,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     open.step("publish-result").problem(409, "objections_unanswered");
     let road = open.poll.chair.get(&format!("{}/road", open.poll.path)).ok(200);
     assert_eq!(road["next"]["blockers"][0]["can_be_set_aside"], true, "{road}");
+
     let reason = "三天期限今天到";
     open.poll.step("publish-result-before-answers", &json!({ "reason": reason }));
     assert_eq!(server.get(&open.path("result")).ok(200)["objections_unanswered"], 1);
@@ -694,6 +737,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     );
     let (_, notice) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
     assert!(notice.to_string().contains("还有 1 条异议没有答复"), "{notice}");
+
     let answer = json!({
         "decision": "rejected",
         "summary": "称未投票",
@@ -708,7 +752,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     assert_eq!(end(json!({ "override_reason": "公示期满，街道确认" })).ok(200)["state"], "final");
     drop(beside);
 
-    // A poll that decided nothing has no filing, and can be repeated.
+    // A poll that decided nothing needs no filing and can be repeated.
     let chair = &open.poll.chair;
     let path = &open.poll.path;
     assert_eq!(
@@ -721,6 +765,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
             && road["plan"].as_array().unwrap().iter().all(|stage| stage["state"] != "filed"),
         "{road}"
     );
+
     let again = chair.request("POST", &format!("{path}/begin-again")).send().ok(201);
     assert_eq!(
         (&again["items"], &again["decided_nothing"]),
@@ -729,13 +774,13 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     let road = chair.get(&format!("{path}/road")).ok(200);
     assert_eq!((&road["can_repeat"], &road["repeated_by"]), (&Value::Null, &again["id"]));
 
-    // Its notice tells those who voted that they have to vote again, and does not call a new
-    // question undecided.
+    // The new notice asks owners to vote again, and does not describe the added item as undecided.
     let new_path = path.replace(&open.poll.poll, again["id"].as_str().unwrap());
     let items = ["是否解聘旧物业", "是否选聘绿园物业"]
         .map(|title| json!({ "type": "matter", "subject": "property_company", "title": title }));
     let draft = json!({ "title": again["title"], "items": items });
     chair.put(&new_path, &chair.get(&new_path).etag(), &draft).ok(200);
+
     let read_road = || chair.get(&format!("{new_path}/road")).ok(200);
     step(
         chair,
@@ -747,6 +792,7 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     let mut voting = read_road()["proposed_voting"].take();
     voting["override_reason"] = json!("街道同意");
     step(chair, &new_path, "announce", &voting).ok(200);
+
     let notice = begun(chair, &new_path, &json!({ "kind": "meeting" })).1.to_string();
     assert!(
         notice.contains("下列第 2 项在“") && notice.contains("上次投过票的，也请再投一次"),
@@ -768,7 +814,8 @@ fn a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority(server: &Server
     for voter in 0..4 {
         open.votes(&teller, voter, 0, 1);
     }
-    // Somebody says that it was another hand: the ballot is taken out, and the voter votes anew.
+
+    // An owner reports that someone else cast their ballot. It is voided and they vote again.
     let number = open.voters[1].number;
     let void = |reason: &str| {
         open.poll.chair.post(
@@ -780,9 +827,11 @@ fn a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority(server: &Server
     assert!(void("本人说没有投过").ok(200)["index"].is_u64());
     void("本人说没有投过").problem(409, "nothing_to_void");
     open.votes(&teller, 1, 0, 3);
-    // Two think again.
+
+    // Two voters change their minds.
     open.votes(&teller, 0, 1, 2);
     open.votes(&teller, 3, 1, 2);
+
     open.ends(None);
     assert_eq!(open.count()["ballots"], 4);
     open.opens();
@@ -800,7 +849,7 @@ fn a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority(server: &Server
 
 stories!(
     two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named,
-    a_poll_called_off_while_people_vote_has_a_record_without_a_result,
+    a_poll_cancelled_during_voting_has_a_record_without_a_result,
     a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted,
     a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances,
     a_repeat_voter_counts_once_and_exactly_half_is_not_a_majority

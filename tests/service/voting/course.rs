@@ -1,5 +1,5 @@
-//! Steps that rest on notices, objections and legal periods: each of them looks, and whoever goes
-//! on says why for each period.
+//! Tests of steps that depend on notices, objections and legal periods. Overriding a check requires
+//! a separate reason for each period.
 
 use serde_json::{Value, json};
 
@@ -13,8 +13,9 @@ use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, BOARDS, DAY, later, make_key};
 use crate::voting::polls::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339, time};
 
-/// An announced poll with everything but photos of its notice from all boards; the notice.
-fn prepared<'s>(server: &'s Server, plan: &Value) -> (Announced<'s>, String) {
+/// Returns an announced poll and the path of its notice. Everything is ready except the photo of
+/// the second notice board.
+fn prepare_poll<'s>(server: &'s Server, plan: &Value) -> (Announced<'s>, String) {
     let poll = Announced::new(server);
     poll.chair
         .post(
@@ -25,16 +26,16 @@ fn prepared<'s>(server: &'s Server, plan: &Value) -> (Announced<'s>, String) {
     make_key(server, &poll);
     poll.chair.post(&format!("{}/opening", poll.path), plan).ok(201);
     let (notice, _) = poll.notice();
-    hangs(&poll, &notice, BOARDS[0]);
+    post_notice(&poll, &notice, BOARDS[0]);
     (poll, notice)
 }
 
-fn hangs(poll: &Announced<'_>, notice: &str, board: &str) {
+fn post_notice(poll: &Announced<'_>, notice: &str, board: &str) {
     seen(&poll.chair, notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
 }
 
-/// The chair takes a step, whatever comes of it.
-fn tries(poll: &Announced<'_>, step: &str, body: &Value) -> Answer {
+/// Attempts a step as the chair, without checking the response.
+fn try_step(poll: &Announced<'_>, step: &str, body: &Value) -> Answer {
     let etag = poll.chair.get(&poll.path).etag();
     poll.chair
         .request("POST", &format!("{}/{step}", poll.path))
@@ -63,26 +64,27 @@ fn pointers(problem: &Value) -> Vec<&str> {
         .collect()
 }
 
-/// What `GET /api/v1/work` says about the poll.
-fn waiting(poll: &Announced<'_>) -> Value {
+/// Returns the poll's entry in `GET /api/v1/work`.
+fn work_entry(poll: &Announced<'_>) -> Value {
     let work = poll.chair.get("/api/v1/work").ok(200);
     let polls = work["communities"][0]["polls"].as_array().unwrap().clone();
     polls.into_iter().find(|own| own["poll"] == poll.poll.as_str()).unwrap()
 }
 
-fn still_announced(server: &Server, poll: &Announced<'_>) {
+fn assert_still_announced(server: &Server, poll: &Announced<'_>) {
     wait_for_round(&[server], &[Job::Scheduler]);
     assert_eq!(poll.state(), "announced");
 }
 
-fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
+fn a_late_photo_need_not_shorten_the_voting_period(server: &Server) {
     let latest = later(13 * DAY, 45);
-    let (mut poll, notice) = prepared(server, &json!({ "extend_until": latest }));
-    // Weeks before, everybody can see which board is missing.
+    let (mut poll, notice) = prepare_poll(server, &json!({ "extend_until": latest }));
+
+    // The missing board is reported weeks before voting starts.
     let missing = blockers(&poll);
     assert_eq!(codes(&missing), ["too_early", "notice_not_posted"]);
     assert!(missing[1]["words"]["zh"].as_str().unwrap().contains(BOARDS[1]), "{missing:?}");
-    let work = waiting(&poll);
+    let work = work_entry(&poll);
     assert!(
         work["opening_lacks"][0]["words"]["zh"].as_str().unwrap().contains(BOARDS[1]),
         "{work}"
@@ -95,18 +97,19 @@ fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
         .collect();
     assert!(kinds.contains(&"opening_blocked") && kinds.contains(&"notices_to_post"), "{work}");
 
-    // The last photo comes so late that the fifteen days end after the announced beginning.
+    // The last photo is so late that the 15-day notice period ends after the announced start.
     poll.wait(server, 10 * DAY);
-    hangs(&poll, &notice, BOARDS[1]);
+    post_notice(&poll, &notice, BOARDS[1]);
     let late = blockers(&poll);
     assert_eq!(codes(&late), ["too_early", "period_runs"]);
     assert_eq!(
         (&late[1]["period"], &late[1]["can_be_set_aside"]),
         (&json!("notice"), &json!(true))
     );
-    // What the road says can be done.
+
+    // The chair can override the period, as the timeline indicates.
     assert_eq!(
-        pointers(&tries(&poll, "open", &json!({})).problem(422, "field_invalid")),
+        pointers(&try_step(&poll, "open", &json!({})).problem(422, "field_invalid")),
         ["/override_reasons/notice"]
     );
     let reason = "2号楼公告栏维修，照片晚了";
@@ -116,18 +119,19 @@ fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
         (&json!("announced"), &json!("notice"))
     );
     assert_eq!(codes(&blockers(&poll)), ["too_early"]);
-    tries(&poll, "open", &json!({ "override_reasons": { "notice": reason } }))
+    try_step(&poll, "open", &json!({ "override_reasons": { "notice": reason } }))
         .problem(409, "too_early");
-    assert_eq!(waiting(&poll)["opening_lacks"], json!([]));
+    assert_eq!(work_entry(&poll)["opening_lacks"], json!([]));
 
-    // It begins at its time and has all its days.
+    // Voting starts on time and runs for its full length.
     poll.wait(server, 11 * DAY + 60);
     poll.comes_to("open");
     let open = poll.chair.get(&poll.path).ok(200);
     assert_eq!(open["meeting"]["closes"], shown["meeting"]["closes"]);
     assert_eq!(open["overrides"][0]["reason"], reason);
 
-    // An extension names the latest end; it does not open the poll again.
+    // An overlong extension is rejected with the latest allowed end. Extending does not change the
+    // opening time.
     let road = |poll: &Announced<'_>| -> Value {
         let stops = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["stops"]
             .as_array()
@@ -136,11 +140,12 @@ fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
         stops.into_iter().find(|stop| stop["state"] == "open").unwrap()["reached_at"].clone()
     };
     let opened = road(&poll);
-    let refused = tries(&poll, "extend", &json!({ "until": later(poll.waited, 300) }))
+    let refused = try_step(&poll, "extend", &json!({ "until": later(poll.waited, 300) }))
         .problem(422, "extension_too_long");
     assert_eq!(time(refused["latest"].as_str().unwrap()), time(&latest), "{refused}");
+
     poll.wait(server, DAY);
-    tries(&poll, "extend", &json!({ "until": refused["latest"] })).ok(200);
+    try_step(&poll, "extend", &json!({ "until": refused["latest"] })).ok(200);
     assert_eq!(road(&poll), opened);
     let periods = poll.chair.get(&poll.path).ok(200)["periods"].clone();
     let window =
@@ -149,9 +154,9 @@ fn a_late_photo_does_not_shorten_the_voting(server: &Server) {
 }
 
 fn a_delayed_voting_period_must_be_opened_manually(server: &Server) {
-    let (mut poll, notice) = prepared(server, &json!({}));
+    let (mut poll, notice) = prepare_poll(server, &json!({}));
     poll.wait(server, 10 * DAY);
-    hangs(&poll, &notice, BOARDS[1]);
+    post_notice(&poll, &notice, BOARDS[1]);
 
     // The entry that announces the delay completes its task, whatever its wording.
     let board = format!("/api/v1/communities/{}/board", poll.community);
@@ -166,30 +171,34 @@ fn a_delayed_voting_period_must_be_opened_manually(server: &Server) {
     }
 
     poll.wait(server, 11 * DAY + 60);
-    still_announced(server, &poll);
-    // The fifteen days are over now, and still nobody has decided to take days from the voting.
+    assert_still_announced(server, &poll);
+
+    // The notice period has ended, but nobody has approved a shorter voting period.
     poll.wait(server, 6 * DAY);
-    still_announced(server, &poll);
-    let short = tries(&poll, "open", &json!({})).problem(422, "vote_window");
+    assert_still_announced(server, &poll);
+    let short = try_step(&poll, "open", &json!({})).problem(422, "vote_window");
     assert_eq!(pointers(&short), ["/override_reasons/vote_window"]);
     let shown = poll.step("open", &json!({ "override_reason": "照片晚交，业主同意缩短" }));
     assert_eq!(
         (&shown["state"], &shown["overrides"][0]["period"]),
         (&json!("open"), &json!("vote_window"))
     );
-    // Nobody said how long it may be extended, and the answer names the field.
-    let refused = tries(&poll, "extend", &json!({ "until": later(poll.waited, 6) }))
+
+    // No extension limit was set, and the error names the missing field.
+    let refused = try_step(&poll, "extend", &json!({ "until": later(poll.waited, 6) }))
         .problem(409, "no_extension");
     assert!(refused["detail"].as_str().unwrap().contains("extend_until"), "{refused}");
-    // It closes by itself.
+
+    // The poll closes automatically.
     poll.wait(server, 5 * DAY);
     poll.comes_to("closed");
 }
 
-fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: &Server) {
-    let (mut poll, notice) = prepared(server, &json!({}));
+fn opening_needs_no_reason_once_a_late_notice_period_has_ended(server: &Server) {
+    let (mut poll, notice) = prepare_poll(server, &json!({}));
     poll.wait(server, 7 * DAY);
-    // The office's overview has the notice that holds the voting up, with the same day.
+
+    // The subdistrict office sees the same blocking notice and deadline as the chair.
     let office = supervise(server, &poll.community);
     let [own, summarized] =
         [read_list(&poll.chair, &poll.community), read_first_row(server, &office)]
@@ -198,7 +207,8 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
         (&own["key"], &own["due"], &own["subject"]),
         (&summarized["key"], &summarized["due"], &json!("meeting"))
     );
-    hangs(&poll, &notice, BOARDS[1]);
+
+    post_notice(&poll, &notice, BOARDS[1]);
     assert!(!read_first_row(server, &office).to_string().contains("post_notice"));
     let read_task = |poll: &Announced<'_>| {
         find_task(&read_list(&poll.chair, &poll.community), "decide_opening").clone()
@@ -207,11 +217,12 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
         task["title"]["zh"] == "公告贴晚了：等到4月8日再开始投票" && task["urgency"] == "optional"
     };
     assert!(is_advised_to_wait(read_task(&poll)), "{}", read_task(&poll));
-    // The owners learn the day: online at once, and on the boards by a task.
+
+    // The new start date appears online immediately, and staff get a task to post it.
     let public = format!("/api/v1/public/polls/{}", poll.poll);
-    let estate = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
+    let community = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
     assert_eq!(
-        [&server.get(&public).ok(200)["expected_start"], &estate["polls"][0]["expected_start"]],
+        [&server.get(&public).ok(200)["expected_start"], &community["polls"][0]["expected_start"]],
         ["2026-04-08"; 2]
     );
     assert!(
@@ -220,12 +231,13 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
             .text
             .contains("预计4月8日")
     );
-    let is_owed = |poll: &Announced<'_>| {
+
+    let has_delay_task = |poll: &Announced<'_>| {
         list_kinds(&read_list(&poll.chair, &poll.community)).contains(&"post_delay")
     };
     let title = poll.chair.get(&poll.path).ok(200)["title"].as_str().unwrap().to_owned();
     for text in ["停水推迟一天".to_owned(), format!("《{title}》推迟开始投票")] {
-        assert!(is_owed(&poll));
+        assert!(has_delay_task(&poll));
         let entry = json!({
             "kind": "notice",
             "title": "通知",
@@ -234,8 +246,9 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
         });
         poll.chair.post(&format!("/api/v1/communities/{}/board", poll.community), &entry).ok(201);
     }
-    assert!(!is_owed(&poll));
-    // To wait beyond the announced start is not to be overdue.
+    assert!(!has_delay_task(&poll));
+
+    // The task does not become overdue when the announced start passes.
     poll.wait(server, 16 * DAY);
     assert!(is_advised_to_wait(read_task(&poll)) && codes(&blockers(&poll)) == ["period_runs"]);
 
@@ -253,33 +266,35 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
     assert!(draft.to_string().contains("投票时间：2026年4月8日"), "{draft}");
 }
 
-fn a_cancelled_poll_remembers_when_its_notice_was_hung(server: &Server) {
-    let (mut poll, notice) = prepared(server, &json!({}));
+fn cancelling_a_poll_preserves_its_notice_period(server: &Server) {
+    let (mut poll, notice) = prepare_poll(server, &json!({}));
     poll.wait(server, 2 * DAY);
-    hangs(&poll, &notice, BOARDS[1]);
-    // It hung in time, though one that is hung today would not.
+    post_notice(&poll, &notice, BOARDS[1]);
+
+    // The notice was posted on time, although posting it today would be too late.
     poll.wait(server, 10 * DAY);
-    let estate = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
+    let community = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
     assert_eq!(
-        (&estate["polls"][0]["state"], &estate["polls"][0]["start_delayed"]),
+        (&community["polls"][0]["state"], &community["polls"][0]["start_delayed"]),
         (&json!("announced"), &Value::Null)
     );
     let periods = poll.chair.get(&poll.path).ok(200)["periods"].take();
     assert_eq!(poll.step("cancel", &json!({ "reason": "事项写错了" }))["periods"], periods);
 }
 
-fn a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it(server: &Server) {
-    let (mut poll, _) = prepared(server, &json!({}));
+fn opening_without_all_notice_photos_requires_a_specific_reason(server: &Server) {
+    let (mut poll, _) = prepare_poll(server, &json!({}));
     poll.wait(server, 21 * DAY + 60);
-    still_announced(server, &poll);
-    let refused = tries(&poll, "open", &json!({ "override_reason": "公告栏已拆除" }))
+    assert_still_announced(server, &poll);
+
+    let refused = try_step(&poll, "open", &json!({ "override_reason": "公告栏已拆除" }))
         .problem(422, "field_invalid");
     assert_eq!(pointers(&refused), ["/override_reasons/notice"]);
     poll.step("open", &json!({ "override_reasons": { "notice": "2号楼公告栏已拆除" } }));
     assert_eq!(poll.state(), "open");
 }
 
-fn the_latest_extension_is_named_when_the_opening_is_prepared(server: &Server) {
+fn preparing_the_opening_reports_the_extension_limit(server: &Server) {
     let poll = Announced::new(server);
     poll.chair
         .post(
@@ -288,6 +303,7 @@ fn the_latest_extension_is_named_when_the_opening_is_prepared(server: &Server) {
         )
         .ok(201);
     make_key(server, &poll);
+
     let opening = format!("{}/opening", poll.path);
     let refused = poll
         .chair
@@ -299,6 +315,7 @@ fn the_latest_extension_is_named_when_the_opening_is_prepared(server: &Server) {
         time(closes.as_str().unwrap()) + 15 * MILLIS,
         "{refused}"
     );
+
     let offered = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["extension_ends"].take();
     assert_eq!(
         (offered.as_array().unwrap().len(), &offered[14]),
@@ -308,7 +325,7 @@ fn the_latest_extension_is_named_when_the_opening_is_prepared(server: &Server) {
     poll.chair.post(&opening, &json!({ "extend_until": refused["latest"] })).ok(201);
 }
 
-fn each_period_that_is_cut_short_has_its_own_reason(server: &Server) {
+fn each_shortened_period_requires_its_own_reason(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     stage.publishes(ROLL);
     let now = stage.now();
@@ -317,9 +334,11 @@ fn each_period_that_is_cut_short_has_its_own_reason(server: &Server) {
         "closes": rfc3339(now + 13 * MILLIS),
         "override_reason": "街道要求"
     });
+
     let both = ["/override_reasons/roll", "/override_reasons/notice"];
     assert_eq!(pointers(&stage.step("announce", &meeting).problem(422, "field_invalid")), both);
-    // Without any reason the first period is named as before, and the others beside it.
+
+    // If no reason is given, the error code refers to the first period and the details list both.
     meeting.as_object_mut().unwrap().remove("override_reason");
     assert_eq!(pointers(&stage.step("announce", &meeting).problem(409, "period_runs")), both);
     meeting["override_reasons"] = json!({ "roll": "名册去年核对过" });
@@ -327,18 +346,20 @@ fn each_period_that_is_cut_short_has_its_own_reason(server: &Server) {
         pointers(&stage.step("announce", &meeting).problem(422, "field_invalid")),
         both[1..]
     );
+
     meeting["override_reasons"]["weather"] = json!("下雪");
     stage.step("announce", &meeting).problem(400, "bad_body");
     meeting["override_reasons"] = json!({ "roll": "名册去年核对过", "notice": "水管爆裂，等不了" });
     stage.step("announce", &meeting).ok(200);
+
     let public = stage.public("").ok(200);
-    let said: Vec<(&str, &str)> = public["overrides"]
+    let reasons: Vec<(&str, &str)> = public["overrides"]
         .as_array()
         .unwrap()
         .iter()
         .map(|own| (own["period"].as_str().unwrap(), own["reason"].as_str().unwrap()))
         .collect();
-    assert_eq!(said, [("roll", "名册去年核对过"), ("notice", "水管爆裂，等不了")]);
+    assert_eq!(reasons, [("roll", "名册去年核对过"), ("notice", "水管爆裂，等不了")]);
     let steps = stage.public("/steps").ok(200);
     assert_eq!(
         steps["items"][1]["override_reason"],
@@ -354,32 +375,36 @@ fn a_corrected_roll_must_be_posted_before_nominations_open(server: &Server) {
         froze(&stage.chair, &notice, "\"2\"").ok(200);
         notice
     };
-    let hang = |stage: &Stage<'_>, notice: &str, boards: &[&str]| {
+    let post_on = |stage: &Stage<'_>, notice: &str, boards: &[&str]| {
         for board in boards {
             seen(&stage.chair, notice, &format!("place={}&seen=hangs", encoded(board))).ok(201);
         }
     };
+
     stage.publishes(ROLL);
-    hang(&stage, &freeze(&stage), &BOARDS);
+    post_on(&stage, &freeze(&stage), &BOARDS);
     let corrected = ROLL.replace("89.56", "98.56");
     stage.wait_until(stage.now() + MILLIS);
     stage.publishes(&corrected);
-    // Only the old version hangs on the boards.
+
+    // Only the old version has been posted.
     assert_eq!(
         (&stage.period("roll")["waits_for_notice"], &stage.period("roll")["ends"]),
         (&json!(true), &Value::Null)
     );
     stage.wait_until(stage.now() + 20 * MILLIS);
-    assert_eq!(stage.road()["blockers"][0]["code"], "notice_not_posted");
+    assert_eq!(stage.next_step()["blockers"][0]["code"], "notice_not_posted");
     stage.step("open-nomination", &json!({})).problem(409, "notice_not_posted");
+
     let notice = freeze(&stage);
-    hang(&stage, &notice, &BOARDS[..1]);
+    post_on(&stage, &notice, &BOARDS[..1]);
     stage.step("open-nomination", &json!({})).problem(409, "notice_not_posted");
-    hang(&stage, &notice, &BOARDS[1..]);
-    // The period begins with the notice, and every date says so.
+    post_on(&stage, &notice, &BOARDS[1..]);
+
+    // The period starts when the notice is posted, and all reported dates agree.
     let period = stage.period("roll");
     stage.step("open-nomination", &json!({})).problem(409, "period_runs");
-    assert_eq!(stage.road()["earliest"], period["ends"]);
+    assert_eq!(stage.next_step()["earliest"], period["ends"]);
     stage.public("/roll").ok(200);
     stage.wait_for("roll");
     stage.step("open-nomination", &json!({})).ok(200);
@@ -388,7 +413,7 @@ fn a_corrected_roll_must_be_posted_before_nominations_open(server: &Server) {
 
 fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
     let election = Election::nominating(server);
-    let [accepted, rejected, gone] =
+    let [accepted, rejected, withdrawn] =
         ["101", "102", "103"].map(|room| election.nominates(room, &form()));
     election.accept(&accepted);
     for member in &election.members {
@@ -396,7 +421,8 @@ fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
             json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": "欠费" });
         election.does(member, &rejected, "reviews", &verdict).ok(200);
     }
-    gone.asks(server, "POST", "/withdraw").send().ok(204);
+    withdrawn.asks(server, "POST", "/withdraw").send().ok(204);
+
     let again = format!("{}/begin-again", election.path());
     election.chair.request("POST", &again).send().problem(409, "wrong_state");
     let contact = json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站" });
@@ -408,6 +434,7 @@ fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
             &contact,
         )
         .ok(200);
+
     let before = election.step("cancel", &json!({ "reason": "公告贴晚了" })).ok(200);
     let made = election.chair.request("POST", &again).send();
     let poll = made.ok(201);
@@ -417,6 +444,7 @@ fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
         (&before["title"], &before["items"], &before["rules"])
     );
     assert_eq!(poll["contact"]["name"], "王书记");
+
     let listed =
         election.chair.get(&format!("{}/nominations", made.header("location").unwrap())).ok(200);
     let standing: Vec<&str> = listed["items"]
@@ -429,13 +457,13 @@ fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
 }
 
 stories!(
-    after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason,
-    a_cancelled_poll_remembers_when_its_notice_was_hung,
-    a_late_photo_does_not_shorten_the_voting,
+    opening_needs_no_reason_once_a_late_notice_period_has_ended,
+    cancelling_a_poll_preserves_its_notice_period,
+    a_late_photo_need_not_shorten_the_voting_period,
     a_delayed_voting_period_must_be_opened_manually,
-    a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it,
-    the_latest_extension_is_named_when_the_opening_is_prepared,
-    each_period_that_is_cut_short_has_its_own_reason,
+    opening_without_all_notice_photos_requires_a_specific_reason,
+    preparing_the_opening_reports_the_extension_limit,
+    each_shortened_period_requires_its_own_reason,
     a_corrected_roll_must_be_posted_before_nominations_open,
     restarting_a_cancelled_poll_copies_its_contents
 );

@@ -1,4 +1,4 @@
-//! What a dying disk, or somebody who has it in hand, changes in the log.
+//! Tests that corruption of the log is detected, whether from disk failure or tampering.
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, RunQueryDsl as _};
@@ -12,38 +12,42 @@ use crate::support::wait::{Job, wait_for_round};
 use crate::voting::casting::world::Open;
 
 #[derive(diesel::QueryableByName)]
-struct Kept {
+struct LeafRow {
     #[diesel(sql_type = diesel::sql_types::Text)]
     leaf: String,
 }
 
-/// An entry as it lies in the database; in its place from now on, if there is one, stands another.
-/// A disk asks no guard of a table.
-fn entry(database: &str, poll: &str, index: u64, other: Option<&str>) -> String {
-    let place = format!("poll_id = '{poll}' AND idx = {index}");
-    let read = diesel::sql_query(format!("SELECT leaf FROM log_leaves WHERE {place}"));
-    let write = |unguarded: &str| {
-        Some(format!("{unguarded};\nUPDATE log_leaves SET leaf = '{}' WHERE {place}", other?))
+/// Returns a stored log entry and overwrites it with `replacement`, if given. The table's triggers
+/// are disabled first, because they would not stop disk corruption either.
+fn swap_entry(database: &str, poll: &str, index: u64, replacement: Option<&str>) -> String {
+    let condition = format!("poll_id = '{poll}' AND idx = {index}");
+    let read = diesel::sql_query(format!("SELECT leaf FROM log_leaves WHERE {condition}"));
+    let write = |disable_triggers: &str| {
+        Some(format!(
+            "{disable_triggers};\nUPDATE log_leaves SET leaf = '{}' WHERE {condition}",
+            replacement?
+        ))
     };
-    let kept: Kept = match database.strip_prefix("sqlite:") {
+
+    let row: LeafRow = match database.strip_prefix("sqlite:") {
         Some(path) => {
             let mut connection = connect_sqlite(path);
-            let kept = read.get_result(&mut connection).unwrap();
+            let row = read.get_result(&mut connection).unwrap();
             let wrote = write("DROP TRIGGER IF EXISTS log_leaves_no_update")
                 .map(|sql| connection.batch_execute(&sql));
             wrote.transpose().unwrap();
-            kept
+            row
         }
         None => {
             let mut connection = diesel::PgConnection::establish(database).unwrap();
-            let kept = read.get_result(&mut connection).unwrap();
+            let row = read.get_result(&mut connection).unwrap();
             let wrote = write("ALTER TABLE log_leaves DISABLE TRIGGER ALL")
                 .map(|sql| connection.batch_execute(&sql));
             wrote.transpose().unwrap();
-            kept
+            row
         }
     };
-    kept.leaf
+    row.leaf
 }
 
 fn a_tampered_log_is_not_counted(server: &Server) {
@@ -52,19 +56,21 @@ fn a_tampered_log_is_not_counted(server: &Server) {
     for voter in 0..2 {
         open.votes(&teller, voter, 0, 1);
     }
-    // One digit of a nonce: the entry can still be read, and no receipt of it holds any more.
-    let sound = entry(server.database(), &open.poll.poll, 1, None);
-    let (before, nonce) = sound.split_once("\"nonce\":\"").unwrap();
+
+    // Change one digit of a nonce. The entry still parses, but its receipt no longer verifies.
+    let original = swap_entry(server.database(), &open.poll.poll, 1, None);
+    let (before, nonce) = original.split_once("\"nonce\":\"").unwrap();
     let digit = if nonce.starts_with('0') { '1' } else { '0' };
-    entry(
+    swap_entry(
         server.database(),
         &open.poll.poll,
         1,
         Some(&format!("{before}\"nonce\":\"{digit}{}", &nonce[1..])),
     );
+
     open.poll.wait(server, 10 * 24 * 3600);
     open.poll.comes_to("closed");
-    // One round begins the count, and the next tries to add up the ballots.
+    // The job's first run starts the count, and the second tries to add up the ballots.
     for _ in 0..2 {
         wait_for_round(&[server], &[Job::Counting]);
     }
@@ -74,8 +80,9 @@ fn a_tampered_log_is_not_counted(server: &Server) {
         "trustees would sign a log that nobody's receipt is in"
     );
     server.get(&open.path("record")).problem(404, "record_not_ready");
-    // What was written is put back, and another instance goes on.
-    entry(server.database(), &open.poll.poll, 1, Some(&sound));
+
+    // Once the entry is restored, another instance completes the count.
+    swap_entry(server.database(), &open.poll.poll, 1, Some(&original));
     let beside = server.beside();
     beside.wait(open.poll.waited);
     open.count_comes_to("signing");

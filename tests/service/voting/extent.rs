@@ -1,4 +1,4 @@
-//! A poll of a part of the estate, and each flat's share of what it spends.
+//! Tests of polls limited to part of a community, and of each flat's share of the cost.
 
 use std::io::{Cursor, Read as _};
 
@@ -16,7 +16,7 @@ use crate::voting::paper::{Desk, tally, weight};
 const DAY: u32 = 24 * 3600;
 
 /// Building 3 has three flats. Its first owner also has a larger flat in building 5.
-fn estate() -> String {
+fn community_roll() -> String {
     let flats = [
         ("3,1,101,58.10", "张三", 0),
         ("3,1,102,73.25", "李四", 1),
@@ -109,13 +109,13 @@ fn print_notice(poll: &Announced<'_>, kind: &str) -> (Value, String) {
 }
 
 #[track_caller]
-fn assert_has(text: &str, parts: &[&str]) {
+fn assert_contains_all(text: &str, parts: &[&str]) {
     for part in parts {
         assert!(text.contains(part), "{part} is not in {text}");
     }
 }
 
-/// Freezes a notice with whatever only people know, and returns its digest.
+/// Fills in a notice's placeholders, freezes it and returns its digest.
 fn freeze_notice(poll: &Announced<'_>, kind: &Value) -> Value {
     let (notice, draft) = notices::begun(&poll.chair, &poll.path, kind);
     poll.chair.put(&notice, "\"1\"", &notices::filled(&draft, &json!(["北门"]))).ok(200);
@@ -135,8 +135,8 @@ fn assert_result_is_listed_as_a_decision(server: &Server, poll: &Announced<'_>) 
     assert!(server.get(&format!("{board}?kind=notice")).text.contains(result.as_str().unwrap()));
 }
 
-fn an_extent_is_checked_when_it_is_entered_and_fixed_with_the_roll(server: &Server) {
-    let poll = draft(server, &estate(), &content(&building_3(), &roof()));
+fn the_scope_is_validated_on_entry_and_locked_when_the_roll_is_published(server: &Server) {
+    let poll = draft(server, &community_roll(), &content(&building_3(), &roof()));
     let stairs =
         poll.chair.get(&format!("/api/v1/communities/{}/roll/stairs", poll.community)).ok(200);
     assert_eq!(column(&stairs["items"], "voters"), json!([[1, 2], [3], [1, 4]]));
@@ -152,6 +152,7 @@ fn an_extent_is_checked_when_it_is_entered_and_fixed_with_the_roll(server: &Serv
             (&json!("/extent/1"), &json!("no_unit"))
         );
     }
+
     let matter = |subject| json!({ "type": "matter", "subject": subject, "title": "是否同意" });
     let election = json!({ "type": "committee", "title": "选举", "scope": "whole", "seats": 5 });
     for item in ["property_company", "rules_of_procedure", "management_rules"]
@@ -163,15 +164,16 @@ fn an_extent_is_checked_when_it_is_entered_and_fixed_with_the_roll(server: &Serv
         update(&poll, &content(&json!([]), &item)).ok(200);
     }
 
-    // The stair's only flat leaves the roll after the extent was entered.
+    // The stairwell's only flat is removed from the roll after the scope was set.
     update(&poll, &content(&json!([{ "building": "3", "stair": "2" }]), &roof())).ok(200);
     correct(&poll, "3-2-201", json!({ "leave_out": true }));
-    assert_has(&get(&poll, "road").text, &["extent_empty"]);
+    assert_contains_all(&get(&poll, "road").text, &["extent_empty"]);
 
     update(&poll, &content(&building_3(), &roof())).ok(200);
     publish_roll(&poll);
     assert_eq!(refusal(json!([]), &roof())["errors"][0]["code"], "extent_fixed");
     update(&poll, &content(&building_3(), &matter("rebuilding"))).ok(200);
+
     poll.step("go-back", &json!({ "to": "draft", "reason": "范围选错了" }));
     update(&poll, &content(&json!([{ "building": "5" }]), &roof())).ok(200);
     publish_roll(&poll);
@@ -188,11 +190,11 @@ fn fewer_than_thirty_voters_get_a_warning_before_anything_is_published(server: &
     assert!(!is_warned());
     update(&poll, &content(&json!([{ "building": "2" }]), &roof())).ok(200);
     assert!(is_warned());
-    assert_has(&get(&poll, "road").text, &["只有 29 位业主"]);
+    assert_contains_all(&get(&poll, "road").text, &["只有 29 位业主"]);
 }
 
-fn the_roll_of_an_extent_is_derived_again_after_corrections(server: &Server) {
-    let mut poll = draft(server, &estate(), &content(&building_3(), &roof()));
+fn a_scoped_roll_is_recomputed_after_corrections(server: &Server) {
+    let mut poll = draft(server, &community_roll(), &content(&building_3(), &roof()));
     publish_roll(&poll);
     let published = get_public(server, &poll, "roll").ok(200);
     assert_eq!(
@@ -205,22 +207,25 @@ fn the_roll_of_an_extent_is_derived_again_after_corrections(server: &Server) {
         14_850,
         "the estate's newest roll stays whole"
     );
+
     let outside = get_public(server, &poll, "roll?building=5&stair=1&room=101")
         .problem(422, "outside_extent");
-    assert_has(&outside.to_string(), &["3栋"]);
+    assert_contains_all(&outside.to_string(), &["3栋"]);
     assert_eq!(
         get_public(server, &poll, "roll?building=3&room=999").ok(200)["voters"]["items"],
         json!([])
     );
+
     let (notice, page) = print_notice(&poll, "roll");
     assert_eq!(notice["places"], json!(["3栋公告栏"]));
-    assert_has(
+    assert_contains_all(
         &page,
         &["3栋全体业主：", "表决范围：3栋。", "表决范围内业主 3 人", "屋顶维修（限3栋业主）"],
     );
     assert!(page.contains("3栋1单元101") && !page.contains("5栋1单元101"), "{page}");
-    let whole_estate = json!({ "title": "全小区的事", "items": [roof()] });
-    let next = poll.chair.post(&format!("{}/next", poll.path), &whole_estate).ok(201);
+
+    let whole_community = json!({ "title": "全小区的事", "items": [roof()] });
+    let next = poll.chair.post(&format!("{}/next", poll.path), &whole_community).ok(201);
     let notices = format!(
         "/api/v1/communities/{}/polls/{}/notices",
         poll.community,
@@ -233,6 +238,7 @@ fn the_roll_of_an_extent_is_derived_again_after_corrections(server: &Server) {
     correct(&poll, "5-1-102", json!({ "area_centi_m2": 8_100 }));
     assert_ne!(get_public(server, &poll, "").ok(200)["roll_corrected"], true);
     assert_eq!(get_public(server, &poll, "roll").ok(200), published);
+
     correct(&poll, "3-1-102", json!({ "area_centi_m2": 7_000 }));
     let corrections = get_public(server, &poll, "roll/corrections").ok(200);
     assert_eq!(column(&corrections["items"], "building"), json!(["3"]));
@@ -242,15 +248,16 @@ fn the_roll_of_an_extent_is_derived_again_after_corrections(server: &Server) {
 
     announce(server, &mut poll);
     assert_eq!(poll.chair.get(&poll.path).ok(200)["roll"]["masked_digest"], corrected_digest);
-    // What is corrected after the announcement changes neither voters nor shares.
+
+    // Corrections made after the announcement affect neither voters nor shares.
     correct(&poll, "3-1-101", json!({ "area_centi_m2": 6_000 }));
     assert_eq!(get_public(server, &poll, "shares").ok(200)["area_centi_m2"], 21_850);
-    let open = Open::planned(server, poll, &json!({}));
+    let open = Open::with_plan(server, poll, &json!({}));
     assert_eq!(server.get(&open.path("turnout")).ok(200)["turnout"]["entitled"], weight(3, 21_850));
 }
 
-fn a_new_file_stops_the_announcement_only_if_it_differs_inside(server: &Server) {
-    let mut poll = draft(server, &estate(), &content(&building_3(), &roof()));
+fn a_new_roll_blocks_the_announcement_only_if_it_differs_within_the_scope(server: &Server) {
+    let mut poll = draft(server, &community_roll(), &content(&building_3(), &roof()));
     publish_roll(&poll);
     poll.wait(server, 13 * DAY);
     let try_announcing = || {
@@ -258,16 +265,17 @@ fn a_new_file_stops_the_announcement_only_if_it_differs_inside(server: &Server) 
         let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
         request.header("If-Match", &poll.chair.get(&poll.path).etag()).json(&dates).send()
     };
-    poll.chair.takes(&poll.community, estate().replace("73.25", "73.00").as_bytes());
+
+    poll.chair.takes(&poll.community, community_roll().replace("73.25", "73.00").as_bytes());
     try_announcing().problem(409, "newer_roll");
-    poll.chair.takes(&poll.community, estate().replace("80.00", "81.00").as_bytes());
+    poll.chair.takes(&poll.community, community_roll().replace("80.00", "81.00").as_bytes());
     try_announcing().ok(200);
 }
 
-fn every_offer_is_split_over_all_units_unless_shares_are_agreed(server: &Server) {
+fn each_bid_is_split_across_all_units_unless_shares_were_agreed(server: &Server) {
     let parking = format!(
         "{}3,1,C01,12.00,张三,{},车位\n3,1,C02,12.00,孙七,{},车位\n",
-        estate(),
+        community_roll(),
         number(0),
         number(4)
     );
@@ -280,6 +288,7 @@ fn every_offer_is_split_over_all_units_unless_shares_are_agreed(server: &Server)
         "offers": offers
     });
     let mut poll = draft(server, &parking, &content(&building_3(), &choice));
+
     let shares = get(&poll, "shares").ok(200);
     assert_eq!(
         (&shares["unit_count"], column(&shares["costs"], "offer")),
@@ -287,6 +296,7 @@ fn every_offer_is_split_over_all_units_unless_shares_are_agreed(server: &Server)
     );
     let amounts = [581_000, 732_500, 120_000, 120_000, 904_000].map(|amount| [amount, 2 * amount]);
     assert_eq!(column(&shares["items"], "amounts"), json!(amounts));
+
     let first_page = get(&poll, "shares?limit=3").ok(200);
     let rest =
         get(&poll, &format!("shares?cursor={}", first_page["next"].as_str().unwrap())).ok(200);
@@ -309,7 +319,8 @@ fn every_offer_is_split_over_all_units_unless_shares_are_agreed(server: &Server)
     publish_roll(&poll);
     assert_eq!(get_public(server, &poll, "shares").status, 404);
     announce(server, &mut poll);
-    let open = Open::planned(server, poll, &json!({}));
+
+    let open = Open::with_plan(server, poll, &json!({}));
     let own = open.begin(&open.voters[0]).ok(201)["shares"].clone();
     let cheaper = open.election.parameters().questions[0]
         .answers
@@ -322,7 +333,7 @@ fn every_offer_is_split_over_all_units_unless_shares_are_agreed(server: &Server)
     );
     assert_eq!(column(&own[cheaper]["units"], "room"), json!(["101", "C01"]));
     let slips = open.poll.chair.post(&format!("{}/slips/sheet", open.poll.path), &json!({})).text;
-    assert_has(&slips, &["您家预计分摊 7,010.00 至 14,020.00 元"]);
+    assert_contains_all(&slips, &["您家预计分摊 7,010.00 至 14,020.00 元"]);
 }
 
 fn read_last_column(workbook: &[u8]) -> Vec<Data> {
@@ -335,6 +346,7 @@ fn vote_for_the_roof(desk: &mut Desk<'_>) {
     desk.does(0, "", &json!({ "count": 2 })).ok(201);
     desk.open.votes(&desk.tellers[0], 0, 0, 1);
     desk.votes(1);
+
     let teller = &desk.tellers[0];
     let path = &desk.open.poll.path;
     let mut proxy = json!({ "kind": "proxy", "agent": "赵六", "id_number": number(3), "property_staff": false, "number": 4,
@@ -344,8 +356,9 @@ fn vote_for_the_roof(desk: &mut Desk<'_>) {
     let recorded = teller.post(&format!("{path}/mandates"), &proxy).ok(201);
     let folder = format!("{path}/documents/{}", recorded["folder"].as_str().unwrap());
     teller.request("POST", &folder).raw("application/pdf", PAPER.as_bytes()).send().ok(201);
+
     let serial = desk.gives(2);
-    assert_has(
+    assert_contains_all(
         &desk.does(0, "forms", &json!({})).text,
         &["屋顶维修（限3栋业主）", "金额：10,000.00 元。"],
     );
@@ -362,8 +375,8 @@ fn vote_for_the_roof(desk: &mut Desk<'_>) {
     desk.open.opens();
 }
 
-fn one_building_decides_on_its_roof(server: &Server) {
-    let mut poll = draft(server, &estate(), &content(&building_3(), &roof()));
+fn a_single_building_can_approve_and_settle_a_roof_repair(server: &Server) {
+    let mut poll = draft(server, &community_roll(), &content(&building_3(), &roof()));
     publish_roll(&poll);
     announce(server, &mut poll);
     let shares = get_public(server, &poll, "shares");
@@ -377,12 +390,12 @@ fn one_building_decides_on_its_roof(server: &Server) {
         json!([[330_327]])
     );
     get_public(server, &poll, "shares?room=5-1-102").problem(422, "outside_extent");
-    assert_has(
+    assert_contains_all(
         &print_notice(&poll, "meeting").1,
         &["召开业主大会“屋顶维修”", "第 1 项的金额：10,000.00 元。", "各户预计分摊表", "4,076.66"],
     );
 
-    let mut desk = Desk::of(Open::planned(server, poll, &json!({})));
+    let mut desk = Desk::of(Open::with_plan(server, poll, &json!({})));
     let open = &desk.open;
     let poll = &desk.open.poll;
     let session = open.begin(&open.voters[0]).ok(201);
@@ -390,10 +403,12 @@ fn one_building_decides_on_its_roof(server: &Server) {
         (&session["voter"]["area"], &session["shares"][0]["amount"]),
         (&json!(5_810), &json!(262_007))
     );
+
     let slips = poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({})).text;
-    assert_has(&slips, &["屋顶维修（限3栋业主）", "您家预计分摊 2,620.07 元"]);
+    assert_contains_all(&slips, &["屋顶维修（限3栋业主）", "您家预计分摊 2,620.07 元"]);
     let doors = get(poll, "doors/register").text;
     assert!(doors.contains("201") && !doors.contains("赵*"), "{doors}");
+
     let ask_for_slip = |building: &str| {
         server.post(
             &open.path("voter-requests"),
@@ -412,6 +427,7 @@ fn one_building_decides_on_its_roof(server: &Server) {
         (&building_3(), &weight(3, 22_175))
     );
     assert_eq!(certified["items"][0]["readings"]["by_rule"]["verdict"], "carried");
+
     desk.open.step("publish-result").ok(200);
     assert_result_is_listed_as_a_decision(server, &desk.open.poll);
     let participants = server.get(&desk.open.path("participants")).ok(200);
@@ -428,6 +444,7 @@ fn one_building_decides_on_its_roof(server: &Server) {
             "{sheet}: {text}"
         );
     }
+
     let mut record =
         zip::ZipArchive::new(Cursor::new(get_public(server, poll, "record").bytes)).unwrap();
     assert!(
@@ -435,7 +452,8 @@ fn one_building_decides_on_its_roof(server: &Server) {
             .unwrap()
             .starts_with("请用新版的业票核对")
     );
-    assert_has(&get(poll, "filing").text, &["fund_plan", "fund_offers", "fund_shares"]);
+
+    assert_contains_all(&get(poll, "filing").text, &["fund_plan", "fund_offers", "fund_shares"]);
     let mut bundle = zip::ZipArchive::new(Cursor::new(get(poll, "filing/bundle").bytes)).unwrap();
     let mut workbook = Vec::new();
     bundle.by_name("分摊/各户预计分摊表.xlsx").unwrap().read_to_end(&mut workbook).unwrap();
@@ -450,7 +468,10 @@ fn one_building_decides_on_its_roof(server: &Server) {
     assert_eq!(get_public(server, poll, "shares").status, 404);
     get(poll, "shares/sheet?final_sum=1000001").problem(422, "field_invalid");
     get(poll, "shares/sheet?final_sum=887000&item=1").problem(409, "cost_not_carried");
-    assert_has(&get(poll, "shares/sheet?final_sum=887000").text, &["各户结算分摊表", "2,324.00"]);
+    assert_contains_all(
+        &get(poll, "shares/sheet?final_sum=887000").text,
+        &["各户结算分摊表", "2,324.00"],
+    );
     let settled = read_last_column(&get(poll, "shares/workbook?final_sum=887000").bytes);
     assert_eq!(settled, [2_324.0, 2_930.0, 3_616.0, 8_870.0].map(Data::Float));
 
@@ -464,6 +485,7 @@ fn one_building_decides_on_its_roof(server: &Server) {
         (column(&works, "poll"), column(&works, "voted_sum")),
         (json!([id]), json!([1_000_000]))
     );
+
     let post_final_sum = |amount: u64| {
         let final_sum = json!({ "poll": id, "item": 0, "amount": amount });
         poll.chair.post(
@@ -480,19 +502,19 @@ fn one_building_decides_on_its_roof(server: &Server) {
         post_final_sum(113_000).problem(422, "field_invalid")["errors"][0]["code"],
         "settled_already"
     );
+
     let entry =
         format!("{}/{}", board.replace("/v1/", "/v1/public/"), entry["id"].as_str().unwrap());
     let share_of = |flat: &str| {
         column(&server.get(&format!("{entry}/shares?room={flat}")).ok(200)["items"], "amounts")
     };
     assert_eq!((share_of("3-1-102"), share_of("5-1-101")), (json!([[293_000]]), json!([])));
-    assert_has(
+    assert_contains_all(
         &server.get(&format!("{entry}/print")).text,
         &["结算 8,870.00 元", "各户结算分摊表", "3,616.00"],
     );
 
-    // Taking the entry down hides neither the sum nor the shares, and makes no room for a second
-    // sum.
+    // Taking the post down neither hides the amounts nor allows a second settlement.
     let take_down = format!("{}/take-down", entry.replace("/v1/public/", "/v1/"));
     let left = poll.chair.post(&take_down, &json!({ "only_files": false })).ok(200);
     assert_eq!(
@@ -504,7 +526,7 @@ fn one_building_decides_on_its_roof(server: &Server) {
         "settled_already"
     );
 
-    // A sum above the vote has to be confirmed, and says so wherever it is shown.
+    // A cost above the approved amount needs confirmation and is flagged wherever it appears.
     let post_above = |amount: u64| {
         let final_sum = json!({ "poll": id, "item": 0, "amount": amount, "above_vote": true });
         poll.chair.post(
@@ -521,7 +543,7 @@ fn one_building_decides_on_its_roof(server: &Server) {
     let public_board = board.replace("/v1/", "/v1/public/");
     let above = format!("{public_board}/{}", post_above(1_200_000).ok(201)["id"].as_str().unwrap());
     let printed = server.get(&format!("{above}/print")).text;
-    assert_has(
+    assert_contains_all(
         &printed,
         &["结算比表决通过的金额多", "要由业主另行表决", "含未经表决的 2,000.00 元"],
     );
@@ -532,10 +554,10 @@ fn one_building_decides_on_its_roof(server: &Server) {
 }
 
 stories!(
-    an_extent_is_checked_when_it_is_entered_and_fixed_with_the_roll,
+    the_scope_is_validated_on_entry_and_locked_when_the_roll_is_published,
     fewer_than_thirty_voters_get_a_warning_before_anything_is_published,
-    the_roll_of_an_extent_is_derived_again_after_corrections,
-    a_new_file_stops_the_announcement_only_if_it_differs_inside,
-    every_offer_is_split_over_all_units_unless_shares_are_agreed,
-    one_building_decides_on_its_roof,
+    a_scoped_roll_is_recomputed_after_corrections,
+    a_new_roll_blocks_the_announcement_only_if_it_differs_within_the_scope,
+    each_bid_is_split_across_all_units_unless_shares_were_agreed,
+    a_single_building_can_approve_and_settle_a_roof_repair,
 );

@@ -1,5 +1,5 @@
-//! What can be learnt about one flat of a poll: everybody gets a signed extract, and a supervisor
-//! the details after an objection.
+//! Tests of what is disclosed about a single flat. Anyone can get a signed proof of participation,
+//! and a supervisor can see details after an objection.
 
 use serde_json::{Value, json};
 
@@ -8,8 +8,8 @@ use crate::support::server::{Answer, PASSWORD, Person, Server, program};
 use crate::voting::casting::world::Open;
 use crate::voting::paper::Desk;
 
-/// Returns the objection's number.
-fn object(open: &Open<'_>, about: &str, room: &str, flat: &Value) -> i64 {
+/// Submits an objection and returns its number.
+fn submit_objection(open: &Open<'_>, about: &str, room: &str, flat: &Value) -> i64 {
     let body = json!({
         "about": about,
         "name": "王小明",
@@ -27,16 +27,18 @@ fn look_at_ballots(open: &Open<'_>, person: &Person<'_>, objection: i64) -> Answ
         .send()
 }
 
-fn an_extract_says_that_a_ballot_of_a_flat_counted_and_no_more(server: &Server) {
+fn a_proof_of_participation_shows_only_that_a_ballot_was_counted(server: &Server) {
     let operator = server.operator();
     let mut open = Open::by(server, &operator, 0, 3);
     open.votes(&open.poll.appoints("teller"), 0, 0, 1);
-    let objection = object(&open, "ballot", "1栋1单元101", &Value::Null);
+    let objection = submit_objection(&open, "ballot", "1栋1单元101", &Value::Null);
     open.ends(None);
     open.opens();
+
     let paths =
         ["1", "2", "0", "99", "x"].map(|number| open.path(&format!("voters/{number}/extract")));
     server.get(&paths[0]).problem(409, "not_published");
+
     let answer = json!({
         "decision": "rejected",
         "summary": "有异议",
@@ -62,13 +64,14 @@ fn an_extract_says_that_a_ballot_of_a_flat_counted_and_no_more(server: &Server) 
     }
 
     let folder = tempfile::tempdir().unwrap();
-    let [record, kept] = ["record.zip", "extract.txt"]
+    let [record, extract_file] = ["record.zip", "extract.txt"]
         .map(|name| folder.path().join(name).to_str().unwrap().to_owned());
     std::fs::write(&record, server.get(&open.path("record")).bytes).unwrap();
     let verify = |copy: &str| {
-        std::fs::write(&kept, copy).unwrap();
-        program(&["verify", &record, "--extract", &kept])
+        std::fs::write(&extract_file, copy).unwrap();
+        program(&["verify", &record, "--extract", &extract_file])
     };
+
     assert!(verify(&extract.replace('\n', "\r\n")).ok().contains("1-1-101"));
     for (from, to) in [
         ("1-1-101", "1-1-102"),
@@ -78,8 +81,8 @@ fn an_extract_says_that_a_ballot_of_a_flat_counted_and_no_more(server: &Server) 
         assert_eq!(verify(&extract.replacen(from, to, 1)).code, Some(1), "{to}");
     }
 
-    // It is public for as long as the list of participants. A supervisor can still hand it to an
-    // objector.
+    // The proof is public for as long as the participant list is. After that, a supervisor can
+    // still give it to an objector.
     open.poll.wait(server, 30 * 24 * 3600);
     open.poll.comes_to("final");
     server.get(&paths[0]).problem(410, "participants_taken_down");
@@ -91,7 +94,7 @@ fn an_extract_says_that_a_ballot_of_a_flat_counted_and_no_more(server: &Server) 
     );
 }
 
-fn only_a_supervisor_learns_how_an_objected_flat_voted(server: &Server) {
+fn only_a_supervisor_can_see_the_voting_method_of_a_disputed_flat(server: &Server) {
     let operator = server.operator();
     let desk = Desk::of(Open::by(server, &operator, 0, 4));
     desk.does(0, "", &json!({ "count": 1 })).ok(201);
@@ -99,11 +102,13 @@ fn only_a_supervisor_learns_how_an_objected_flat_voted(server: &Server) {
     let chair = &desk.open.poll.chair;
     let supervisor =
         server.signs_in(&operator.login, PASSWORD).brings(&open.poll.community, "supervisor");
+
     open.votes(&desk.tellers[0], 0, 0, 1);
     let void = format!("{}/voters/{}/void-ballot", open.poll.path, open.voters[0].number);
     assert!(chair.post(&void, &json!({ "reason": "不是本人" })).status < 300);
     open.votes(&desk.tellers[0], 0, 1, 2);
     desk.votes(1);
+
     let look =
         |objection: i64| look_at_ballots(open, &supervisor, objection).ok(200)["voters"].clone();
     let summarize = |voters: &Value| -> Vec<Value> {
@@ -123,7 +128,7 @@ fn only_a_supervisor_learns_how_an_objected_flat_voted(server: &Server) {
         voters[0]["ballots"].as_array().unwrap().iter().map(to_row).collect()
     };
 
-    let own = object(open, "ballot", "1号楼1单元101室", &Value::Null);
+    let own = submit_objection(open, "ballot", "1号楼1单元101室", &Value::Null);
     look_at_ballots(open, chair, own).problem(403, "forbidden");
     assert_eq!(
         summarize(&look(own)),
@@ -131,9 +136,9 @@ fn only_a_supervisor_learns_how_an_objected_flat_voted(server: &Server) {
     );
     assert!(look(own)[0].get("extract").is_none(), "there is no result yet");
 
-    // A neighbour's flat is named apart from the objector's.
+    // An objection can refer to a flat other than the objector's own.
     let flat = json!({ "building": "1", "stair": "1", "room": "102" });
-    let neighbours = object(open, "ballot", "1号楼1单元101室", &flat);
+    let neighbours = submit_objection(open, "ballot", "1号楼1单元101室", &flat);
     let details = chair
         .request("POST", &format!("{}/objections/{neighbours}/look", open.poll.path))
         .send()
@@ -142,10 +147,14 @@ fn only_a_supervisor_learns_how_an_objected_flat_voted(server: &Server) {
     assert_eq!(summarize(&look(neighbours)), [json!(["paper", "witness", 1, true])]);
     assert!(!server.get(&open.path("objections")).text.contains("flat"));
 
-    assert_eq!(look(object(open, "ballot", "2-1-102", &Value::Null))[0]["ballots"], json!([]));
-    assert_eq!(look(object(open, "ballot", "9-9-999", &Value::Null)), json!([]));
-    look_at_ballots(open, &supervisor, object(open, "notice", "1-1-101", &Value::Null))
+    assert_eq!(
+        look(submit_objection(open, "ballot", "2-1-102", &Value::Null))[0]["ballots"],
+        json!([])
+    );
+    assert_eq!(look(submit_objection(open, "ballot", "9-9-999", &Value::Null)), json!([]));
+    look_at_ballots(open, &supervisor, submit_objection(open, "notice", "1-1-101", &Value::Null))
         .problem(404, "not_found");
+
     let too_long = json!({
         "about": "ballot",
         "name": "王",
@@ -176,6 +185,6 @@ fn only_a_supervisor_learns_how_an_objected_flat_voted(server: &Server) {
 }
 
 stories!(
-    an_extract_says_that_a_ballot_of_a_flat_counted_and_no_more,
-    only_a_supervisor_learns_how_an_objected_flat_voted
+    a_proof_of_participation_shows_only_that_a_ballot_was_counted,
+    only_a_supervisor_can_see_the_voting_method_of_a_disputed_flat
 );

@@ -1,5 +1,5 @@
-//! The votes after the first: their convener, what they take over, the estate's own rules, and two
-//! of them at once.
+//! Tests of a community's later polls: conveners, inherited settings, community rules and
+//! concurrent polls.
 
 use serde_json::{Value, json};
 
@@ -54,8 +54,8 @@ fn publish_roll(chair: &Person<'_>, poll: &str, version: &Value) -> Answer {
     request.json(&json!({ "roll_version": version })).send()
 }
 
-/// An estate with a roll: its path, its chair, and the roll's version.
-fn estate(server: &Server) -> (String, Person<'_>, Value) {
+/// Creates a community with a roll, and returns its path, its chair and the roll version.
+fn create_community(server: &Server) -> (String, Person<'_>, Value) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -64,8 +64,8 @@ fn estate(server: &Server) -> (String, Person<'_>, Value) {
 }
 
 fn the_convener_signs_notices_and_forms(server: &Server) {
-    let (estate, chair, version) = estate(server);
-    let first = chair.post(&format!("{estate}/polls"), &renewal("业主大会")).ok(201);
+    let (community_path, chair, version) = create_community(server);
+    let first = chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201);
     assert_eq!(first["convener"], "preparatory_group");
     let poll = path_of(&first);
     publish_roll(&chair, &poll, &version).ok(200);
@@ -98,7 +98,8 @@ fn the_convener_signs_notices_and_forms(server: &Server) {
         let form = chair.get(&format!("{poll}/sheets/objection_form")).text;
         assert!(form.contains(&format!("交给{name}")) && !form.contains("筹备组"), "{form}");
     }
-    // A program that does not know the field does not change it, and what is frozen stays.
+
+    // A client that omits the field leaves the convener unchanged. Frozen notices never change.
     assert_eq!(
         change(&chair, &poll, "", &renewal("业主大会")).ok(200)["convener"],
         "street_office"
@@ -119,7 +120,7 @@ fn the_convener_signs_notices_and_forms(server: &Server) {
     );
 }
 
-fn the_next_vote_begins_from_the_last(server: &Server) {
+fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
     let last = Announced::ruled(server, &roll(4), &renewal("")["items"], &[roll_days(10)]);
     let chair = &last.chair;
     let next = format!("{}/next", last.path);
@@ -132,6 +133,7 @@ fn the_next_vote_begins_from_the_last(server: &Server) {
     change(chair, &last.path, "/contact", &contact).ok(200);
     let (notice, draft) = begun(chair, &last.path, &json!({ "kind": "meeting" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["东门", "活动室"]))).ok(200);
+
     let teller = last.appoints("teller");
     let gone = last.appoints("canvasser");
     make_key(server, &last);
@@ -158,7 +160,7 @@ fn the_next_vote_begins_from_the_last(server: &Server) {
         (&made["state"], &made["began_from"], &made["contact"]),
         (&json!("draft"), &json!(last.poll), &contact)
     );
-    // Nobody was elected.
+    // No committee has been elected, so the convener stays the same.
     assert_eq!(made["convener"], "preparatory_group");
     assert_eq!(rule_of(chair, &poll, "roll_publish_days")["count"], 10);
     let staff = chair.get(&format!("{poll}/staff")).ok(200)["items"].clone();
@@ -167,7 +169,8 @@ fn the_next_vote_begins_from_the_last(server: &Server) {
         (1, &json!(teller.id)),
         "{staff}"
     );
-    // A draft has no trustees and notices of its own, and passes on those of the vote before it.
+
+    // A draft has no trustees or notices yet, so it passes on those of the previous poll.
     let further = chair.get(&format!("{poll}/next")).ok(200);
     assert_eq!(
         (&further["trustees"], &further["notice_places"]),
@@ -182,13 +185,14 @@ fn the_next_vote_begins_from_the_last(server: &Server) {
         .get(&format!("/api/v1/public/polls/{}/trustees", made["id"].as_str().unwrap()))
         .problem(404, "not_found");
 
-    // Only a chair appoints.
+    // Staff are carried over only if the chair creates the poll.
     let by_member =
         chair.brings(&last.community, "member").post(&next, &renewal("另一次表决")).ok(201);
     assert_eq!(chair.get(&format!("{}/staff", path_of(&by_member))).ok(200)["items"], json!([]));
 }
 
-/// For the story of erasure, which has waited the years.
+/// Checks that a new poll can be based on an erased one. The erasure test calls this because it has
+/// already advanced the clock by years.
 pub(crate) fn begins_from_an_erased_poll(chair: &Person<'_>, erased: &str, newest_roll: &str) {
     let handover = chair.get(&format!("{erased}/next")).ok(200);
     assert_eq!((&handover["erased"], &handover["staff"]), (&json!(true), &json!([])), "{handover}");
@@ -200,12 +204,17 @@ pub(crate) fn begins_from_an_erased_poll(chair: &Person<'_>, erased: &str, newes
     );
 }
 
-fn every_new_poll_starts_from_the_estates_rules(server: &Server) {
-    let (estate, chair, _) = estate(server);
-    let create = || path_of(&chair.post(&format!("{estate}/polls"), &renewal("业主大会")).ok(201));
+fn every_new_poll_starts_from_the_community_rules(server: &Server) {
+    let (community_path, chair, _) = create_community(server);
+    let create =
+        || path_of(&chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201));
     let save = |changes: &Value| {
-        chair.request("PUT", &format!("{estate}/rules")).json(&json!({ "changes": changes })).send()
+        chair
+            .request("PUT", &format!("{community_path}/rules"))
+            .json(&json!({ "changes": changes }))
+            .send()
     };
+
     let before = create();
     let usual = rule_of(&chair, &before, "roll_publish_days");
     let too_short = json!({
@@ -219,7 +228,7 @@ fn every_new_poll_starts_from_the_estates_rules(server: &Server) {
         "fixed_by_law"
     );
 
-    // The desk sends every rule that is not the statute's. Only those that differ are the estate's.
+    // The staff console sends every non-statutory rule, but only the changed ones are saved.
     let parking = json!({
         "key": "parking_as_area",
         "value": true,
@@ -241,11 +250,13 @@ fn every_new_poll_starts_from_the_estates_rules(server: &Server) {
     assert_eq!(rule_of(&chair, &before, "roll_publish_days"), usual);
     let after = create();
     assert_eq!(rule_of(&chair, &after, "roll_publish_days")["count"], 12);
-    // A roll is counted as the estate's polls need it.
-    let version = chair.takes(estate.rsplit('/').next().unwrap(), roll(5).as_bytes())["id"].clone();
+
+    // An imported roll is counted under the community's rules.
+    let version =
+        chair.takes(community_path.rsplit('/').next().unwrap(), roll(5).as_bytes())["id"].clone();
     publish_roll(&chair, &after, &version).ok(200);
 
-    // What was chosen for one poll does not replace them.
+    // Rules chosen for a single poll do not replace the community's rules.
     change(&chair, &before, "/rules", &json!({ "changes": [roll_days(10)] })).ok(200);
     let next = path_of(&chair.post(&format!("{before}/next"), &renewal("续聘表决")).ok(201));
     assert_eq!(rule_of(&chair, &next, "roll_publish_days")["count"], 12);
@@ -253,10 +264,10 @@ fn every_new_poll_starts_from_the_estates_rules(server: &Server) {
     assert_eq!(rule_of(&chair, &create(), "roll_publish_days"), usual);
 }
 
-fn rules_that_the_place_does_not_allow_are_left_out(server: &Server) {
+fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
     let operator = server.operator();
     let community = operator.founds_under("湖光小区", "national");
-    let estate = format!("/api/v1/communities/{community}");
+    let community_path = format!("/api/v1/communities/{community}");
     let chair = operator.brings(&community, "chair");
     let parking = json!({
         "key": "parking_as_area",
@@ -265,34 +276,38 @@ fn rules_that_the_place_does_not_allow_are_left_out(server: &Server) {
         "source": "议事规则第十条"
     });
     chair
-        .request("PUT", &format!("{estate}/rules"))
+        .request("PUT", &format!("{community_path}/rules"))
         .json(&json!({ "changes": [roll_days(3), parking] }))
         .send()
         .ok(200);
-    let own = chair.get(&estate).ok(200);
+
+    let own = chair.get(&community_path).ok(200);
     let moved = json!({
         "name": own["name"],
         "address": own["address"],
         "rules": "jilin-changchun",
         "time_zone": own["time_zone"]
     });
-    change(&chair, &estate, "", &moved).ok(200);
-    let rules = chair.get(&format!("{estate}/rules")).ok(200);
+    change(&chair, &community_path, "", &moved).ok(200);
+
+    let rules = chair.get(&format!("{community_path}/rules")).ok(200);
     assert_eq!((&rules["changes"], &rules["dropped"]), (&json!([parking]), &json!([roll_days(3)])));
-    let poll = path_of(&chair.post(&format!("{estate}/polls"), &renewal("业主大会")).ok(201));
+    let poll =
+        path_of(&chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201));
     assert_eq!(rule_of(&chair, &poll, "parking_as_area"), true);
 }
 
 fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
-    let (estate, chair, version) = estate(server);
+    let (community_path, chair, version) = create_community(server);
     let mut unfilled = renewal("续聘表决");
     unfilled["items"][0]["text"] = json!("续聘【请填写：续聘几年】年。");
-    let poll = path_of(&chair.post(&format!("{estate}/polls"), &unfilled).ok(201));
+    let poll = path_of(&chair.post(&format!("{community_path}/polls"), &unfilled).ok(201));
     assert!(chair.get(&format!("{poll}/road")).text.contains("gaps_unfilled"));
     publish_roll(&chair, &poll, &version).problem(409, "gaps_unfilled");
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "draft_rules" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门口"]))).ok(200);
     froze(&chair, &notice, "\"2\"").problem(409, "gaps_unfilled");
+
     change(&chair, &poll, "", &renewal("续聘表决")).ok(200);
     publish_roll(&chair, &poll, &version).ok(200);
     let refused = change(&chair, &poll, "", &unfilled).problem(422, "field_invalid");
@@ -300,10 +315,10 @@ fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
     assert!(refused["errors"][0]["detail"].as_str().unwrap().contains("续聘几年"), "{refused}");
 }
 
-fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
-    let (estate, chair, version) = estate(server);
-    let community = estate.rsplit('/').next().unwrap().to_owned();
-    let first = chair.post(&format!("{estate}/polls"), &renewal("续聘表决")).ok(201);
+fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
+    let (community_path, chair, version) = create_community(server);
+    let community = community_path.rsplit('/').next().unwrap().to_owned();
+    let first = chair.post(&format!("{community_path}/polls"), &renewal("续聘表决")).ok(201);
     publish_roll(&chair, &path_of(&first), &version).ok(200);
     let mut body = renewal("续聘表决");
     body["convener"] = json!("owners_committee");
@@ -339,8 +354,10 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
         poll.prepares();
         (poll, keys)
     });
+
     let first = Open::after(server, first, first_keys, 21 * DAY);
-    (second.chair, second.waited) = (server.signs_in(&chair.login, PASSWORD), first.poll.waited);
+    second.chair = server.signs_in(&chair.login, PASSWORD);
+    second.waited = first.poll.waited;
     let [first, mut second] = [first, Open::after(server, second, second_keys, 1)].map(Desk::of);
 
     let work = first.tellers[0].get("/api/v1/work").ok(200);
@@ -351,6 +368,7 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
         .map(|poll| &poll["title"])
         .collect();
     assert_eq!(titles, ["续聘表决", "物业费表决"]);
+
     // A slip, a paper and a teller belong to one poll.
     second.open.begin(&first.open.voters[0]).problem(403, "not_proven");
     first.does(0, "", &json!({ "count": 2 })).ok(201);
@@ -361,7 +379,8 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
             .status,
         403
     );
-    // Having voted in one is nothing to the other.
+
+    // Voting in one poll does not affect the other.
     first.open.votes(&first.tellers[0], 0, 0, 1);
     for voter in 0..3 {
         second.open.votes(&second.tellers[0], voter, 0, 1);
@@ -383,7 +402,8 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
         );
         assert!(!text.contains("代录"), "{sheet}: {text}");
     }
-    // The same sheets in the name of an authority.
+
+    // Print the same documents with a public authority as the convener.
     crate::voting::casting::world::alter(
         server,
         "UPDATE poll_origins SET convener = 'street_office'",
@@ -400,9 +420,9 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
 
 stories!(
     the_convener_signs_notices_and_forms,
-    the_next_vote_begins_from_the_last,
-    every_new_poll_starts_from_the_estates_rules,
-    rules_that_the_place_does_not_allow_are_left_out,
+    a_new_poll_inherits_settings_from_the_previous_one,
+    every_new_poll_starts_from_the_community_rules,
+    rules_that_the_jurisdiction_forbids_are_dropped,
     an_unfilled_template_placeholder_blocks_publication,
-    two_polls_of_one_estate_are_open_at_once,
+    two_polls_of_a_community_can_be_open_at_once,
 );

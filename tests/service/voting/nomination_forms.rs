@@ -65,7 +65,7 @@ fn list_forms(election: &Election<'_>, query: &str) -> Vec<Value> {
     election.chair.get(&path).ok(200)["items"].as_array().unwrap().clone()
 }
 
-fn look(election: &Election<'_>, nominee: &Nominee) -> Value {
+fn read_details(election: &Election<'_>, nominee: &Nominee) -> Value {
     let path = format!("{}/nominations/{}/look", election.path(), nominee.id);
     election.chair.request("POST", &path).send().ok(200)
 }
@@ -124,8 +124,8 @@ fn a_form_reveals_nothing_about_the_roll(server: &Server) {
     accept_in_person(&election, 0, &forms[1]).problem(409, "nominated_already");
     accept_in_person(&election, 0, &forms[2]).problem(409, "candidate_in_group");
     accept_in_person(&election, 0, &forms[3]).problem(422, "nominee_mismatch");
-    assert_eq!(look(&election, &forms[1])["form_state"], "duplicate");
-    assert_eq!(look(&election, &forms[4])["form_state"], "unmatched");
+    assert_eq!(read_details(&election, &forms[1])["form_state"], "duplicate");
+    assert_eq!(read_details(&election, &forms[4])["form_state"], "unmatched");
 
     // Nor can the timing depend on the roll, because sending works without its table.
     execute(server, "ALTER TABLE roll_units RENAME TO hidden_units;");
@@ -140,7 +140,7 @@ fn a_flood_of_forms_blocks_neither_owners_nor_reviewers(server: &Server) {
     }
     try_send(&election, "107", "孙七").problem(409, "forms_full");
 
-    // Each instance counts addresses separately, so this stands for the owner's own connection.
+    // Each instance limits addresses separately, so this simulates the owner's own connection.
     let elsewhere = server.beside();
     let sent = elsewhere.post(&election.public("nominations/forms"), &form_of("107", "孙七"));
     let owner = Nominee::of(&sent.ok(201));
@@ -161,7 +161,7 @@ fn a_flood_of_forms_blocks_neither_owners_nor_reviewers(server: &Server) {
     assert_eq!(election.names(), ["孙七"]);
 }
 
-fn forms_wait_with_their_proof_while_the_roll_is_on_display(server: &Server) {
+fn early_forms_are_held_until_nominations_open(server: &Server) {
     let election = Election::with_published_roll(server, &roll());
     let by_code = election.nominates("101", &form());
     let without_code = send(&election, "107", "孙七");
@@ -180,7 +180,7 @@ fn forms_wait_with_their_proof_while_the_roll_is_on_display(server: &Server) {
     try_send(&election, "102", "李四").problem(409, "nomination_closed");
 }
 
-fn forms_that_are_left_out_are_counted_in_public_and_can_still_be_reviewed(server: &Server) {
+fn excluded_forms_are_counted_publicly_and_can_still_be_reviewed(server: &Server) {
     let election = Election::nominating(server);
     accept_twice(&election, &send(&election, "107", "孙七"));
     let dismissed = send(&election, "101", "张三");
@@ -245,12 +245,12 @@ fn an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest(server: &Ser
     assert!(server.stolen().is_none_or(|database| !database.contains("吴新来")));
 
     election.step("cancel", &json!({ "reason": "改期" })).ok(200);
-    let kept = look(&election, &nominee);
+    let kept = read_details(&election, &nominee);
     assert_eq!(kept["photos"], json!([]));
     assert_eq!(kept["nominee"]["form"]["name"], "吴新来");
 
     nominee.asks(server, "POST", "/withdraw").send().ok(204);
-    assert_eq!(look(&election, &nominee)["nominee"], Value::Null);
+    assert_eq!(read_details(&election, &nominee)["nominee"], Value::Null);
 }
 
 fn a_forged_nomination_does_not_block_the_real_owner(server: &Server) {
@@ -267,7 +267,7 @@ fn a_forged_nomination_does_not_block_the_real_owner(server: &Server) {
     }
 
     let owner = send(&election, "107", "孙七");
-    assert_eq!(look(&election, &owner)["form_state"], "ready");
+    assert_eq!(read_details(&election, &owner)["form_state"], "ready");
     accept_in_person(&election, 0, &owner).ok(200);
     forgeries.push(forge(&election, "107", "孙七"));
     accept_in_person(&election, 1, &owner).ok(200);
@@ -276,7 +276,7 @@ fn a_forged_nomination_does_not_block_the_real_owner(server: &Server) {
     accept_twice(&election, &enter_paper_form(&election, &election.members[0], "105", "丁一"));
 
     for forged in &forgeries {
-        assert_eq!(look(&election, forged)["nomination"]["standing"], "withdrawn");
+        assert_eq!(read_details(&election, forged)["nomination"]["standing"], "withdrawn");
     }
     let late = send(&election, "107", "孙七");
     accept_in_person(&election, 0, &late).problem(409, "nominated_already");
@@ -302,8 +302,8 @@ stories!(
     a_form_is_accepted_when_two_reviewers_have_seen_its_sender,
     a_form_reveals_nothing_about_the_roll,
     a_flood_of_forms_blocks_neither_owners_nor_reviewers,
-    forms_wait_with_their_proof_while_the_roll_is_on_display,
-    forms_that_are_left_out_are_counted_in_public_and_can_still_be_reviewed,
+    early_forms_are_held_until_nominations_open,
+    excluded_forms_are_counted_publicly_and_can_still_be_reviewed,
     one_staff_member_cannot_withdraw_or_alter_a_sent_form,
     a_sender_who_stays_away_after_one_review_can_be_rejected,
     an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest,

@@ -1,4 +1,4 @@
-//! Nominations 自荐、推荐, their review, and the candidates.
+//! Tests of self-nomination, recommendation, review and the candidate list.
 
 use std::collections::BTreeSet;
 
@@ -12,16 +12,17 @@ use yepiao::api::Rates;
 
 const DAY: u32 = 24 * 3600;
 
-fn with(mut value: Value, name: &str, other: Value) -> Value {
+fn with_field(mut value: Value, name: &str, other: Value) -> Value {
     value[name] = other;
     value
 }
 
-fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server) {
+fn an_owner_can_self_nominate_with_a_code_and_become_a_candidate(server: &Server) {
     let election = Election::nominating(server);
     let nominee = election.nominates("103", &form());
     assert_eq!(nominee.sees(server)["standing"], "in_review");
-    // Once, however often.
+
+    // A second nomination of the same owner is rejected.
     let before = codes(server, "13900000003").len();
     server.wait(61);
     let sent = election.asks_for_code("103", "王小明").ok(202);
@@ -31,7 +32,7 @@ fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server)
         .problem(409, "nominated_already");
     assert!(again["title"].as_str().unwrap().contains("撤回"), "{again}");
 
-    // The photo belongs to what is reviewed.
+    // The photo is subject to review, so changing it resets the reviews.
     election
         .does(&election.members[0], &nominee, "reviews", &json!({ "verdict": "accept" }))
         .ok(200);
@@ -43,26 +44,27 @@ fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server)
         .problem(415, "file_kind");
     let own = nominee.asks(server, "POST", "/photo").raw("image/jpeg", &taken).send().ok(200);
     let digest = own["form"]["photo"].as_str().unwrap().to_owned();
-    let looked = election
+
+    let details = election
         .chair
         .request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id))
         .send()
         .ok(200);
-    assert_eq!(looked["nominee"]["reviews"], json!([]));
+    assert_eq!(details["nominee"]["reviews"], json!([]));
     assert_eq!(
-        (&looked["nominee"]["phone"], &looked["nominee"]["identified_by_code"]),
+        (&details["nominee"]["phone"], &details["nominee"]["identified_by_code"]),
         (&json!("13900000003"), &json!(true))
     );
-    assert_eq!(looked["photos"][0]["digest"], json!(digest));
+    assert_eq!(details["photos"][0]["digest"], json!(digest));
     let path = format!(
         "{}/nominations/{}/photos/{}",
         election.path(),
         nominee.id,
-        looked["photos"][0]["id"].as_str().unwrap()
+        details["photos"][0]["id"].as_str().unwrap()
     );
     assert_eq!(election.chair.get(&path).status, 200);
 
-    // One who is not decided keeps all waiting.
+    // A single undecided nomination blocks publication.
     election
         .step("publish-candidates", &json!({ "rule": "strokes" }))
         .problem(409, "nominations_undecided");
@@ -71,6 +73,7 @@ fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server)
     election.candidates().problem(404, "not_found");
     let shown = format!("/api/v1/public/polls/{}/candidates/photos/{digest}", election.poll);
     server.get(&shown).problem(404, "not_found");
+
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     let list = election.candidates().ok(200);
     assert_eq!(
@@ -86,6 +89,7 @@ fn an_owner_nominates_herself_by_a_code_and_becomes_a_candidate(server: &Server)
         (Some("strokes"), Some(64))
     );
     assert_eq!(list["warnings"][0]["code"], "fewer_than_seats");
+
     let public = server.get(&shown);
     assert_eq!((public.status, public.header("content-type")), (200, Some("image/jpeg")));
     assert!(contains(&taken, GPS.as_bytes()) && !contains(&public.bytes, GPS.as_bytes()));
@@ -129,12 +133,13 @@ fn missing_fields_are_reported_before_the_code_is_used_up(server: &Server) {
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
     let tries = |form: &Value| election.tries(("101", "张三"), &sent["challenge"], &code, form);
-    let lacking = json!({
+
+    let incomplete = json!({
         "sex": "male",
         "birth": { "year": 2015, "month": 13 },
         "resume": "倒着\u{202e}的字"
     });
-    let problem = tries(&lacking).problem(422, "field_invalid");
+    let problem = tries(&incomplete).problem(422, "field_invalid");
     let mut pointers: Vec<&str> = problem["errors"]
         .as_array()
         .unwrap()
@@ -157,7 +162,8 @@ fn missing_fields_are_reported_before_the_code_is_used_up(server: &Server) {
         ]
     );
     assert!(problem["errors"].as_array().unwrap().iter().all(|error| error["detail"].is_string()));
-    tries(&with(form(), "birth", json!({ "year": 2010, "month": 5 })))
+
+    tries(&with_field(form(), "birth", json!({ "year": 2010, "month": 5 })))
         .problem(422, "field_invalid");
     tries(&form()).ok(201);
     tries(&form()).problem(410, "code_worthless");
@@ -167,13 +173,15 @@ fn a_code_is_invalid_for_another_owner_or_after_five_attempts(server: &Server) {
     let election = Election::nominating(server);
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
-    // Another name, another flat: the code is bound to both.
+
+    // The code is bound to both the name and the flat.
     election
         .tries(("101", "李四"), &sent["challenge"], &code, &form())
         .problem(410, "code_worthless");
     election
         .tries(("102", "张三"), &sent["challenge"], &code, &form())
         .problem(410, "code_worthless");
+
     let wrong = if code == "000000" { "000001" } else { "000000" };
     for _ in 0..3 {
         election
@@ -183,6 +191,7 @@ fn a_code_is_invalid_for_another_owner_or_after_five_attempts(server: &Server) {
     election
         .tries(("101", "张三"), &sent["challenge"], &code, &form())
         .problem(410, "code_worthless");
+
     server.wait(61);
     let again = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 1);
@@ -192,23 +201,27 @@ fn a_code_is_invalid_for_another_owner_or_after_five_attempts(server: &Server) {
         .problem(410, "code_worthless");
 }
 
-fn nobody_learns_from_a_code_who_is_on_the_roll(server: &Server) {
+fn requesting_a_code_does_not_reveal_who_is_on_the_roll(server: &Server) {
     let election = Election::nominating(server);
     let mut shapes = BTreeSet::new();
-    // With a phone, without one, with another name, a flat that is not there.
+    // Try owners with and without a phone, a wrong name, and a flat that does not exist.
     for (room, name) in
         [("101", "张三"), ("107", "孙七"), ("101", "孙七"), ("999", "张三"), ("102", "李四")]
     {
-        let asked = |who: (&str, &str)| election.asks_for_code(who.0, who.1);
-        let answer = asked((room, name));
+        let request_code = || election.asks_for_code(room, name);
+        let answer = request_code();
         let mut sent = answer.ok(202);
         assert_eq!(sent["challenge"].as_str().unwrap().len(), 43);
         let challenge = sent["challenge"].take();
-        (sent["expires_at"], sent["again_at"]) = (Value::Null, Value::Null);
-        let mut soon = asked((room, name)).problem(429, "code_too_soon");
+        sent["expires_at"] = Value::Null;
+        sent["again_at"] = Value::Null;
+
+        let mut soon = request_code().problem(429, "code_too_soon");
         let mut wrong =
             election.tries((room, name), &challenge, "12345x", &form()).problem(422, "code_wrong");
-        (soon["instance"], wrong["instance"]) = (Value::Null, Value::Null);
+        soon["instance"] = Value::Null;
+        wrong["instance"] = Value::Null;
+
         let headers: BTreeSet<String> =
             answer.headers.iter().map(|(name, _)| name.to_lowercase()).collect();
         shapes.insert(format!("{sent} {soon} {wrong} {headers:?}"));
@@ -216,7 +229,7 @@ fn nobody_learns_from_a_code_who_is_on_the_roll(server: &Server) {
     assert_eq!(shapes.len(), 1, "{shapes:?}");
 }
 
-fn somebody_recommended_agrees_first(server: &Server) {
+fn a_recommended_nominee_must_consent_before_review(server: &Server) {
     let election = Election::nominating(server);
     let nominations = format!("{}/nominations", election.path());
     let bare = json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } });
@@ -233,40 +246,49 @@ fn somebody_recommended_agrees_first(server: &Server) {
             .post(&nominations, &entry(json!({ "type": "owners", "voters": voters })));
         refused.problem(422, "recommenders");
     }
+
     let made = election.members[0]
         .post(&nominations, &entry(json!({ "type": "owners", "voters": [2, 3] })));
-    let handed = Nominee::of(&made.ok(201));
-    assert_eq!(handed.sees(server)["standing"], "awaits_consent");
-    // Nobody agrees for another: not by a review, not by a photo, not with the link alone.
+    let recommended = Nominee::of(&made.ok(201));
+    assert_eq!(recommended.sees(server)["standing"], "awaits_consent");
+
+    // Nobody else can consent for the nominee by reviewing, uploading a photo or using the link.
     election
-        .does(&election.chair, &handed, "reviews", &json!({ "verdict": "accept" }))
+        .does(&election.chair, &recommended, "reviews", &json!({ "verdict": "accept" }))
         .problem(409, "not_identified");
-    election.does(&election.chair, &handed, "identify", &json!({})).problem(409, "no_consent");
-    handed
+    election.does(&election.chair, &recommended, "identify", &json!({})).problem(409, "no_consent");
+    recommended
         .asks(server, "POST", "/photo")
         .raw("image/jpeg", &photo(40, 30))
         .send()
         .problem(409, "no_consent");
     let agree = |challenge: &Value, code: &str, form: &Value| {
         let body = json!({ "challenge": challenge, "code": code, "form": form });
-        handed.asks(server, "POST", "/consent").header("Idempotency-Key", "1").json(&body).send()
+        recommended
+            .asks(server, "POST", "/consent")
+            .header("Idempotency-Key", "1")
+            .json(&body)
+            .send()
     };
-    // Silence keeps nobody waiting.
+
+    // A nominee who has not responded does not block publication.
     assert_eq!(
         election.chair.get(&format!("{}/candidates", election.path())).ok(200)["undecided"],
         0
     );
-    let sent = handed.asks(server, "POST", "/consent/code").send().ok(202);
+    let sent = recommended.asks(server, "POST", "/consent/code").send().ok(202);
     let code = next_code(server, "13900000001", 0);
     agree(&sent["challenge"], &code, &bare).problem(422, "field_invalid");
     agree(&sent["challenge"], "x", &form()).problem(422, "code_wrong");
     let agreed = agree(&sent["challenge"], &code, &form()).ok(200);
-    // The answer was lost on the way: the nominee asks again, and can come back to the nomination.
+
+    // If the response is lost, a retry returns the same secret, so the nominee keeps access.
     assert_eq!(agree(&sent["challenge"], &code, &form()).ok(200), agreed);
     let nominee = Nominee::of(&agreed);
     assert_eq!(nominee.sees(server)["standing"], "in_review");
-    // The secret that the staff handed over opens nothing any more.
-    handed.asks(server, "GET", "").send().problem(404, "nomination_unknown");
+
+    // The secret that staff handed over no longer works.
+    recommended.asks(server, "GET", "").send().problem(404, "nomination_unknown");
     election.accept(&nominee);
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     assert_eq!(election.names(), ["张三"]);
@@ -286,11 +308,13 @@ fn a_nominee_without_a_phone_needs_two_document_checks(server: &Server) {
     let [one, two] = &election.members;
     let unknown = one.post(&nominations, &entry("101", "孙七")).problem(422, "field_invalid");
     assert_eq!(unknown["errors"][0]["pointer"], "/name");
+
     let nominee = Nominee::of(&one.post(&nominations, &entry("107", "孙七")).ok(201));
     election
         .does(two, &nominee, "reviews", &json!({ "verdict": "accept" }))
         .problem(409, "not_identified");
     election.does(one, &nominee, "identify", &json!({})).problem(409, "identified_already");
+
     let tasks = format!("{}/tasks", election.path().split("/polls/").next().unwrap());
     let waits_for_colleague =
         |member: &Person<'_>| member.get(&tasks).ok(200).to_string().contains("1 份报名等同事审查");
@@ -299,6 +323,7 @@ fn a_nominee_without_a_phone_needs_two_document_checks(server: &Server) {
     election.does(one, &nominee, "reviews", &review).ok(200);
     assert_eq!([one, two].map(waits_for_colleague), [true, false]);
     election.does(two, &nominee, "identify", &json!({})).ok(200);
+
     let path = format!("{nominations}/{}/photo", nominee.id);
     let photographed = one
         .request("POST", &path)
@@ -308,7 +333,8 @@ fn a_nominee_without_a_phone_needs_two_document_checks(server: &Server) {
     photographed.ok(200);
     election.accept(&nominee);
     assert_eq!(nominee.sees(server)["standing"], "accepted");
-    // What is on paper is withdrawn on paper; what was nominated by a code is not.
+
+    // Staff can withdraw a paper nomination, but not one that was verified by a code.
     election.does(one, &nominee, "withdraw", &Value::Null).ok(200);
     let other = election.nominates("101", &form());
     election.does(one, &other, "withdraw", &Value::Null).problem(409, "nominee_only");
@@ -326,6 +352,7 @@ fn a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie(server: &Server) 
             "note": note
         })
     };
+
     election.does(one, &nominee, "reviews", &reject(json!([]), "")).problem(409, "reasons");
     election
         .does(one, &nominee, "reviews", &reject(json!(["local_rule"]), ""))
@@ -341,6 +368,7 @@ fn a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie(server: &Server) 
             &json!({ "verdict": "accept", "reasons": ["not_an_owner"] }),
         )
         .problem(422, "field_invalid");
+
     election
         .does(one, &nominee, "reviews", &reject(json!(["owes_property_fee"]), "欠 2025 年物业费"))
         .ok(200);
@@ -348,6 +376,7 @@ fn a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie(server: &Server) 
         .does(one, &nominee, "reviews", &json!({ "verdict": "accept" }))
         .problem(409, "reviewed_twice");
     assert_eq!(nominee.sees(server)["reasons"], json!([]), "nothing is told before it is decided");
+
     election.does(two, &nominee, "reviews", &json!({ "verdict": "accept" })).ok(200);
     let decided = election.does(
         &election.chair,
@@ -356,35 +385,37 @@ fn a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie(server: &Server) 
         &reject(json!(["owes_property_fee", "local_rule"]), "议事规则第八条"),
     );
     assert_eq!(decided.ok(200)["standing"], "rejected");
-    let told = nominee.sees(server);
+    let view = nominee.sees(server);
     assert_eq!(
-        (told["standing"].as_str(), &told["reasons"]),
+        (view["standing"].as_str(), &view["reasons"]),
         (Some("rejected"), &json!(["owes_property_fee", "local_rule"]))
     );
-    assert!(!told.to_string().contains(&election.chair.id));
+    assert!(!view.to_string().contains(&election.chair.id));
     election
         .step("publish-candidates", &json!({ "rule": "strokes" }))
         .problem(409, "no_candidates");
-    // Mended, it is reviewed from the beginning.
+
+    // Editing the form restarts the review.
     let etag = nominee.asks(server, "GET", "").send().etag();
-    let mended = with(form(), "plans", json!("已补缴物业费。"));
+    let corrected = with_field(form(), "plans", json!("已补缴物业费。"));
     nominee
         .asks(server, "PUT", "")
         .header("If-Match", "\"0\"")
-        .json(&mended)
+        .json(&corrected)
         .send()
         .problem(412, "stale");
-    nominee.asks(server, "PUT", "").header("If-Match", &etag).json(&mended).send().ok(200);
+    nominee.asks(server, "PUT", "").header("If-Match", &etag).json(&corrected).send().ok(200);
     election.accept(&nominee);
     election.does(one, &nominee, "reopen", &Value::Null).ok(200);
     assert_eq!(nominee.sees(server)["standing"], "in_review");
 }
 
-fn two_who_review_at_once_both_count(server: &Server) {
+fn one_of_two_concurrent_reviews_is_rejected_as_stale(server: &Server) {
     let election = Election::nominating(server);
     let nominee = election.nominates("101", &form());
     let etag = election.etag(&nominee);
     let path = format!("{}/nominations/{}/reviews", election.path(), nominee.id);
+
     let statuses: Vec<u16> = std::thread::scope(|scope| {
         let all: Vec<_> = election
             .members
@@ -404,12 +435,13 @@ fn two_who_review_at_once_both_count(server: &Server) {
 
 fn election_staff_must_leave_their_role_before_standing(server: &Server) {
     let election = Election::nominating(server);
-    // 赵六 has the phone that everybody of the staff has here.
+    // 赵六 has the phone number that all staff accounts use in tests.
     let sent = election.asks_for_code("106", "赵六").ok(202);
     let code = next_code(server, "13804312345", 0);
     election
         .tries(("106", "赵六"), &sent["challenge"], &code, &form())
         .problem(409, "candidate_in_group");
+
     let entry = json!({
         "origin": { "type": "body", "name": "湖光社区居委会" },
         "unit": unit("106"),
@@ -422,7 +454,7 @@ fn election_staff_must_leave_their_role_before_standing(server: &Server) {
         .problem(409, "candidate_in_group");
 }
 
-fn whoever_has_left_the_group_may_stand(server: &Server) {
+fn a_former_member_of_the_preparatory_group_can_stand(server: &Server) {
     let election = Election::nominating(server);
     let body = json!({ "secret": election.chair.invites(
         &election.community,
@@ -433,13 +465,15 @@ fn whoever_has_left_the_group_may_stand(server: &Server) {
         .as_str()
         .unwrap()
         .to_owned();
+
     let sent = election.asks_for_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
     let tries = || election.tries(("101", "张三"), &sent["challenge"], &code, &form());
     tries().problem(409, "candidate_in_group");
+
     let role = format!("/api/v1/communities/{}/staff/{account}/roles/member", election.community);
     election.chair.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
-    // What stood in the way used nothing of the code up.
+    // The rejected attempt did not consume the code.
     let nominee = Nominee::of(&tries().ok(201));
     election.accept(&nominee);
     assert_eq!(nominee.sees(server)["standing"], "accepted");
@@ -448,7 +482,7 @@ fn whoever_has_left_the_group_may_stand(server: &Server) {
 fn a_candidate_cannot_be_a_teller(server: &Server) {
     let election = Election::nominating(server);
     let nominee = election.nominates("101", &form());
-    // The nominee's phone, and another one.
+    // One teller has the nominee's phone number, and the other only shares the name.
     let tellers = ["13900000001", "13900000099"].map(|phone| {
         let link = election.chair.invites(&election.community, "teller");
         let login = format!("teller-{phone}");
@@ -464,6 +498,7 @@ fn a_candidate_cannot_be_a_teller(server: &Server) {
             .unwrap()
             .to_owned()
     });
+
     let name = |account: &str| {
         election
             .chair
@@ -476,16 +511,18 @@ fn a_candidate_cannot_be_a_teller(server: &Server) {
         .post(&format!("{}/papers", election.path()), &json!({ "count": 1 }))
         .problem(403, "not_serving");
     assert_eq!(name(&tellers[1]).status, 204, "the same name is no more than something to look at");
-    let looked = election
+
+    let details = election
         .chair
         .request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id))
         .send()
         .ok(200);
     assert_eq!(
-        (&looked["offices"], &looked["same_name"]),
+        (&details["offices"], &details["same_name"]),
         (&json!(["teller"]), &json!(["teller", "teller"]))
     );
-    // Nor is anybody published who holds an office by then.
+
+    // The list cannot be published while a candidate is a teller.
     election.accept(&nominee);
     election
         .step("publish-candidates", &json!({ "rule": "strokes" }))
@@ -499,6 +536,7 @@ fn an_outdated_candidate_list_blocks_the_announcement(server: &Server) {
     let nominees: Vec<Nominee> =
         ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
     nominees.iter().for_each(|nominee| election.accept(nominee));
+
     let at = |days: i64| {
         jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string()
     };
@@ -513,28 +551,32 @@ fn an_outdated_candidate_list_blocks_the_announcement(server: &Server) {
         (next()["action"].as_str(), next()["ready"].as_bool()),
         (Some("publish_candidates"), Some(true))
     );
+
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     nominees[0].asks(server, "POST", "/withdraw").send().ok(204);
     announce().problem(409, "candidates_changed");
     assert_eq!(next()["blockers"][0]["code"], "candidates_changed");
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
+
     let etag = nominees[1].asks(server, "GET", "").send().etag();
-    let other = with(form(), "plans", json!("改建车棚。"));
+    let other = with_field(form(), "plans", json!("改建车棚。"));
     nominees[1].asks(server, "PUT", "").header("If-Match", &etag).json(&other).send().ok(200);
     announce().problem(409, "candidates_changed");
     election.accept(&nominees[1]);
     announce().problem(409, "candidates_changed");
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     announce().ok(200);
+
     // From now on the name stays on the ballot, whatever the nominee does.
     nominees[1].asks(server, "POST", "/withdraw").send().ok(204);
-    let told = nominees[1].sees(server);
+    let view = nominees[1].sees(server);
     assert_eq!(
-        (told["standing"].as_str(), told["stays_on_ballot"].as_bool()),
+        (view["standing"].as_str(), view["stays_on_ballot"].as_bool()),
         (Some("withdrawn"), Some(true))
     );
     assert_eq!(election.names().len(), 2);
-    // Everybody sees at once that it can no longer be elected.
+
+    // The public page immediately shows that the candidate can no longer be elected.
     let struck = server.get(election.public("").trim_end_matches('/')).ok(200)["struck"].clone();
     assert_eq!(
         (struck.as_array().unwrap().len(), struck[0]["cause"].as_str()),
@@ -550,6 +592,7 @@ fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Se
     let nominees: Vec<Nominee> =
         rooms.iter().map(|room| election.nominates(room, &form())).collect();
     nominees.iter().for_each(|nominee| election.accept(nominee));
+
     let proposed = election.chair.get(&format!("{}/candidates", election.path())).ok(200);
     let groups: Vec<&str> = proposed["groups"]
         .as_array()
@@ -559,6 +602,7 @@ fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Se
         .collect();
     let strokes = ["丁一", "王小明", "李四", "张三", "欧阳春"];
     assert_eq!(groups, strokes);
+
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
     assert_eq!(election.names(), strokes);
     let first = election.candidates().ok(200);
@@ -567,7 +611,7 @@ fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Se
         .step("publish-candidates", &json!({ "rule": "strokes" }))
         .problem(409, "same_as_published");
 
-    // One withdraws: the list is another one, published for its whole period again.
+    // A withdrawal changes the list, so it must be displayed for the full period again.
     server.wait(3 * DAY);
     let chair = server.signs_in(&election.chair.login, crate::support::server::PASSWORD);
     let election = Election { chair, ..election };
@@ -594,7 +638,7 @@ fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Se
 
 fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
     let election = Election::nominating(server);
-    // Whoever is called the same: one more 张三, in another building, by a claim.
+    // Register a second owner called 张三 in another building.
     let claim = crate::owners::claims::submit(
         server,
         &election.community,
@@ -602,17 +646,18 @@ fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
     );
     let claims = format!("/api/v1/communities/{}/claims", election.community);
     let id = election.chair.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
-    let looked = election.chair.request("POST", &format!("{claims}/{id}/look")).send();
-    let body = json!({ "base": looked.ok(200)["base"], "becomes": "new_unit", "answer": "已登记",
+    let details = election.chair.request("POST", &format!("{claims}/{id}/look")).send();
+    let body = json!({ "base": details.ok(200)["base"], "becomes": "new_unit", "answer": "已登记",
             "unit": { "use": "residential", "area_centi_m2": 9000, "area_basis": "register" } });
     election
         .chair
         .request("POST", &format!("{claims}/{id}/confirm"))
-        .header("If-Match", &looked.etag())
+        .header("If-Match", &details.etag())
         .json(&body)
         .send()
         .ok(200);
     assert_eq!(claim.asks(server).ok(200)["state"], "confirmed");
+
     // The registration is on the public roll at once, and its owner can stand.
     let found = server.get(&election.public("roll?room=2-1-201")).ok(200);
     assert_eq!(
@@ -622,6 +667,7 @@ fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
         ),
         (&json!(true), &json!(8))
     );
+
     let sent = election.asks_for_code("2-201", "张三").ok(202);
     let code = next_code(server, "13900000009", 0);
     let other =
@@ -643,6 +689,7 @@ fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
         }
         election.step("publish-candidates", &body)
     };
+
     let refused = publish(None, None).problem(409, "order_in_doubt");
     assert_eq!(refused["errors"][0]["pointer"], "/order");
     assert_eq!(refused["errors"][1]["pointer"], "/reason");
@@ -657,7 +704,7 @@ fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
     );
 }
 
-fn a_lot_is_announced_before_its_seed_and_drawn_by_anybody(server: &Server) {
+fn a_draw_is_announced_before_its_seed_and_can_be_reproduced(server: &Server) {
     let election = Election::nominating(server);
     let nominees: Vec<Nominee> =
         ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
@@ -672,16 +719,19 @@ fn a_lot_is_announced_before_its_seed_and_drawn_by_anybody(server: &Server) {
         )
     };
     let seed = |seed: &str| election.chair.post(&format!("{lots}/seed"), &json!({ "seed": seed }));
+
     announce(600).problem(409, "nominations_undecided");
     nominees.iter().for_each(|nominee| election.accept(nominee));
     announce(-1).problem(422, "field_invalid");
     seed("03 08 11").problem(409, "draw_missing");
     election.step("publish-candidates", &json!({ "rule": "draw" })).problem(409, "draw_missing");
+
     let announced = announce(600).ok(201);
     assert_eq!(announced["entrants"], json!(["张三", "李四", "王小明"]));
     let public = format!("/api/v1/public/polls/{}/candidates/lots", election.poll);
     assert_eq!(server.get(&public).ok(200)["items"], json!([announced]));
-    // Not again until one likes it, and not before the seed can be known.
+
+    // The draw cannot be repeated for a better outcome, and the seed cannot be entered early.
     announce(1200).problem(409, "drawn_already");
     seed("03 08 11").problem(409, "draw_too_early");
     server.wait(601);
@@ -689,7 +739,7 @@ fn a_lot_is_announced_before_its_seed_and_drawn_by_anybody(server: &Server) {
     seed("03 08 11 19 25 31 + 07").ok(200);
     seed("another").problem(409, "draw_missing");
 
-    // As a stranger does it: sha256sum of each line, sorted.
+    // Reproduce the draw independently by sorting on the SHA-256 digest of each line.
     let lot = server.get(&public).ok(200)["items"][0].clone();
     let mut tickets: Vec<(String, String)> = lot["entrants"]
         .as_array()
@@ -707,12 +757,13 @@ fn a_lot_is_announced_before_its_seed_and_drawn_by_anybody(server: &Server) {
     tickets.sort();
     let order: Vec<&String> = tickets.iter().map(|(_, entrant)| entrant).collect();
     assert_eq!(lot["order"], json!(order));
+
     election.step("publish-candidates", &json!({ "rule": "draw" })).ok(200);
     assert_eq!(election.names(), order.iter().map(|name| (*name).clone()).collect::<Vec<_>>());
     let list = election.candidates().ok(200);
     assert_eq!((list["rule"].as_str(), &list["lot"]), (Some("draw"), &json!(0)));
 
-    // Who withdraws drops out; nobody is drawn again for it.
+    // A candidate who withdraws is removed without a new draw.
     nominees[0].asks(server, "POST", "/withdraw").send().ok(204);
     announce(600).problem(409, "drawn_already");
     election.step("publish-candidates", &json!({ "rule": "draw" })).ok(200);
@@ -731,15 +782,17 @@ fn a_nomination_withdrawn_before_publication_is_erased(server: &Server) {
     let nominee = election.nominates("101", &form());
     nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(40, 30)).send().ok(200);
     nominee.asks(server, "POST", "/withdraw").send().ok(204);
-    let told = nominee.sees(server);
-    assert_eq!((told["standing"].as_str(), &told["form"]), (Some("withdrawn"), &Value::Null));
-    let looked = election
+
+    let view = nominee.sees(server);
+    assert_eq!((view["standing"].as_str(), &view["form"]), (Some("withdrawn"), &Value::Null));
+    let details = election
         .chair
         .request("POST", &format!("{}/nominations/{}/look", election.path(), nominee.id))
         .send()
         .ok(200);
-    assert_eq!((&looked["nominee"], &looked["photos"]), (&Value::Null, &json!([])));
-    // And may come back.
+    assert_eq!((&details["nominee"], &details["photos"]), (&Value::Null, &json!([])));
+
+    // The owner can stand again.
     server.wait(61);
     let before = codes(server, "13900000001").len();
     let sent = election.asks_for_code("101", "张三").ok(202);
@@ -752,6 +805,7 @@ fn nominations_are_refused_outside_the_nomination_period(server: &Server) {
     let nominee = election.nominates("101", &form());
     election.accept(&nominee);
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
+
     election.asks_for_code("102", "李四").problem(409, "nomination_closed");
     let entry = json!({
         "origin": { "type": "self_nominated" },
@@ -763,6 +817,7 @@ fn nominations_are_refused_outside_the_nomination_period(server: &Server) {
         .chair
         .post(&format!("{}/nominations", election.path()), &entry)
         .problem(409, "nomination_closed");
+
     election.step("go-back", &json!({ "to": "nominating", "reason": "报名人数不足" })).ok(200);
     election.candidates().problem(404, "not_found");
     assert_eq!(nominee.sees(server)["standing"], "accepted");
@@ -776,35 +831,36 @@ fn nominations_are_refused_outside_the_nomination_period(server: &Server) {
 }
 
 stories!(
-    an_owner_nominates_herself_by_a_code_and_becomes_a_candidate,
+    an_owner_can_self_nominate_with_a_code_and_become_a_candidate,
     missing_fields_are_reported_before_the_code_is_used_up,
     a_code_is_invalid_for_another_owner_or_after_five_attempts,
-    nobody_learns_from_a_code_who_is_on_the_roll,
-    somebody_recommended_agrees_first,
+    requesting_a_code_does_not_reveal_who_is_on_the_roll,
+    a_recommended_nominee_must_consent_before_review,
     a_nominee_without_a_phone_needs_two_document_checks,
     a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie,
-    two_who_review_at_once_both_count,
+    one_of_two_concurrent_reviews_is_rejected_as_stale,
     election_staff_must_leave_their_role_before_standing,
-    whoever_has_left_the_group_may_stand,
+    a_former_member_of_the_preparatory_group_can_stand,
     a_candidate_cannot_be_a_teller,
     an_outdated_candidate_list_blocks_the_announcement,
     candidates_are_in_stroke_order_and_a_changed_list_is_posted_again,
     tied_names_are_ordered_manually_with_a_reason,
-    a_lot_is_announced_before_its_seed_and_drawn_by_anybody,
+    a_draw_is_announced_before_its_seed_and_can_be_reproduced,
     a_nomination_withdrawn_before_publication_is_erased,
     nominations_are_refused_outside_the_nomination_period
 );
 
 #[test]
-fn a_thousand_guesses_of_a_secret_are_stopped_after_a_few() {
+fn guessing_a_nomination_secret_is_rate_limited() {
     let server = Server::with(None, Rates { address: 100_000, attempts: 60, account: 1000 });
     let election = Election::nominating(&server);
     let nominee = election.nominates("101", &form());
     let guess = |guess: u32| Nominee { secret: format!("guess{guess}"), ..nominee.clone() };
+
     let begun = std::time::Instant::now();
     let statuses: Vec<u16> =
         (0..1000).map(|number| guess(number).asks(&server, "GET", "").send().status).collect();
-    // One more attempt is allowed each second, however long a busy machine takes.
+    // The limit allows one more attempt per second, so account for the elapsed time.
     let allowed = 62 + usize::try_from(begun.elapsed().as_secs()).unwrap();
     let looked_at = statuses.iter().filter(|status| **status == 404).count();
     assert!(looked_at <= allowed && looked_at < 500, "the others were not looked at: {looked_at}");
@@ -812,11 +868,13 @@ fn a_thousand_guesses_of_a_secret_are_stopped_after_a_few() {
 }
 
 #[test]
-fn a_stolen_database_shows_no_nominee() {
+fn a_stolen_database_reveals_no_nominee_data() {
     let server = Server::on_sqlite();
     let election = Election::nominating(&server);
-    let nominee = election.nominates("101", &with(form(), "occupation", json!("水务局退休工程师")));
+    let nominee =
+        election.nominates("101", &with_field(form(), "occupation", json!("水务局退休工程师")));
     nominee.asks(&server, "POST", "/photo").raw("image/jpeg", &photo(60, 40)).send().ok(200);
+
     let path = server.database().strip_prefix("sqlite:").unwrap().to_owned();
     for end in ["", "-wal"] {
         let bytes = std::fs::read(format!("{path}{end}")).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Notices, from the draft to the board.
+//! Tests of drafting, freezing and posting notices.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -10,8 +10,8 @@ use crate::support::server::{Answer, PASSWORD, Person, Server};
 
 const GAP: &str = "【请填写】";
 
-/// A poll of a new community with a roll of two buildings; its path, and the chair.
-fn world(server: &Server) -> (String, Person<'_>) {
+/// Creates a poll in a new community with two buildings. Returns the poll's path and the chair.
+fn create_poll(server: &Server) -> (String, Person<'_>) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -25,13 +25,13 @@ fn world(server: &Server) -> (String, Person<'_>) {
     (format!("{polls}/{}", poll["id"].as_str().unwrap()), chair)
 }
 
-/// A draft of a kind: its path, and what it says.
+/// Drafts a notice of the given kind and returns its path and content.
 pub(crate) fn begun(chair: &Person<'_>, poll: &str, kind: &Value) -> (String, Value) {
     let made = chair.post(&format!("{poll}/notices"), kind).ok(201);
     (format!("{poll}/notices/{}", made["id"].as_str().unwrap()), made)
 }
 
-/// The draft with everything filled in that only people know.
+/// Returns the draft with all placeholders filled in.
 pub(crate) fn filled(draft: &Value, places: &Value) -> Value {
     let mut parts = draft["parts"].clone();
     for part in parts.as_array_mut().unwrap() {
@@ -48,7 +48,7 @@ pub(crate) fn froze(chair: &Person<'_>, notice: &str, etag: &str) -> Answer {
     chair.request("POST", &format!("{notice}/freeze")).header("If-Match", etag).send()
 }
 
-/// A frozen notice that the preparatory group was formed: its path, and what it says.
+/// Freezes a notice announcing the preparatory group, and returns its path and content.
 pub(crate) fn frozen(chair: &Person<'_>, poll: &str, places: &Value) -> (String, Value) {
     let (notice, draft) = begun(chair, poll, &json!({ "kind": "group_formed" }));
     chair.put(&notice, "\"1\"", &filled(&draft, places)).ok(200);
@@ -56,7 +56,7 @@ pub(crate) fn frozen(chair: &Person<'_>, poll: &str, places: &Value) -> (String,
     (notice, frozen)
 }
 
-/// Records what was seen, with a photo.
+/// Records the state of a notice board, with a photo.
 pub(crate) fn seen(person: &Person<'_>, notice: &str, query: &str) -> Answer {
     person
         .request("POST", &format!("{notice}/postings?{query}"))
@@ -68,13 +68,13 @@ fn sha256(bytes: &[u8]) -> String {
     hex::encode(ring::digest::digest(&ring::digest::SHA256, bytes))
 }
 
-/// `1号楼公告栏`, for a query.
+/// Percent-encodes text for a query string.
 pub(crate) fn encoded(text: &str) -> String {
     text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }
 
-fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
-    let (poll, chair) = world(server);
+fn a_notice_becomes_public_and_immutable_when_frozen(server: &Server) {
+    let (poll, chair) = create_poll(server);
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
     let place = |n: usize| draft["places"][n].as_str().unwrap();
     assert!(
@@ -91,7 +91,8 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
     assert_eq!(missing, ["part_unfinished", "part_unfinished"], "{draft}");
     let refused = froze(&chair, &notice, "\"1\"").problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/parts/3/text", "{refused}");
-    // Somebody tries to bring markup onto the board.
+
+    // Try to inject markup into the notice.
     let mut body = filled(&draft, &json!(["1号楼公告栏", "2号楼公告栏"]));
     body["parts"][3]["text"] = json!("筹备组<script>alert(1)</script>已成立。\n组长：王小明。");
     chair.put(&notice, "\"7\"", &body).problem(412, "stale");
@@ -100,6 +101,7 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
         (changed.ok(200)["missing"].clone(), changed.etag()),
         (json!([]), "\"2\"".to_owned())
     );
+
     server.get(&format!("/api/v1/public/notices/{}", "0".repeat(64))).problem(404, "not_found");
     froze(&chair, &notice, "\"1\"").problem(412, "stale");
     let frozen = froze(&chair, &notice, "\"2\"").ok(200);
@@ -110,6 +112,7 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
         (sha256(bytes.text.as_bytes()).as_str(), bytes.header("content-type")),
         (digest, Some("application/json"))
     );
+
     let shown = server.get(&public).ok(200);
     assert_eq!(
         (&shown["digest"], &shown["places"]),
@@ -121,6 +124,7 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
             .text
             .starts_with("湖光小区筹备组成立公告\n\n全体业主：")
     );
+
     let page = server.get(&format!("{public}/print"));
     assert_eq!(page.header("content-type"), Some("text/html; charset=utf-8"));
     let policy = page.header("content-security-policy").unwrap();
@@ -128,6 +132,7 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
         policy.starts_with("default-src 'none'; style-src 'sha256-") && !policy.contains("unsafe"),
         "{policy}"
     );
+
     // The only script is that of the print button, and the policy allows it by its hash.
     let [text, script] = page.text.split("<script>").collect::<Vec<_>>()[..] else {
         panic!("{}", page.text)
@@ -151,7 +156,8 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
             && page.text.contains("公告校验码")
             && page.text.contains(&digest[..8])
     );
-    // Frozen is frozen.
+
+    // A frozen notice cannot be changed or deleted.
     chair.put(&notice, "\"3\"", &body).problem(409, "notice_frozen");
     froze(&chair, &notice, "\"3\"").problem(409, "notice_frozen");
     chair
@@ -163,7 +169,7 @@ fn a_notice_is_drafted_filled_frozen_and_public(server: &Server) {
 }
 
 fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
-    let (poll, mut chair) = world(server);
+    let (poll, mut chair) = create_poll(server);
     let (community, id) = poll.split_once("/polls/").unwrap();
     let text = "第一条　业主<大会>".repeat(200);
     let item = json!({
@@ -173,6 +179,7 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
         "text": text
     });
     chair.put(&poll, "\"1\"", &json!({ "title": "2026年业主大会", "items": [item] })).ok(200);
+
     let version =
         chair.get(&format!("{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
     let step = |chair: &Person<'_>, step: &str, body: Value| {
@@ -183,7 +190,8 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
             .send()
             .ok(200);
     };
-    // The paths of a frozen notice's sheets: that of the staff, and the public one.
+
+    // Freezes a notice and returns the staff and public paths of its printout.
     let freeze = |chair: &Person<'_>, kind: &str| {
         let (notice, draft) = begun(chair, &poll, &json!({ "kind": kind }));
         assert!(chair.get(&format!("{notice}/sheet")).text.contains("不能张贴"));
@@ -215,7 +223,8 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
         "{page}"
     );
     assert!(!server.get(&format!("{public}?annexes=false")).text.contains(line));
-    // After its period the roll is no longer public, but staff can still hang it.
+
+    // After the display period the roll is no longer public, but staff can still print it.
     server.wait(40 * 24 * 3600);
     chair = server.signs_in(&chair.login, PASSWORD);
     let page = server.get(&public);
@@ -234,6 +243,7 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
         "{page}"
     );
     assert!(!page.contains("编号 ") && !page.contains("0.00 平方米"), "{page}");
+
     for (form, field) in
         [("nomination_form", "履职设想"), ("objection_form", "联系电话"), ("pledge_form", "现承诺")]
     {
@@ -242,18 +252,19 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
 }
 
 fn a_draft_is_prefilled_with_known_details(server: &Server) {
-    let (poll, chair) = world(server);
-    let said = |kind: &str, part: usize| {
+    let (poll, chair) = create_poll(server);
+    let part_text = |kind: &str, part: usize| {
         begun(&chair, &poll, &json!({ "kind": kind })).1["parts"][part]["text"]
             .as_str()
             .unwrap()
             .to_owned()
     };
-    // The chair's account is called 王小明; nobody else is in the group, and nobody helps yet.
+    // The chair, 王小明, is the group's only member, and no contact has been set yet.
     assert!(
-        said("group_formed", 3)
+        part_text("group_formed", 3)
             .contains("组长：王小明；成员：【请填写】。联系地点：【请填写】；电话：【请填写】。")
     );
+
     let contact = json!({
         "name": "李大姐",
         "phone": "0431-88881111",
@@ -261,23 +272,25 @@ fn a_draft_is_prefilled_with_known_details(server: &Server) {
         "boxes": ["3栋门厅", "社区服务站"]
     });
     chair.put(&format!("{poll}/contact"), &chair.get(&poll).etag(), &contact).ok(200);
-    assert!(said("group_formed", 3).ends_with("联系地点：居委会；电话：0431-88881111。"));
+    assert!(part_text("group_formed", 3).ends_with("联系地点：居委会；电话：0431-88881111。"));
     assert!(
-        said("group_formed", 4).contains("受理人：李大姐；地点：居委会；电话：0431-88881111。")
+        part_text("group_formed", 4)
+            .contains("受理人：李大姐；地点：居委会；电话：0431-88881111。")
     );
     assert!(
-        said("call_for_candidates", 5)
+        part_text("call_for_candidates", 5)
             .contains("也可以到居委会填写报名表。咨询电话：0431-88881111。")
     );
 }
 
-fn the_very_same_text_is_frozen_once(server: &Server) {
-    let (poll, chair) = world(server);
+fn an_identical_notice_cannot_be_frozen_twice(server: &Server) {
+    let (poll, chair) = create_poll(server);
     let places = json!(["1号楼公告栏"]);
     frozen(&chair, &poll, &places);
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &places)).ok(200);
     froze(&chair, &notice, "\"2\"").problem(409, "notice_twice");
+
     let mut other = filled(&draft, &places);
     other["parts"][0]["text"] = json!("湖光小区筹备组名单公告");
     chair.put(&notice, "\"2\"", &other).ok(200);
@@ -285,9 +298,10 @@ fn the_very_same_text_is_frozen_once(server: &Server) {
 }
 
 fn a_correction_notice_refers_to_the_original(server: &Server) {
-    let (poll, chair) = world(server);
+    let (poll, chair) = create_poll(server);
     let (_, wrong) = frozen(&chair, &poll, &json!(["1号楼公告栏"]));
     let digest = wrong["digest"].as_str().unwrap();
+
     let notices = format!("{poll}/notices");
     chair.post(&notices, &json!({ "kind": "correction" })).problem(422, "field_invalid");
     chair
@@ -296,6 +310,7 @@ fn a_correction_notice_refers_to_the_original(server: &Server) {
     chair
         .post(&notices, &json!({ "kind": "correction", "corrects": "0".repeat(64) }))
         .problem(422, "no_such_notice");
+
     let (notice, draft) =
         begun(&chair, &poll, &json!({ "kind": "correction", "corrects": digest }));
     assert!(
@@ -303,6 +318,7 @@ fn a_correction_notice_refers_to_the_original(server: &Server) {
         "{draft}"
     );
     assert_eq!(draft["places"], json!(["1号楼公告栏"]), "where the one before hangs");
+
     let public = format!("/api/v1/public/notices/{digest}");
     chair.put(&notice, "\"1\"", &filled(&draft, &draft["places"])).ok(200);
     assert_eq!(server.get(&public).ok(200)["corrected_by"], json!([]), "a draft corrects nothing");
@@ -312,7 +328,7 @@ fn a_correction_notice_refers_to_the_original(server: &Server) {
 }
 
 fn a_notice_for_a_later_stage_is_refused(server: &Server) {
-    let (poll, chair) = world(server);
+    let (poll, chair) = create_poll(server);
     for kind in [
         "roll",
         "candidates",
@@ -327,6 +343,7 @@ fn a_notice_for_a_later_stage_is_refused(server: &Server) {
             .post(&format!("{poll}/notices"), &json!({ "kind": kind }))
             .problem(409, "notice_too_early");
     }
+
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "candidate_method" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!([]))).ok(200);
     let refused = froze(&chair, &notice, "\"2\"").problem(422, "field_invalid");
@@ -338,16 +355,18 @@ fn a_notice_for_a_later_stage_is_refused(server: &Server) {
 }
 
 fn postings_are_recorded_with_location_and_photo(server: &Server) {
-    let (poll, chair) = world(server);
+    let (poll, chair) = create_poll(server);
     let (draft, _) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
     let one = encoded("1号楼公告栏");
     let two = encoded("2号楼公告栏");
     seen(&chair, &draft, &format!("place={one}&seen=hangs")).problem(409, "notice_not_frozen");
+
     let (notice, made) = frozen(&chair, &poll, &json!(["1号楼公告栏", "2号楼公告栏"]));
     assert_eq!(
         made["hung"],
         json!({ "missing": ["1号楼公告栏", "2号楼公告栏"], "interrupted": [] })
     );
+
     for (query, status, code) in [
         (format!("place={}&seen=hangs", encoded("3号楼")), 422, "field_invalid"),
         ("seen=hangs".to_owned(), 422, "field_invalid"),
@@ -361,28 +380,32 @@ fn postings_are_recorded_with_location_and_photo(server: &Server) {
     }
     let paper = chair.request("POST", &format!("{notice}/postings?place={one}&seen=hangs"));
     paper.raw("application/octet-stream", b"%PDF-1.4\n%%EOF\n").send().problem(415, "file_kind");
+
     let first = seen(&chair, &notice, &format!("place={one}&seen=hangs")).ok(201);
     server.wait(3600);
     let chair = server.signs_in(&chair.login, PASSWORD);
     assert_eq!(chair.get(&notice).ok(200)["hung"]["missing"], json!(["2号楼公告栏"]));
     let second = seen(&chair, &notice, &format!("place={two}&seen=hangs")).ok(201);
     let public = format!("/api/v1/public/notices/{}", made["digest"].as_str().unwrap());
-    // Since it hangs at the last of its places.
+    // The notice counts as posted from the time it went up at the last location.
     assert_eq!(
         server.get(&public).ok(200)["hung"],
         json!({ "since": second["at"], "missing": [], "interrupted": [] })
     );
+
     seen(&chair, &notice, &format!("place={one}&seen=gone")).ok(201);
     assert_eq!(server.get(&public).ok(200)["hung"]["interrupted"], json!(["1号楼公告栏"]));
     seen(&chair, &notice, &format!("place={one}&seen=hangs")).ok(201);
     assert_eq!(server.get(&public).ok(200)["hung"]["interrupted"], json!([]));
     let entries = chair.get(&format!("{notice}/postings")).ok(200);
     assert_eq!(entries["items"].as_array().unwrap().len(), 4);
-    // The photo is kept without where it was taken, and whoever looks at it is written down.
-    let kept = chair.get(&format!("{notice}/postings/{}/photo", first["id"].as_str().unwrap()));
-    assert_eq!((kept.status, kept.header("content-type")), (200, Some("image/jpeg")));
-    assert_eq!(sha256(&kept.bytes), first["photo"].as_str().unwrap());
-    assert!(!contains(&kept.bytes, GPS.as_bytes()));
+
+    // The photo is stored without its GPS position, and viewing it is logged.
+    let stored = chair.get(&format!("{notice}/postings/{}/photo", first["id"].as_str().unwrap()));
+    assert_eq!((stored.status, stored.header("content-type")), (200, Some("image/jpeg")));
+    assert_eq!(sha256(&stored.bytes), first["photo"].as_str().unwrap());
+    assert!(!contains(&stored.bytes, GPS.as_bytes()));
+
     let community = poll.split('/').nth(4).unwrap();
     let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
     let actions: Vec<&str> = log["items"]
@@ -398,14 +421,15 @@ fn postings_are_recorded_with_location_and_photo(server: &Server) {
     }
 }
 
-fn the_same_photo_sent_twice_is_one_entry(server: &Server) {
-    let (poll, chair) = world(server);
+fn retrying_a_photo_upload_creates_only_one_posting(server: &Server) {
+    let (poll, chair) = create_poll(server);
     let (notice, _) = frozen(&chair, &poll, &json!(["1号楼公告栏"]));
     let path = format!("{notice}/postings?seen=hangs&place={}", encoded("1号楼公告栏"));
     let sent = || {
         let request = chair.request("POST", &path).header("Idempotency-Key", "photo-1");
         request.raw("application/octet-stream", &photo(64, 48)).send().ok(201)["id"].clone()
     };
+
     let first = sent();
     server.wait(60);
     assert_eq!(sent(), first);
@@ -416,12 +440,12 @@ fn the_same_photo_sent_twice_is_one_entry(server: &Server) {
 }
 
 stories!(
-    a_notice_is_drafted_filled_frozen_and_public,
+    a_notice_becomes_public_and_immutable_when_frozen,
     the_roll_and_the_full_texts_are_printed_with_their_notices,
     a_draft_is_prefilled_with_known_details,
-    the_very_same_text_is_frozen_once,
+    an_identical_notice_cannot_be_frozen_twice,
     a_correction_notice_refers_to_the_original,
     a_notice_for_a_later_stage_is_refused,
     postings_are_recorded_with_location_and_photo,
-    the_same_photo_sent_twice_is_one_entry
+    retrying_a_photo_upload_creates_only_one_posting
 );

@@ -1,5 +1,5 @@
-//! From an announced poll to an open one: trustees with their own programs, voters with credentials
-//! made outside or here, and the hour.
+//! Tests of opening an announced poll: key generation by trustees, credentials from the service or
+//! an external authority, and the scheduled start.
 
 use std::collections::BTreeSet;
 
@@ -31,7 +31,7 @@ pub(crate) const DAY: u32 = 24 * 3600;
 pub(crate) const BOARDS: [&str; 2] = ["1号楼公告栏", "2号楼公告栏"];
 pub(crate) const TRUSTEES: [&str; 3] = ["街道赵书记", "居委会钱主任", "业主孙老师"];
 
-/// Now, as the server's clock has it after `waited` seconds, and so many days later.
+/// Returns the time `days` from now, on a server whose clock is `waited` seconds ahead.
 pub(crate) fn later(waited: u32, days: u32) -> String {
     let then = unset_clock().as_second() + i64::from(waited) + i64::from(days * DAY);
     jiff::Timestamp::from_second(then).unwrap().to_string()
@@ -43,19 +43,19 @@ pub(crate) struct Announced<'s> {
     pub(crate) community: String,
     pub(crate) poll: String,
     pub(crate) path: String,
-    /// Seconds that the server's clock is ahead.
+    /// How far the server's clock has been advanced, in seconds.
     pub(crate) waited: u32,
 }
 
 impl<'s> Announced<'s> {
-    /// A new teller or canvasser who is named for this poll.
+    /// Creates a teller or canvasser and appoints them to this poll.
     pub(crate) fn appoints(&self, role: &str) -> Person<'s> {
         let person = self.chair.brings(&self.community, role);
         self.office("PUT", &person, role).ok(204);
         person
     }
 
-    /// Names somebody for this poll (`PUT`), or dismisses them (`DELETE`).
+    /// Appoints someone to this poll (`PUT`) or dismisses them (`DELETE`).
     pub(crate) fn office(
         &self,
         method: &str,
@@ -67,7 +67,7 @@ impl<'s> Announced<'s> {
             .send()
     }
 
-    /// Opens in 21 days, closes 10 days later.
+    /// Announces a poll that opens in 21 days and closes 10 days later.
     pub(crate) fn new(server: &'s Server) -> Self {
         Self::asking(
             server,
@@ -80,17 +80,18 @@ impl<'s> Announced<'s> {
         )
     }
 
-    /// The same with this roll and these items.
+    /// Announces a poll with the given roll and agenda items.
     pub(crate) fn asking(server: &'s Server, roll: &str, items: &Value) -> Self {
         Self::ruled(server, roll, items, &[])
     }
 
-    /// The same under other rules.
+    /// Announces a poll with the given roll, agenda items and rule changes.
     pub(crate) fn ruled(server: &'s Server, roll: &str, items: &Value, changes: &[Value]) -> Self {
         Self::by(server, &server.operator(), 0, roll, items, changes)
     }
 
-    /// Of another community of the same operator, when the server's clock is so many seconds ahead.
+    /// Announces a poll in a new community of an existing operator. The server's clock is already
+    /// `waited` seconds ahead.
     pub(crate) fn by(
         server: &'s Server,
         operator: &Person<'s>,
@@ -105,7 +106,7 @@ impl<'s> Announced<'s> {
         Self::of(server, chair, community, &version, waited, items, changes)
     }
 
-    /// Of a version of a community's roll.
+    /// Announces a poll that uses an existing version of a community's roll.
     pub(crate) fn of(
         server: &'s Server,
         chair: Person<'s>,
@@ -123,12 +124,14 @@ impl<'s> Announced<'s> {
                 .to_owned();
         let path = format!("{polls}/{poll}");
         let mut poll = Self { chair, community, poll, path, waited };
+
         if !changes.is_empty() {
             let etag = poll.chair.get(&poll.path).etag();
             poll.chair
                 .put(&format!("{}/rules", poll.path), &etag, &json!({ "changes": changes }))
                 .ok(200);
         }
+
         poll.step("publish-roll", &json!({ "roll_version": version }));
         poll.wait(server, 13 * DAY);
         poll.step(
@@ -148,7 +151,7 @@ impl<'s> Announced<'s> {
             .ok(200)
     }
 
-    /// Time passes, and the chair signs in again.
+    /// Advances the clock and signs the chair in again.
     pub(crate) fn wait(&mut self, server: &'s Server, seconds: u32) {
         server.wait(seconds);
         self.waited += seconds;
@@ -172,8 +175,8 @@ impl<'s> Announced<'s> {
         });
     }
 
-    /// Names three trustees, two of whom are needed; the secrets of their links.
-    fn names(&self) -> Vec<String> {
+    /// Appoints three trustees with a threshold of two, and returns the secrets of their links.
+    fn appoint_trustees(&self) -> Vec<String> {
         let named = json!({ "members": TRUSTEES, "threshold": 2 });
         let made = self.chair.post(&format!("{}/trustees", self.path), &named).ok(201);
         let secret = |link: &Value| {
@@ -194,16 +197,16 @@ impl<'s> Announced<'s> {
     }
 
     pub(crate) fn prepares(&self) -> Value {
-        self.prepares_by(&json!({}))
+        self.prepare_with(&json!({}))
     }
 
-    /// The same, with what the chair decides about the opening.
-    pub(crate) fn prepares_by(&self, plan: &Value) -> Value {
-        self.hangs();
+    /// Posts the meeting notice and prepares the opening with the given settings.
+    pub(crate) fn prepare_with(&self, plan: &Value) -> Value {
+        self.post_meeting_notice();
         self.chair.post(&format!("{}/opening", self.path), plan).ok(201)
     }
 
-    /// The notice of the meeting, frozen: its path, and what it says.
+    /// Freezes the meeting notice and returns its path and content.
     pub(crate) fn notice(&self) -> (String, Value) {
         let (notice, draft) = begun(&self.chair, &self.path, &json!({ "kind": "meeting" }));
         self.chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
@@ -211,8 +214,8 @@ impl<'s> Announced<'s> {
         (notice, frozen)
     }
 
-    /// The notice of the meeting hangs where it has to, and there are photos of it.
-    fn hangs(&self) {
+    /// Posts the meeting notice on every board, with photos.
+    fn post_meeting_notice(&self) {
         let (notice, _) = self.notice();
         for place in BOARDS {
             seen(&self.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
@@ -220,7 +223,7 @@ impl<'s> Announced<'s> {
     }
 }
 
-/// A trustee's own program: it knows the link and keeps its key.
+/// A trustee's client, which holds the link secret and the private key.
 pub(crate) struct Program {
     pub(crate) secret: String,
     pub(crate) custody: Custody,
@@ -234,8 +237,9 @@ impl Program {
         Self { secret: secret.to_owned(), custody, rng }
     }
 
-    /// Looks at the table, says what comes next; the joint key once it is made.
-    fn visit(&mut self, server: &Server) -> Option<Vec<u8>> {
+    /// Fetches the other trustees' messages and sends the next ones. Returns the joint key once it
+    /// is complete.
+    fn exchange_messages(&mut self, server: &Server) -> Option<Vec<u8>> {
         let seen =
             server.post("/api/v1/public/trustee/table", &json!({ "secret": self.secret })).ok(200);
         let mut table = Table::default();
@@ -244,16 +248,17 @@ impl Program {
             let member = usize::try_from(message["place"].as_u64().unwrap()).unwrap();
             table.put(step, member, message["message"].as_str().unwrap().as_bytes().to_vec());
         }
+
         let progress = self.custody.advance(&table, &mut self.rng).unwrap().unwrap();
         for (step, message) in &progress.publish {
-            self.hand_in(server, step.number(), message).ok(200);
-            // Sent twice, it is there once.
-            self.hand_in(server, step.number(), message).ok(200);
+            self.submit_message(server, step.number(), message).ok(200);
+            // Resending a message is harmless.
+            self.submit_message(server, step.number(), message).ok(200);
         }
         progress.joint
     }
 
-    fn hand_in(
+    fn submit_message(
         &self,
         server: &Server,
         step: usize,
@@ -264,41 +269,46 @@ impl Program {
     }
 }
 
-/// Three programs make the key.
+/// Runs key generation with three trustee clients.
 pub(crate) fn make_key(server: &Server, poll: &Announced<'_>) -> Vec<Program> {
-    let secrets = poll.names();
+    let secrets = poll.appoint_trustees();
     let mut programs: Vec<Program> =
         (1..).zip(&secrets).map(|(member, secret)| Program::new(secret, member)).collect();
-    // Who goes first waits, and who sends something wrong is told so; it is not kept.
-    let wrong = programs[1].hand_in(server, 1, "{}").problem(422, "field_invalid");
+
+    // Invalid or premature messages are rejected and not stored.
+    let wrong = programs[1].submit_message(server, 1, "{}").problem(422, "field_invalid");
     assert!(wrong["errors"][0]["detail"].as_str().unwrap().contains(TRUSTEES[1]), "{wrong}");
-    programs[1].hand_in(server, 2, "{}").problem(409, "step_too_early");
+    programs[1].submit_message(server, 2, "{}").problem(409, "step_too_early");
+
     for round in 0..4 {
         for program in &mut programs {
-            assert!(program.visit(server).is_none() || round >= 2);
+            assert!(program.exchange_messages(server).is_none() || round >= 2);
         }
     }
-    programs[0].hand_in(server, 1, "{}").problem(409, "message_given");
+    programs[0].submit_message(server, 1, "{}").problem(409, "message_given");
+
     let list = poll.chair.get(&format!("{}/trustees", poll.path)).ok(200)["list"]
         .as_str()
         .unwrap()
         .to_owned();
-    let joint = programs[0].visit(server).unwrap();
+    let joint = programs[0].exchange_messages(server).unwrap();
     assert_eq!(list.as_bytes(), [b"[", joint.as_slice(), b"]"].concat());
     assert_eq!(Trustees::parse(list.as_bytes()).1, []);
-    // Once they have begun they are not replaced by a slip of the hand.
+
+    // Trustees cannot be replaced by accident once they have started.
     let again = json!({ "members": TRUSTEES, "threshold": 2 });
     poll.chair.post(&format!("{}/trustees", poll.path), &again).problem(409, "trustees_began");
-    // A trustee who lost the link gets another, and the old one is worth nothing.
+
+    // Replacing a lost link invalidates the old one.
     let another =
         poll.chair.request("POST", &format!("{}/trustees/2/link", poll.path)).send().ok(201);
-    programs[1].hand_in(server, 1, "{}").problem(410, "trustee_link_worthless");
+    programs[1].submit_message(server, 1, "{}").problem(410, "trustee_link_worthless");
     programs[1].secret = another["link"].as_str().unwrap().split_once('#').unwrap().1.to_owned();
     programs
 }
 
-/// Everything that was bound fits together.
-fn verify(server: &Server, poll: &Announced<'_>, prepared: &Value) -> CredentialList {
+/// Asserts that the opening files match their digests, and returns the area credentials.
+fn verify_opening(server: &Server, poll: &Announced<'_>, prepared: &Value) -> CredentialList {
     let opening = poll.files(server, "opening.json");
     let election = Election::parse(poll.files(server, "election.json").as_bytes()).unwrap();
     let digest = Digest::of(opening.as_bytes()).to_string();
@@ -308,6 +318,7 @@ fn verify(server: &Server, poll: &Announced<'_>, prepared: &Value) -> Credential
     );
     let named = format!("yepiao/opening/v1:{digest}");
     assert_eq!(election.parameters().credential_authority.as_ref(), Some(&named));
+
     let opening = Opening::parse(opening.as_bytes()).unwrap();
     assert_eq!(opening.origin, format!("vote.example.cn/{}", poll.poll));
     assert_eq!(opening.trustees, Digest::of(poll.files(server, "trustees.json").as_bytes()));
@@ -321,7 +332,7 @@ fn verify(server: &Server, poll: &Announced<'_>, prepared: &Value) -> Credential
     area
 }
 
-fn slips_are_printed_by_building_and_by_stair(server: &Server) {
+fn slips_can_be_printed_by_building_or_stairwell(server: &Server) {
     let roll = format!(
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,{}\n1,2,101,70.10,李四,{}\n2,2,101,120.00,王小明,{}\n",
         id_number(1),
@@ -333,6 +344,7 @@ fn slips_are_printed_by_building_and_by_stair(server: &Server) {
     let poll = Announced::asking(server, &roll, &items);
     let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
     poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
+
     let print = |which: &Value| poll.chair.post(&format!("{}/slips/print", poll.path), which);
     let rooms = |which: &Value| -> Vec<String> {
         let printed = print(which).ok(200);
@@ -343,6 +355,7 @@ fn slips_are_printed_by_building_and_by_stair(server: &Server) {
             .map(|slip| slip["room"].as_str().unwrap().to_owned())
             .collect()
     };
+
     assert_eq!(rooms(&json!({})), ["1-1-101", "1-2-101", "2-2-101"]);
     assert_eq!(rooms(&json!({ "building": "1" })), ["1-1-101", "1-2-101"]);
     assert_eq!(rooms(&json!({ "building": "1", "stair": "2" })), ["1-2-101"]);
@@ -354,6 +367,7 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
     let beside = server.beside();
     let mut poll = Announced::new(server);
     beside.wait(poll.waited);
+
     let opening = format!("{}/opening", poll.path);
     let early = json!({});
     poll.chair.post(&opening, &early).problem(409, "voters_not_frozen");
@@ -361,12 +375,13 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
     let frozen = poll.chair.post(&voters, &json!({ "made_by": "authority" })).ok(201);
     assert_eq!((frozen["voters"].as_i64(), frozen["waiting"].as_i64()), (Some(2), Some(2)));
     poll.chair.post(&voters, &json!({ "made_by": "authority" })).problem(409, "voters_frozen");
+
     let unnamed = poll.chair.post(&opening, &early).problem(409, "trustees_missing");
     assert!(unnamed["title"].as_str().unwrap().contains("还没有指定"), "{unnamed}");
     make_key(server, &poll);
     poll.chair.post(&opening, &early).problem(409, "points_missing");
 
-    // The machine of the authority.
+    // The credential authority performs these steps on its own machine.
     let exported = poll.chair.request("POST", &format!("{voters}/export")).send();
     exported.ok(200);
     let asked = Voters::parse(exported.text.as_bytes()).unwrap();
@@ -378,6 +393,7 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
             .raw("application/octet-stream", bytes)
             .send()
     };
+
     let mut short = points.clone();
     short.points.pop();
     let refused = import(&short.to_bytes().unwrap()).problem(422, "field_invalid");
@@ -388,7 +404,7 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
     import(b"[").problem(400, "bad_body");
     assert_eq!(import(&points.to_bytes().unwrap()).ok(200)["waiting"], 0);
 
-    // No rule set lets the voting go on for a year.
+    // No rule set allows voting to last a year.
     let long = json!({ "extend_until": later(poll.waited, 400) });
     poll.chair.post(&opening, &long).problem(422, "extension_not_allowed");
     let prepared = poll.prepares();
@@ -397,11 +413,13 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
         .post(&format!("{}/trustees", poll.path), &json!({ "singles": ["甲"], "anew": true }))
         .problem(409, "opening_prepared");
     import(&points.to_bytes().unwrap()).problem(409, "opening_prepared");
-    let area = verify(server, &poll, &prepared);
+
+    let area = verify_opening(server, &poll, &prepared);
     for entry in &points.points {
         assert!(area.find(&entry.point).is_some());
     }
-    // Slips without credentials: the service has none.
+
+    // The slips have no links, because the service does not know the credentials.
     let printed =
         poll.chair.post(&format!("{}/slips/print", poll.path), &json!({ "building": "1" })).ok(200);
     assert!(
@@ -423,7 +441,8 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
     let opened =
         steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == "open").count();
     assert_eq!(opened, 1, "{steps}");
-    // A voter with a slip that the authority has printed.
+
+    // An owner votes with a slip that the authority printed.
     let slips = list.slips();
     let link = slips.lines().nth(1).unwrap().rsplit(',').next().unwrap();
     let voter = Voter::with(link, 1, &poll.poll);
@@ -436,7 +455,8 @@ fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
     let cast = open.cast(&token, &open.ballot(&open.voters[0], 0, 1), None).ok(201);
     open.keeps(&open.promise(&cast));
     let mut poll = open.poll;
-    // And it closes.
+
+    // The poll also closes on schedule.
     beside.wait(10 * DAY);
     poll.wait(server, 10 * DAY);
     poll.comes_to("closed");
@@ -456,6 +476,7 @@ fn a_poll_does_not_open_without_proof_that_its_notice_was_posted(server: &Server
             &json!({ "made_by": "service", "because": "业主同意" }),
         )
         .ok(201);
+
     let blockers = |poll: &Announced<'_>| -> Vec<String> {
         let next = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["next"].clone();
         assert_eq!(next["action"], "open");
@@ -469,26 +490,30 @@ fn a_poll_does_not_open_without_proof_that_its_notice_was_posted(server: &Server
     assert_eq!(blockers(&poll), ["trustees_missing", "too_early", "notice_not_posted"]);
     let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
     assert!(road["next"]["blockers"][0].to_string().contains("还没有指定"), "{road}");
+
     make_key(server, &poll);
     let opening = format!("{}/opening", poll.path);
     poll.chair.post(&opening, &json!({})).ok(201);
-    // Somebody says that it hangs; nobody has a photo from every place.
+
+    // Only one of the two boards has a photo.
     let (notice, frozen) = poll.notice();
     seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(BOARDS[0]))).ok(201);
     assert_eq!(blockers(&poll), ["too_early", "notice_not_posted"]);
+
     poll.wait(server, 21 * DAY);
     let refused = wait_for_some("the opening is refused", || {
         let refused = poll.chair.get(&opening).ok(200)["due"][0]["refused"].take();
         (!refused.is_null()).then_some(refused)
     });
     assert_eq!((refused, poll.state()), (json!("notice_not_posted"), "announced".to_owned()));
-    // A photo that was taken in time and is handed in late.
+
+    // The second photo was taken on time but is uploaded late.
     let at = encoded(frozen["frozen_at"].as_str().unwrap());
     seen(&poll.chair, &notice, &format!("place={}&seen=hangs&at={at}", encoded(BOARDS[1]))).ok(201);
     poll.comes_to("open");
 }
 
-fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
+fn the_service_generates_credentials_if_the_owners_agree(server: &Server) {
     let mut poll = Announced::new(server);
     let voters = format!("{}/voters", poll.path);
     poll.chair
@@ -500,9 +525,10 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
         .ok(201);
     assert_eq!(frozen["waiting"], 0);
     poll.chair.request("POST", &format!("{voters}/export")).send().problem(409, "made_by_service");
+
     make_key(server, &poll);
     let prepared = poll.prepares();
-    let area = verify(server, &poll, &prepared);
+    let area = verify_opening(server, &poll, &prepared);
 
     let print = |what: Value| poll.chair.post(&format!("{}/slips/print", poll.path), &what);
     let slips = print(json!({})).ok(200)["slips"].as_array().unwrap().clone();
@@ -525,7 +551,7 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
     );
     print(json!({ "building": "9" })).problem(422, "field_invalid");
 
-    // As a page for the printer: a code for each, nothing loaded, nothing run.
+    // The printable page has QR codes for each slip, and no scripts or external resources.
     let asked = json!({
         "building": "1",
         "boxes": ["社区服务站"],
@@ -534,7 +560,8 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
     });
     let page = poll.chair.post(&format!("{}/slips/sheet", poll.path), &asked);
     assert!(page.text.contains("请找 王书记 0431-88880000（每天9点到17点）。投票箱：社区服务站。"));
-    // Where nothing is said, the poll's own.
+
+    // The contact details default to those of the poll.
     let contact = json!({
         "name": "李大姐",
         "phone": "0431-88881111",
@@ -552,6 +579,7 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
     assert!(other.text.contains("请找 赵老师 12345。投票箱：3栋门厅。"));
     let many = json!({ "boxes": ["1", "2", "3", "4", "5"] });
     poll.chair.post(&format!("{}/slips/sheet", poll.path), &many).problem(422, "field_invalid");
+
     assert_eq!(
         (page.status, page.header("content-type")),
         (200, Some("text/html; charset=utf-8")),
@@ -565,7 +593,7 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
             && page.header("content-security-policy").unwrap().starts_with("default-src 'none'")
     );
 
-    // A lost slip: another serial, the same credential.
+    // A replacement for a lost slip has a new serial but the same credential.
     let first = slips[0]["number"].as_i64().unwrap();
     let lost = format!("{}/voters/{first}/slip", poll.path);
     poll.chair.post(&lost, &json!({ "because": "lost" })).ok(204);
@@ -578,8 +606,7 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
         .post(&format!("{}/voters/99/slip", poll.path), &json!({ "because": "lost" }))
         .problem(404, "not_found");
 
-    // What lies on the disk, in the audit log and among the figures: no credential, no serial, no
-    // link of a trustee.
+    // Credentials and serials must not appear in the database, the audit log or the metrics.
     let audit =
         poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", poll.community)).text;
     assert!(audit.contains("looked.credentials"), "{audit}");
@@ -593,7 +620,7 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
         }
     }
 
-    // Cancelled before it opens: nothing happens at its time.
+    // A cancelled poll does not open at its scheduled time.
     poll.step("cancel", &json!({ "reason": "另行安排" }));
     poll.wait(server, 22 * DAY);
     wait_for_round(&[server], &[Job::Scheduler]);
@@ -601,10 +628,10 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
 }
 
 stories!(
-    slips_are_printed_by_building_and_by_stair,
+    slips_can_be_printed_by_building_or_stairwell,
     a_scheduled_poll_is_opened_once_by_two_resumed_instances,
     a_poll_does_not_open_without_proof_that_its_notice_was_posted,
-    the_service_makes_credentials_where_the_owners_accept_it
+    the_service_generates_credentials_if_the_owners_agree
 );
 
 #[test]
@@ -612,20 +639,22 @@ stories!(
 fn trustees_are_not_accidentally_replaced_while_they_submit_keys() {
     let server = Server::on_postgres();
     let poll = Announced::new(&server);
-    let secrets = poll.names();
+    let secrets = poll.appoint_trustees();
     let again = json!({ "members": TRUSTEES, "threshold": 2 });
     let names = || poll.chair.post(&format!("{}/trustees", poll.path), &again);
-    // As a program does that hands in.
-    let hands_in = format!(
+
+    // Simulate a trustee submitting a message concurrently.
+    let submission_sql = format!(
         "UPDATE trustee_boards SET messages = messages + 1; INSERT INTO trustee_messages VALUES ('{}', 1, 1, '{{}}', 0)",
         poll.poll
     );
-    meets(&server, &hands_in, names, "").problem(409, "trustees_began");
-    // As the chair does who names others: the link of whoever hands in meanwhile is worth nothing.
+    meets(&server, &submission_sql, names, "").problem(409, "trustees_began");
+
+    // Simulate the chair replacing the trustees, which invalidates the link in mid-submission.
     let named = "CREATE TEMP TABLE named AS SELECT * FROM trustee_boards; DELETE FROM \
         trustee_messages; DELETE FROM trustee_seats; DELETE FROM trustee_boards; INSERT INTO \
         trustee_boards SELECT * FROM named";
     let program = Program::new(&secrets[0], 1);
-    meets(&server, named, || program.hand_in(&server, 1, "{}"), "")
+    meets(&server, named, || program.submit_message(&server, 1, "{}"), "")
         .problem(410, "trustee_link_worthless");
 }

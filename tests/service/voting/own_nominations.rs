@@ -1,4 +1,5 @@
-//! An owner stands, agrees and withdraws with the owner's pass, and keeps no secret.
+//! Tests of standing, consenting and withdrawing with an owner token instead of a nomination
+//! secret.
 
 use serde_json::{Value, json};
 
@@ -9,8 +10,14 @@ use crate::support::election::{Election, Nominee, form, unit};
 use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server};
 
-const ZHANG: (&str, &str, &str) = ("101", "张三", "13900000001");
-const WANG: (&str, &str, &str) = ("103", "王小明", "13900000003");
+struct Owner {
+    room: &'static str,
+    name: &'static str,
+    phone: &'static str,
+}
+
+const ZHANG: Owner = Owner { room: "101", name: "张三", phone: "13900000001" };
+const WANG: Owner = Owner { room: "103", name: "王小明", phone: "13900000003" };
 
 fn stand(server: &Server, election: &Election<'_>, pass: &str, form: &Value) -> Answer {
     server
@@ -32,8 +39,9 @@ fn withdraw(server: &Server, own: &Value, pass: &str) -> Answer {
 fn standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read(server: &Server) {
     let election = Election::nominating(server);
     let browser = Browser::new(server, &election.community);
-    let pass = browser.sign_in(&unit(ZHANG.0), ZHANG.1, ZHANG.2);
+    let pass = browser.sign_in(&unit(ZHANG.room), ZHANG.name, ZHANG.phone);
     let remembered = browser.resume();
+
     read_own(server, &election, &pass).problem(404, "nomination_unknown");
     stand(server, &election, &remembered, &form()).problem(403, "owner_code_needed");
     stand(
@@ -43,12 +51,13 @@ fn standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read(ser
         &json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } }),
     )
     .problem(422, "field_invalid");
+
     let own = stand(server, &election, &pass, &form()).ok(201);
     assert_eq!((&own["standing"], &own["form"]["name"]), (&json!("in_review"), &json!("张三")));
     stand(server, &election, &pass, &form()).problem(409, "nominated_already");
     assert_eq!(read_own(server, &election, &remembered).ok(200), own);
 
-    let neighbour = sign_in(server, &election, WANG.0, WANG.1, WANG.2);
+    let neighbour = sign_in(server, &election, WANG.room, WANG.name, WANG.phone);
     read_own(server, &election, &neighbour).problem(404, "nomination_unknown");
     withdraw(server, &own, &neighbour).problem(404, "nomination_unknown");
     withdraw(server, &own, &remembered).problem(403, "owner_code_needed");
@@ -58,7 +67,7 @@ fn standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read(ser
     assert_eq!(read_own(server, &election, &pass).ok(200), second);
 }
 
-fn somebody_recommended_agrees_without_the_link(server: &Server) {
+fn a_recommended_owner_can_consent_without_the_link(server: &Server) {
     let election = Election::nominating(server);
     let bare = json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } });
     let entry = json!({
@@ -67,43 +76,50 @@ fn somebody_recommended_agrees_without_the_link(server: &Server) {
         "name": "张三",
         "form": bare
     });
-    let handed = Nominee::of(
+    let recommended = Nominee::of(
         &election.members[0].post(&format!("{}/nominations", election.path()), &entry).ok(201),
     );
-    let pass = sign_in(server, &election, ZHANG.0, ZHANG.1, ZHANG.2);
+
+    let pass = sign_in(server, &election, ZHANG.room, ZHANG.name, ZHANG.phone);
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "awaits_consent");
     assert_eq!(
         stand(server, &election, &pass, &form()).ok(201)["number"],
-        handed.number.replace('-', "")
+        recommended.number.replace('-', "")
     );
-    handed.asks(server, "GET", "").send().problem(404, "nomination_unknown");
-    election.accept(&handed);
+    recommended.asks(server, "GET", "").send().problem(404, "nomination_unknown");
+    election.accept(&recommended);
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "accepted");
 }
 
 fn a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(server: &Server) {
     let election = Election::nominating(server);
-    let own =
-        stand(server, &election, &sign_in(server, &election, ZHANG.0, ZHANG.1, ZHANG.2), &form())
-            .ok(201);
-    let changed = (ZHANG.0, ZHANG.1, "13904319999");
-    submit(server, &election.community, &of("1-1-101", changed.1, changed.2));
+
+    let own = stand(
+        server,
+        &election,
+        &sign_in(server, &election, ZHANG.room, ZHANG.name, ZHANG.phone),
+        &form(),
+    )
+    .ok(201);
+    let changed = Owner { phone: "13904319999", ..ZHANG };
+    submit(server, &election.community, &of("1-1-101", changed.name, changed.phone));
     confirm_number(&election);
-    withdraw(server, &own, &sign_in(server, &election, changed.0, changed.1, changed.2))
+    withdraw(server, &own, &sign_in(server, &election, changed.room, changed.name, changed.phone))
         .problem(409, "nominee_number_new");
     server.wait(7 * 24 * 3600);
-    withdraw(server, &own, &sign_in(server, &election, changed.0, changed.1, changed.2)).ok(204);
+    withdraw(server, &own, &sign_in(server, &election, changed.room, changed.name, changed.phone))
+        .ok(204);
 }
 
 fn a_nomination_from_a_changed_number_does_not_block_the_owners_form(server: &Server) {
     let election = Election::nominating(server);
-    let changed = (ZHANG.0, ZHANG.1, "13904319999");
-    let body = json!({ "unit": unit(ZHANG.0), "name": ZHANG.1, "form": form() });
+    let changed = Owner { phone: "13904319999", ..ZHANG };
+    let body = json!({ "unit": unit(ZHANG.room), "name": ZHANG.name, "form": form() });
     let owner = Nominee::of(&server.post(&election.public("nominations/forms"), &body).ok(201));
 
-    submit(server, &election.community, &of("1-1-101", changed.1, changed.2));
+    submit(server, &election.community, &of("1-1-101", changed.name, changed.phone));
     confirm_number(&election);
-    let pass = sign_in(server, &election, changed.0, changed.1, changed.2);
+    let pass = sign_in(server, &election, changed.room, changed.name, changed.phone);
     stand(server, &election, &pass, &form()).ok(201);
 
     let review = json!({ "verdict": "accept", "saw_document": true });
@@ -116,6 +132,6 @@ fn a_nomination_from_a_changed_number_does_not_block_the_owners_form(server: &Se
 stories!(
     a_nomination_from_a_changed_number_does_not_block_the_owners_form,
     standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read,
-    somebody_recommended_agrees_without_the_link,
+    a_recommended_owner_can_consent_without_the_link,
     a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week
 );

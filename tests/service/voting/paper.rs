@@ -1,4 +1,4 @@
-//! Paper ballots: given out, taken in, counted by two, against electronic ones.
+//! Tests of issuing, receiving and counting paper ballots, and of conflicts with electronic ones.
 
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
@@ -12,7 +12,7 @@ use crate::support::pictures::photo;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::voting::casting::world::{Open, is_told_of};
 
-/// Paper prevails over an electronic ballot.
+/// Returns the rule that a paper ballot overrides an electronic one.
 fn paper_prevails() -> Vec<Value> {
     vec![json!({ "key": "conflict", "value": "paper", "basis": "S", "source": "议事规则" })]
 }
@@ -21,7 +21,7 @@ fn matter() -> Value {
     json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }])
 }
 
-/// An open poll with two tellers, who have so many papers in stock.
+/// An open poll with two tellers and a stock of paper ballots.
 pub(crate) struct Desk<'s> {
     pub(crate) server: &'s Server,
     pub(crate) open: Open<'s>,
@@ -46,17 +46,17 @@ impl<'s> Desk<'s> {
         desk
     }
 
-    /// Without papers yet.
+    /// Appoints two tellers, without printing any ballots.
     pub(crate) fn of(open: Open<'s>) -> Self {
         let tellers = [0, 1].map(|_| open.poll.chair.brings(&open.poll.community, "teller"));
         let desk = Self { server: open.server, open, tellers };
         for teller in &desk.tellers {
-            desk.names(teller, "teller").ok(204);
+            desk.appoint(teller, "teller").ok(204);
         }
         desk
     }
 
-    pub(crate) fn names(&self, person: &Person<'_>, office: &str) -> Answer {
+    pub(crate) fn appoint(&self, person: &Person<'_>, office: &str) -> Answer {
         let path = format!("{}/staff/{}/roles/{office}", self.open.poll.path, person.id);
         self.open.poll.chair.request("PUT", &path).send()
     }
@@ -66,12 +66,12 @@ impl<'s> Desk<'s> {
         path.trim_end_matches('/').to_owned()
     }
 
-    /// A teller does something.
+    /// Posts to a paper ballot endpoint as the given teller.
     pub(crate) fn does(&self, teller: usize, what: &str, body: &Value) -> Answer {
         self.tellers[teller].post(&self.path(what), body)
     }
 
-    /// The first teller gives a voter the next paper of the stock; its serial.
+    /// Has the first teller issue a paper ballot to a voter, and returns its serial.
     #[track_caller]
     pub(crate) fn gives(&self, voter: usize) -> String {
         let voters = json!([{ "number": self.open.voters[voter].number }]);
@@ -79,18 +79,18 @@ impl<'s> Desk<'s> {
         issued["papers"][0]["serial"].as_str().unwrap().to_owned()
     }
 
-    /// The second one takes it in.
+    /// Has the second teller record a returned envelope.
     pub(crate) fn takes(&self, serial: &str, envelope: &str) -> Answer {
         self.does(1, "return", &json!({ "serial": serial, "envelope": envelope }))
     }
 
-    /// A voter votes on paper.
+    /// Issues a paper ballot to a voter and records its return.
     #[track_caller]
     pub(crate) fn votes(&self, voter: usize) -> Value {
         self.takes(&self.gives(voter), "sound").ok(200)
     }
 
-    /// Area of voters together, in 0.01 m².
+    /// Returns the voters' total area, in units of 0.01 m².
     pub(crate) fn area(&self, voters: &[usize]) -> u64 {
         let printed = self
             .open
@@ -110,12 +110,12 @@ impl<'s> Desk<'s> {
         self.open.poll.chair.get(&self.path("")).ok(200)
     }
 
-    /// The voting ends, and everybody signs in again.
+    /// Advances past the close of voting and signs the staff in again.
     pub(crate) fn closes(&mut self) {
-        self.closes_in(12 * 24 * 3600);
+        self.close_after(12 * 24 * 3600);
     }
 
-    pub(crate) fn closes_in(&mut self, seconds: u32) {
+    pub(crate) fn close_after(&mut self, seconds: u32) {
         self.open.poll.wait(self.server, seconds);
         self.open.poll.comes_to("closed");
         self.tellers =
@@ -134,7 +134,7 @@ pub(crate) fn weight(people: u64, area: u64) -> Value {
     json!({ "people": people, "area": area })
 }
 
-/// A tally of one question with three answers: everybody in favour but for the blank.
+/// Builds a tally for one proposal, in which every ballot that is not in favour is against.
 pub(crate) fn tally(pile: [u64; 4], favour: &Value, all: &Value) -> Value {
     let [unused, valid, void, duplicate] = pile;
     let none = weight(0, 0);
@@ -148,9 +148,9 @@ pub(crate) fn tally(pile: [u64; 4], favour: &Value, all: &Value) -> Value {
     })
 }
 
-/// A page that loads and runs nothing.
+/// Asserts that the page has no scripts or external resources.
 #[track_caller]
-fn is_only_shown(page: &Answer) {
+fn assert_static_page(page: &Answer) {
     assert_eq!(
         (page.status, page.header("content-type")),
         (200, Some("text/html; charset=utf-8")),
@@ -168,7 +168,7 @@ fn is_only_shown(page: &Answer) {
     );
 }
 
-fn papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody(server: &Server) {
+fn only_outstanding_ballots_are_printed_and_they_do_not_name_the_voter(server: &Server) {
     let desk = Desk::new(server, 4, &[], 6);
     let print = |teller: usize, body: Value| desk.does(teller, "forms", &body);
     print(0, json!({})).problem(409, "paper_not_issued");
@@ -176,11 +176,11 @@ fn papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody(server
     let returned = desk.gives(1);
     desk.takes(&returned, "sound").ok(200);
     let page = print(0, json!({}));
-    is_only_shown(&page);
+    assert_static_page(&page);
     assert!(page.text.contains(&first) && !page.text.contains(&returned), "only what is out");
     assert_eq!(page.text.matches("<section").count(), 1);
-    // What is above the line is cut off. Below there is nothing by which anybody could be known but
-    // the area.
+
+    // The label above the line is cut off. Only the area on the remainder could identify a voter.
     let (label, ballot) = page.text.split_once("class=\"mark\"").unwrap();
     assert!(label.contains("<svg") && label.contains("业**") && label.contains("101"), "{label}");
     assert!(
@@ -192,14 +192,16 @@ fn papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody(server
     for hidden in [first.as_str(), "<svg", "业**", "101"] {
         assert!(!ballot.contains(hidden), "{hidden}: {ballot}");
     }
-    // Another paper takes the place of the first, which is void.
+
+    // Issuing a replacement voids the first ballot.
     let again = json!({ "voters": [{ "number": desk.open.voters[0].number }], "again": true });
     let second =
         desk.does(0, "issue", &again).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned();
     let page = print(1, json!({ "number": desk.open.voters[0].number }));
     assert!(page.text.contains(&second) && !page.text.contains(&first), "{}", page.text);
     print(0, json!({ "building": "9" })).problem(422, "field_invalid");
-    // Only tellers who were named for the poll, and not after the end.
+
+    // Only tellers appointed to this poll can print ballots.
     let other = desk.open.poll.chair.brings(&desk.open.poll.community, "teller");
     other.post(&desk.path("forms"), &json!({})).problem(403, "not_serving");
     let trail = desk
@@ -211,7 +213,7 @@ fn papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody(server
     assert_eq!(trail.matches("papers.forms_printed").count(), 2, "{trail}");
 }
 
-fn envelopes_of_a_poll_that_was_called_off_stay_sealed(server: &Server) {
+fn envelopes_stay_sealed_when_a_poll_is_cancelled(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 3);
     assert_eq!(desk.votes(0)["fate"], "valid");
     desk.closes();
@@ -224,7 +226,8 @@ fn envelopes_of_a_poll_that_was_called_off_stay_sealed(server: &Server) {
 fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {
     let desk = Desk::new(server, 4, &[], 6);
     let open = &desk.open;
-    // Paper, then electronic.
+
+    // An electronic ballot is rejected after a paper one.
     let received = desk.votes(0);
     assert_eq!(
         (received["fate"].as_str(), received["replaces_ballot"].as_bool()),
@@ -233,7 +236,8 @@ fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {
     );
     let token = open.token(&desk.tellers[0], &open.voters[0]);
     open.cast(&token, &open.ballot(&open.voters[0], 0, 1), None).problem(409, "voted_on_paper");
-    // Electronic, then paper: the envelope stays sealed, and the teller is told what to do.
+
+    // A paper ballot that follows an electronic one is a duplicate, so the teller must not open it.
     let token = open.token(&desk.tellers[0], &open.voters[1]);
     open.cast(&token, &open.ballot(&open.voters[1], 0, 1), None).ok(201);
     let received = desk.votes(1);
@@ -242,7 +246,8 @@ fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {
         (Some("duplicate"), Some("voted_electronically"))
     );
     assert!(received["said"]["zh"].as_str().unwrap().contains("不拆封"), "{received}");
-    // A second paper of one voter.
+
+    // A second paper ballot from the same voter is also a duplicate.
     let again = json!({ "voters": [{ "number": open.voters[0].number }], "handed": true });
     desk.does(0, "issue", &again).problem(409, "paper_issued");
     let again =
@@ -251,7 +256,8 @@ fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {
         desk.does(0, "issue", &again).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned();
     assert_eq!(desk.takes(&second, "sound").ok(200)["because"], "voted_on_paper");
     assert_eq!(open.turnout(), 2);
-    // The opening, a ballot, a paper: the duplicates are not in the log.
+
+    // The log has the opening, one electronic ballot and one paper ballot, but no duplicates.
     assert_eq!(open.checkpoint().size, 3);
     let state = desk.state();
     assert_eq!(
@@ -262,7 +268,7 @@ fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {
     assert_eq!(state["reasons"], json!({ "voted_electronically": 1, "voted_on_paper": 1 }));
 }
 
-fn paper_prevails_where_the_rules_say_so(server: &Server) {
+fn a_paper_ballot_overrides_an_electronic_one_if_the_rules_say_so(server: &Server) {
     let desk = Desk::new(server, 3, &paper_prevails(), 3);
     let open = &desk.open;
     let token = open.token(&desk.tellers[0], &open.voters[0]);
@@ -274,23 +280,26 @@ fn paper_prevails_where_the_rules_say_so(server: &Server) {
         "{received}"
     );
     assert!(received["said"]["zh"].as_str().unwrap().contains("以纸质选票为准"), "{received}");
-    // Whose vote it was learns of it from the service, not from whoever took the envelope in.
+
+    // The service notifies the voter directly, rather than relying on the teller.
     is_told_of(server, "13804310000", "paper_received");
-    // And nothing electronic comes after it.
+    // Later electronic ballots are rejected.
     open.cast(&token, &open.ballot(&open.voters[0], 1, 2), None).problem(409, "voted_on_paper");
     assert_eq!(open.turnout(), 1, "nobody counts twice");
 }
 
-fn papers_go_out_and_come_back_by_serial(server: &Server) {
+fn paper_ballots_are_tracked_by_serial_from_issue_to_return(server: &Server) {
     let desk = Desk::new(server, 4, &[], 5);
     let chair = &desk.open.poll.chair;
-    // Whoever is not named for this poll touches no paper; nor does the chair.
+
+    // Neither the chair nor an unappointed teller can handle paper ballots.
     let other = chair.brings(&desk.open.poll.community, "teller");
     other.post(&desk.path(""), &json!({ "count": 1 })).problem(403, "not_serving");
     chair.post(&desk.path(""), &json!({ "count": 1 })).problem(403, "forbidden");
     desk.does(0, "", &json!({ "count": 0 })).problem(422, "field_invalid");
     desk.does(0, "", &json!({ "count": 501 })).problem(422, "field_invalid");
-    // A building at once; then all have papers there.
+
+    // Ballots can be issued to a whole building, but only once.
     let issued = desk.does(0, "issue", &json!({ "building": "1" })).ok(200);
     let papers = issued["papers"].as_array().unwrap();
     assert_eq!(papers.len(), 2, "{issued}");
@@ -301,7 +310,8 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
         (&json!("/building"), &json!("unknown"))
     );
     assert!(nowhere["errors"][0]["detail"].is_string(), "{nowhere}");
-    // With a serial in hand, that of another is refused, and so is what was never printed.
+
+    // A serial is rejected if it belongs to another voter or was never printed.
     let listed = desk.tellers[0].get(&desk.path("list")).ok(200);
     let unused = listed["items"]
         .as_array()
@@ -328,14 +338,16 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
         desk.open.voters.iter().map(|voter| json!({ "number": voter.number })).collect();
     desk.does(0, "issue", &json!({ "voters": everybody, "again": true }))
         .problem(409, "papers_out");
-    // A canvasser hands over, in the buildings assigned, once named for the poll.
+
+    // Canvassers must be appointed to the poll, and can deliver only in their assigned buildings.
     let canvasser = chair.brings(&desk.open.poll.community, "canvasser");
     let paper = json!({ "serial": papers[0]["serial"] });
     canvasser.post(&desk.path("hand-over"), &paper).problem(403, "not_serving");
-    desk.names(&canvasser, "canvasser").ok(204);
+    desk.appoint(&canvasser, "canvasser").ok(204);
     canvasser.post(&desk.path("hand-over"), &paper).problem(403, "other_building");
     canvasser.get(&desk.path("")).problem(403, "forbidden");
-    // Those assigned, however the chair writes them.
+
+    // Building names match however the chair spells them.
     let buildings = format!(
         "/api/v1/communities/{}/staff/{}/roles/canvasser/buildings",
         desk.open.poll.community, canvasser.id
@@ -348,7 +360,8 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
     );
     assert_eq!(desk.does(1, "hand-over", &paper).ok(200)["number"], papers[0]["number"]);
     desk.does(1, "hand-over", &json!({ "serial": "K7P4-92XD" })).problem(404, "paper_unknown");
-    // Whoever handed it out does not take it in, but the other one.
+
+    // The teller who delivered a ballot cannot also receive it.
     let back = |teller, envelope: &str| {
         desk.does(teller, "return", &json!({ "serial": papers[0]["serial"], "envelope": envelope }))
     };
@@ -359,8 +372,8 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
         (Some("void"), Some("unsigned"))
     );
     back(0, "sound").problem(409, "paper_returned");
-    // A void paper hinders nobody: the voter gets another one. What is lost and found again is
-    // void.
+
+    // A voter can get a replacement ballot. If the original turns up later, it is void.
     let serial = |answer: &Value| answer["papers"][0]["serial"].as_str().unwrap().to_owned();
     let again =
         |number: &Value| json!({ "voters": [{ "number": number }], "again": true, "handed": true });
@@ -370,14 +383,16 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
         .ok(200);
     assert_eq!(old["because"], "replaced");
     assert_eq!(desk.takes(&newer, "sound").ok(200)["fate"], "valid");
-    // Nothing was given out with this one.
+
+    // A ballot that was never issued cannot be returned.
     let left = desk.tellers[0].get(&desk.path("list")).ok(200);
     let left =
         left["items"].as_array().unwrap().iter().find(|paper| paper["state"] == "unused").unwrap()
             ["serial"]
             .clone();
     desk.takes(left.as_str().unwrap(), "sound").problem(409, "paper_not_issued");
-    // The serial of a slip is none of a paper.
+
+    // A slip's serial is not accepted for a paper ballot.
     desk.takes(&desk.open.voters[0].serial, "sound").problem(404, "paper_unknown");
     let audit = chair
         .get(&format!("/api/v1/communities/{}/audit?limit=200", desk.open.poll.community))
@@ -390,7 +405,7 @@ fn papers_go_out_and_come_back_by_serial(server: &Server) {
 
 fn an_undelivered_paper_ballot_cannot_be_counted(server: &Server) {
     let desk = Desk::new(server, 4, &[], 4);
-    // Labelled for a building, and still in the office.
+    // These ballots are labelled for a building but have not been delivered.
     let issued = desk.does(0, "issue", &json!({ "building": "1" })).ok(200);
     let serials: Vec<&str> = issued["papers"]
         .as_array()
@@ -400,13 +415,14 @@ fn an_undelivered_paper_ballot_cannot_be_counted(server: &Server) {
         .collect();
     let before = desk.open.checkpoint().size;
     desk.takes(serials[0], "sound").problem(409, "paper_not_handed_over");
-    // To say that one brought it oneself does not help.
+
+    // The teller cannot get around this by claiming to have delivered the ballot.
     desk.does(1, "hand-over", &json!({ "serial": serials[0] })).ok(200);
     desk.takes(serials[0], "sound").problem(403, "paper_same_hand");
     assert_eq!(desk.open.checkpoint().size, before);
     assert_eq!(desk.state()["balance"]["returned"], 0);
-    // Somebody else did, and it is as it should be. What counts for nobody is taken in without
-    // that.
+
+    // A ballot delivered by someone else is valid. A void ballot needs no delivery record.
     desk.does(0, "hand-over", &json!({ "serial": serials[1] })).ok(200);
     assert_eq!(desk.takes(serials[1], "sound").ok(200)["fate"], "valid");
     let issued = desk.does(0, "issue", &json!({ "building": "2" })).ok(200);
@@ -420,6 +436,7 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     for voter in 0..3 {
         assert_eq!(desk.votes(voter)["fate"], "valid");
     }
+
     let all = desk.area(&[0, 1, 2]);
     let two = desk.area(&[0, 1]);
     let one = desk.area(&[0]);
@@ -431,7 +448,8 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     desk.does(0, "tally", &tally(pile, &two, &all)).problem(409, "wrong_state");
     desk.closes();
     assert_eq!(desk.takes(&late, "sound").ok(200)["because"], "late");
-    // A pile that is not what was recorded, and totals that nobody's papers can have.
+
+    // Counts that contradict the records are rejected, as are impossible totals.
     let wrong =
         desk.does(0, "tally", &tally([1, 3, 1, 0], &two, &all)).problem(422, "field_invalid");
     assert_eq!(
@@ -441,7 +459,8 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     let wrong =
         desk.does(0, "tally", &tally(pile, &weight(2, 1), &all)).problem(422, "field_invalid");
     assert_eq!(wrong["errors"][0]["pointer"], "/questions/0/options/0");
-    // A slip of 0.01 m² in adding up: within what two of them can have, but no two have it.
+
+    // An error of 0.01 m² gives a total that is within range but matches no pair of voters.
     let slip = areas.iter().min().unwrap() + 1;
     assert!(areas.iter().any(|area| *area > slip) && !areas.contains(&slip), "{areas:?}");
     let wrong =
@@ -456,7 +475,8 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
         &json!({ "pile": { "unused": 2, "valid": 3, "void": 1, "duplicate": 0 }, "questions": [] }),
     )
     .problem(422, "field_invalid");
-    // The first one is in; the other sees that, and nothing of it.
+
+    // The second teller can see that the first has entered a tally, but not its figures.
     let entered = desk.does(0, "tally", &tally(pile, &two, &all)).ok(200);
     assert_eq!(
         (entered["entered"].as_array().unwrap().len(), &entered["agreed"]),
@@ -468,7 +488,8 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     let secrecy = || desk.tellers[1].get(&format!("{}/secrecy", desk.open.poll.path)).ok(200);
     assert_eq!(secrecy()["paper"], json!({ "voters": 3, "few": true }));
     desk.takes(&late, "sound").problem(409, "papers_counted");
-    // The second one miscounts: both are told where, not what, and count again.
+
+    // The second teller miscounts. Both see which fields differ, without the values, and recount.
     let differs = desk.does(1, "tally", &tally(pile, &one, &all)).ok(200);
     assert_eq!((&differs["round"], &differs["agreed"]), (&json!(2), &json!(false)));
     let places = json!([
@@ -484,7 +505,8 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     assert_eq!((&agreed["round"], &agreed["agreed"]), (&json!(2), &json!(true)));
     desk.does(1, "tally", &tally(pile, &two, &all)).problem(409, "papers_counted");
     let totals = desk.tellers[1].get(&desk.path("totals")).ok(200);
-    // Before they seal it, they are told what it shows.
+
+    // Before sealing the tally, the tellers are warned about which choices it exposes.
     let none = json!({ "voters": 0, "few": false });
     let few = json!({ "voters": 5, "few": true });
     let paper = json!({ "voters": 3, "few": true, "exposed": 3 });
@@ -492,9 +514,10 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
         secrecy(),
         json!({ "entitled": few, "unique_areas": 5, "electronic": none, "paper": paper })
     );
-    // The same to be printed and signed by hand.
+
+    // The totals can be printed for signing.
     let sheet = desk.tellers[1].get(&desk.path("sheet"));
-    is_only_shown(&sheet);
+    assert_static_page(&sheet);
     assert!(
         sheet.text.contains("是否选聘绿园物业")
             && sheet.text.contains("<tr><td>同意</td><td>2</td>"),
@@ -509,13 +532,14 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
         .map(|teller| teller["name"].as_str().unwrap())
         .collect();
     assert_ne!(names[0], names[1]);
-    // The signed sheet: one brings the scan, the other seals what they have seen.
+
+    // One teller uploads a scan of the signed sheet, and the other checks and seals it.
     desk.does(0, "seal", &json!({ "scan": "00" })).problem(409, "scan_missing");
     let scan = desk.scans(1, &photo(60, 40)).ok(200)["scan"].clone();
     desk.does(1, "seal", &json!({ "scan": scan })).problem(403, "paper_same_hand");
     desk.does(0, "seal", &json!({ "scan": "00" })).problem(412, "stale");
-    let kept = desk.tellers[0].get(&desk.path("scan"));
-    assert_eq!((kept.status, json!(Digest::of(&kept.bytes).to_string())), (200, scan.clone()));
+    let stored = desk.tellers[0].get(&desk.path("scan"));
+    assert_eq!((stored.status, json!(Digest::of(&stored.bytes).to_string())), (200, scan.clone()));
     let before = desk.open.checkpoint().size;
     let sealed = desk.does(0, "seal", &json!({ "scan": scan })).ok(200);
     assert_eq!(sealed["sheet"].as_str().unwrap().len(), 64);
@@ -523,7 +547,8 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     desk.does(0, "seal", &json!({ "scan": scan })).problem(409, "papers_counted");
     desk.scans(1, &photo(60, 40)).problem(409, "papers_counted");
     assert!(desk.state()["sealed_at"].is_string());
-    // And what the papers say is the result, though nobody voted electronically.
+
+    // With no electronic ballots, the paper totals are the result.
     desk.open.count_comes_to("signing");
     desk.open.opens();
     let result = desk.open.result();
@@ -538,7 +563,7 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     );
 }
 
-fn if_a_teller_falls_ill_two_others_count_anew(server: &Server) {
+fn the_count_can_be_restarted_when_a_teller_falls_ill(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 4);
     desk.votes(0);
     let area = desk.area(&[0]);
@@ -549,20 +574,23 @@ fn if_a_teller_falls_ill_two_others_count_anew(server: &Server) {
     for teller in [0, 1] {
         desk.does(teller, "tally", &totals).ok(200);
     }
-    // The first one scans the sheet and cannot seal it; the second one is in hospital.
+
+    // The first teller uploaded the scan and so cannot seal it, but the second is in hospital.
     let scan = desk.scans(0, &photo(60, 40)).ok(200)["scan"].clone();
     desk.does(0, "seal", &json!({ "scan": scan })).problem(403, "paper_same_hand");
     let third = desk.open.poll.chair.brings(&desk.open.poll.community, "teller");
     third.post(&desk.path("begin-anew"), &reason).problem(403, "not_serving");
-    desk.names(&third, "teller").ok(204);
+    desk.appoint(&third, "teller").ok(204);
     third.post(&desk.path("seal"), &json!({ "scan": scan })).problem(403, "counted_by_others");
     third.post(&desk.path("begin-anew"), &json!({ "reason": " " })).problem(422, "field_invalid");
+
     let begun = third.post(&desk.path("begin-anew"), &reason).ok(200);
     assert_eq!(
         (&begun["round"], &begun["agreed"], &begun["scan"]),
         (&json!(2), &json!(false), &Value::Null)
     );
     assert_eq!(begun["begun_anew"][0]["reason"], reason["reason"]);
+
     desk.tellers[1] = third;
     for teller in [1, 0] {
         desk.does(teller, "tally", &totals).ok(200);
@@ -574,19 +602,19 @@ fn if_a_teller_falls_ill_two_others_count_anew(server: &Server) {
 }
 
 stories!(
-    papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody,
-    envelopes_of_a_poll_that_was_called_off_stay_sealed,
+    only_outstanding_ballots_are_printed_and_they_do_not_name_the_voter,
+    envelopes_stay_sealed_when_a_poll_is_cancelled,
     the_first_vote_counts_whether_paper_or_electronic,
-    paper_prevails_where_the_rules_say_so,
-    papers_go_out_and_come_back_by_serial,
+    a_paper_ballot_overrides_an_electronic_one_if_the_rules_say_so,
+    paper_ballots_are_tracked_by_serial_from_issue_to_return,
     an_undelivered_paper_ballot_cannot_be_counted,
     two_tellers_count_independently_until_they_agree,
-    if_a_teller_falls_ill_two_others_count_anew
+    the_count_can_be_restarted_when_a_teller_falls_ill
 );
 
-/// Serials are in no log, audit entry, figure or database; what a teller counted is in no log and
-/// audit entry, and nothing that is kept has a voter beside a choice.
-fn privacy(server: Server) {
+/// Checks that serials stay out of logs, errors, metrics and the database, and that counted areas
+/// stay out of logs and metrics.
+fn check_no_leaks(server: Server) {
     let mut desk = Desk::new(&server, 3, &[], 4);
     let serial = desk.gives(0);
     let mut errors =
@@ -595,6 +623,7 @@ fn privacy(server: Server) {
     errors.push(desk.takes(&serial, "sound"));
     errors.push(desk.does(0, "return", &json!({ "serial": serial, "envelope": serial })));
     errors.push(desk.does(0, "hand-over", &json!({ "serial": serial, "extra": 1 })));
+
     let area = desk.area(&[0]);
     desk.closes();
     let tally = tally([3, 1, 0, 0], &weight(1, area), &weight(1, area));
@@ -606,6 +635,7 @@ fn privacy(server: Server) {
         true,
         "one paper shows a choice, and whoever counts is warned"
     );
+
     let audit = desk
         .open
         .poll
@@ -627,36 +657,37 @@ fn privacy(server: Server) {
     if let Some(text) = server.stolen() {
         nowhere("the database", &text, &what);
     }
+
     drop(desk);
-    let said = server.stopped();
-    nowhere("the log", &said, &what);
-    nowhere("the log", &said, &[("area that was counted", &format!(":{area}"))]);
-    assert!(!said.contains("fault"), "{said}");
+    let log = server.stopped();
+    nowhere("the log", &log, &what);
+    nowhere("the log", &log, &[("area that was counted", &format!(":{area}"))]);
+    assert!(!log.contains("fault"), "{log}");
 }
 
 #[test]
 fn no_paper_ballot_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
-    privacy(Server::of_the_program(None));
+    check_no_leaks(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_paper_ballot_data_leaks_into_logs_errors_or_metrics_postgres() {
-    privacy(Server::of_the_program(Some(Database::new())));
+    check_no_leaks(Server::of_the_program(Some(Database::new())));
 }
 
-/// The teller has to be told that the ballot was cast, or the voter would be told that there was
-/// none.
+/// The teller must learn of the electronic ballot, or they would tell the voter that none existed.
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_paper_replaces_a_ballot_that_was_cast_at_the_same_moment() {
+fn a_paper_ballot_replaces_a_concurrent_electronic_ballot() {
     let server = Server::on_postgres();
     let desk = Desk::new(&server, 2, &paper_prevails(), 2);
     let serial = desk.gives(0);
     let voter = &desk.open.voters[0];
     let poll = &desk.open.poll.poll;
     let credential = voter.credential.to_string();
-    // As whoever casts holds the log, and notes the voter.
+
+    // Simulate a concurrent cast, which locks the log and records the voter's participation.
     let casts = format!("INSERT INTO participation VALUES ('{poll}', '{credential}', 1, 0, NULL)");
     let received = meets(
         &server,

@@ -1,4 +1,4 @@
-//! The law of each place, and what a poll may choose within it.
+//! Tests of each jurisdiction's rules, and of the choices they leave to a poll.
 
 use serde_json::{Value, json};
 use yepiao::election::rules::RuleSet;
@@ -8,7 +8,7 @@ use crate::stories;
 use crate::support::server::Server;
 use crate::voting::polls::{ROLL, Stage, matter};
 
-/// The rule set of 长春 as the releases had it.
+/// The Changchun rule set as shipped in earlier releases.
 const UNCORRECTED: &str = include_str!("jilin-changchun-uncorrected.toml");
 
 fn days(count: u16) -> Value {
@@ -33,7 +33,7 @@ fn rule(stage: &Stage<'_>, key: &str) -> Value {
     rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap().clone()
 }
 
-/// Stores these rules with the poll, as an earlier program did.
+/// Stores the rules with the poll, as an earlier release would have.
 fn store_rules(stage: &Stage<'_>, text: &str) {
     execute(
         stage.server,
@@ -47,10 +47,11 @@ fn store_rules(stage: &Stage<'_>, text: &str) {
 
 fn each_jurisdiction_has_its_own_rules_with_citations(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
-    let moves = |stage: &Stage<'_>, place: &str| {
+    let move_to = |stage: &Stage<'_>, place: &str| {
         let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": place });
         stage.chair.put(&stage.community, &stage.chair.get(&stage.community).etag(), &about)
     };
+
     for (place, key, value, article) in [
         ("jilin-changchun", "tie", json!("lot"), "《吉林省物业管理条例》第 45 条"),
         ("jilin-changchun", "result_publish_days", days(7), "《吉林省物业管理条例》第 39 条"),
@@ -68,7 +69,7 @@ fn each_jurisdiction_has_its_own_rules_with_citations(server: &Server) {
         ("shanghai", "prep_limit_days", days(90), "《上海市住宅物业管理规定》第 19 条"),
         ("tianjin", "filing_days", days(30), "《天津市物业管理条例》第 27 条"),
     ] {
-        moves(&stage, place).ok(200);
+        move_to(&stage, place).ok(200);
         let polls = format!("{}/polls", stage.community);
         let made = stage
             .chair
@@ -76,6 +77,7 @@ fn each_jurisdiction_has_its_own_rules_with_citations(server: &Server) {
             .ok(201);
         assert_eq!(made["rules"]["id"], place);
         stage.poll = format!("{polls}/{}", made["id"].as_str().unwrap());
+
         let found = rule(&stage, key);
         assert_eq!(
             (&found["value"], found["basis"].as_str()),
@@ -88,9 +90,10 @@ fn each_jurisdiction_has_its_own_rules_with_citations(server: &Server) {
             "not_participating",
             "the national rule stays in {place}"
         );
-        stage.chooses(&[choice("notice_days", &days(20))]).ok(200);
+        stage.choose_rules(&[choice("notice_days", &days(20))]).ok(200);
     }
-    moves(&stage, "shenzhen").problem(422, "field_invalid");
+
+    move_to(&stage, "shenzhen").problem(422, "field_invalid");
 }
 
 fn a_poll_may_choose_any_rule_that_complies_with_the_statute(server: &Server) {
@@ -107,12 +110,13 @@ fn a_poll_may_choose_any_rule_that_complies_with_the_statute(server: &Server) {
         ("non_response", json!("follows_majority"), json!("agrees"), "不能另选"),
         ("tie", json!("lot"), json!("revote"), "第 45 条"),
     ] {
-        stage.chooses(&[choice(key, &lawful)]).ok(200);
-        let refused = stage.chooses(&[choice(key, &unlawful)]).problem(422, "field_invalid");
+        stage.choose_rules(&[choice(key, &lawful)]).ok(200);
+        let refused = stage.choose_rules(&[choice(key, &unlawful)]).problem(422, "field_invalid");
         assert_eq!(refused["errors"][0]["code"], "fixed_by_law", "{key}");
         assert!(refused["errors"][0].to_string().contains(words), "{refused}");
         assert_eq!(rule(&stage, key)["value"], lawful);
     }
+
     assert_eq!(
         rule(&stage, "tie")["basis"],
         "L",
@@ -131,6 +135,7 @@ fn a_draft_follows_the_corrected_law_and_a_published_roll_keeps_its_rules(server
         );
     }
     store_rules(&stage, &chosen);
+
     let values = || {
         ["proxy_cap", "tie", "result_publish_days"].map(|key| rule(&stage, key)["value"].clone())
     };

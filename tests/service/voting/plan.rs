@@ -1,4 +1,4 @@
-//! The proposed calendar, and the warnings before steps that cannot be taken back.
+//! Tests of the proposed schedule and of the warnings shown before irreversible steps.
 
 use serde_json::{Value, json};
 
@@ -14,7 +14,7 @@ fn read_road(chair: &Person<'_>, poll: &str) -> Value {
     chair.get(&format!("{poll}/road")).ok(200)
 }
 
-/// Each warning as its code, its notice, and `!` if it is overdue.
+/// Formats each warning as its code and notice kind, followed by `!` if it is overdue.
 fn list_warnings(answer: &Value) -> Vec<String> {
     let line = |warning: &Value| {
         let mark = (warning["overdue"] == true).then_some("!");
@@ -31,7 +31,7 @@ fn find_stage(answer: &Value, state: &str) -> Value {
     answer["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == state).unwrap().clone()
 }
 
-/// Freezes a notice as it is drafted; its path.
+/// Drafts and freezes a notice, and returns its path.
 fn freeze(chair: &Person<'_>, poll: &str, kind: &str) -> String {
     let (notice, draft) = begun(chair, poll, &json!({ "kind": kind }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
@@ -51,6 +51,7 @@ fn proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning(se
     stage.wait_until(0);
     let road = |stage: &Stage<'_>| read_road(&stage.chair, &stage.poll);
     assert_eq!(list_warnings(&road(&stage)), ["text_missing"]);
+
     stage.publishes(ROLL);
     post(&stage.chair, &freeze(&stage.chair, &stage.poll, "roll"), &BOARDS);
     stage.wait_for("roll");
@@ -83,6 +84,7 @@ fn proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning(se
         [stage.period("roll"), stage.period("notice")].map(|period| period["lacks_photos"] == true),
         [false, true]
     );
+
     post(&stage.chair, &notice, &BOARDS);
     assert_eq!(list_warnings(&road(&stage)), [""; 0]);
     assert_eq!(stage.period("notice")["lacks_photos"], false);
@@ -92,7 +94,7 @@ fn proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning(se
     );
 }
 
-fn the_first_step_says_that_the_group_will_run_out_of_time(server: &Server) {
+fn the_first_task_warns_if_the_preparation_deadline_will_be_missed(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let path = &stage.community;
     stage.chair.takes(path.rsplit('/').next().unwrap(), ROLL.as_bytes());
@@ -121,7 +123,7 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
     stage.wait_until(stage.now() + 13 * DAY);
     assert!(find_stage(&road(&stage), "open")["from"].as_str() > planned["from"].as_str());
 
-    let next = stage.road();
+    let next = stage.next_step();
     stage.step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
     post(&stage.chair, &freeze(&stage.chair, &stage.poll, "counting"), &BOARDS);
     let notice = freeze(&stage.chair, &stage.poll, "meeting");
@@ -130,8 +132,9 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
         list_warnings(&road(&stage)),
         ["notice_unposted roll !", "notice_unposted meeting !"]
     );
-    // Everybody learns at once that the voting will not begin by itself, not only when all is
-    // locked.
+
+    // Every view shows right away that voting will not start automatically, even before the opening
+    // is prepared.
     let read_marks = |stage: &Stage<'_>, kind: &str| {
         let list = read_list(&stage.chair, &stage.community);
         let texts = [
@@ -151,16 +154,19 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
             [&road(stage), &estate["polls"][0], &public].map(|view| view["start_delayed"] == true);
         (texts.map(|text| text.to_string().contains("没有按时贴好")), marks)
     };
+
     assert_eq!(read_marks(&stage, "post_notice"), ([true; 2], [true; 3]));
     post(&stage.chair, &notice, &BOARDS);
     assert_eq!(read_marks(&stage, "name_trustees"), ([true; 2], [true; 3]));
     stage.step("open", &json!({ "override_reasons": { "notice": "照片晚了" } })).ok(200);
     assert_eq!(read_marks(&stage, "name_trustees"), ([false; 2], [false; 3]));
+
     let late = road(&stage);
     assert_eq!(list_warnings(&late), ["notice_unposted roll !", "periods_overlap meeting !"]);
     let tasks =
         stage.chair.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();
     assert!(tasks.contains("notices_to_post"), "{tasks}");
+
     let filing = stage.chair.get(&format!("{}/filing", stage.poll)).ok(200);
     let sheet = stage.chair.get(&format!("{}/sheets/checklist", stage.poll));
     for warning in late["warnings"].as_array().unwrap() {
@@ -192,6 +198,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     };
     let chair = &poll.chair;
     let path = poll.path();
+
     assert_eq!(list_warnings(&read_road(chair, &path)), [""; 0]);
     poll.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     poll.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
@@ -210,8 +217,9 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
         draft["window"]["until"],
         find_stage(&read_road(chair, &path), "nominating")["until"]
     );
-    // The deadline on the boards is the one that holds. Midnight in Beijing is 16:00 UTC of the day
-    // that ends.
+
+    // The posted deadline takes precedence. Midnight in Beijing is 16:00 UTC on the day just
+    // ending.
     draft["window"]["until"] = json!(rfc3339(proposed + 3 * DAY)[..10]);
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
     froze(chair, &notice, "\"2\"").ok(200);
@@ -231,6 +239,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
         "namesakes",
     ];
     assert_eq!(list_warnings(&read_road(chair, &path)), expected);
+
     let numbers: Vec<Value> =
         chair.get(&format!("{path}/candidates")).ok(200)["groups"][0]["members"]
             .as_array()
@@ -238,7 +247,8 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
             .iter()
             .map(|one| one["number"].clone())
             .collect();
-    // Warnings forbid nothing.
+
+    // Warnings do not block the step.
     poll.step(
         "publish-candidates",
         &json!({ "rule": "strokes", "order": numbers, "reason": "按报名先后" }),
@@ -257,7 +267,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     );
 }
 
-fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Server) {
+fn preparation_warns_of_too_few_trustees_and_reuses_entered_details(server: &Server) {
     let poll = Announced::new(server);
     let chair = &poll.chair;
     let path = poll.path.as_str();
@@ -266,6 +276,7 @@ fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Ser
         [&blockers[0]["code"], &blockers[1]["code"]],
         ["trustees_missing", "voters_not_frozen"]
     );
+
     let warned_of = |trustees: Value| {
         chair.post(&format!("{path}/trustees"), &trustees).ok(201);
         list_warnings(&read_road(chair, path)).into_iter().find(|code| code.ends_with("trustee"))
@@ -288,7 +299,9 @@ fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Ser
     assert!(!is_open("voting_opens", "place_and_way") && !is_open("counting", "matter"));
 }
 
-fn a_call_posted_with_the_roll_ends_with_it_and_a_second_call_gives_the_full_time(server: &Server) {
+fn the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_full_period(
+    server: &Server,
+) {
     let mut stage = Stage::new(server, &[election()]);
     server.wait_until(12);
     stage.wait_until(0);
@@ -316,10 +329,10 @@ fn a_call_posted_with_the_roll_ends_with_it_and_a_second_call_gives_the_full_tim
 }
 
 stories!(
-    a_call_posted_with_the_roll_ends_with_it_and_a_second_call_gives_the_full_time,
-    the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice,
+    the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_full_period,
+    preparation_warns_of_too_few_trustees_and_reuses_entered_details,
     proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning,
-    the_first_step_says_that_the_group_will_run_out_of_time,
+    the_first_task_warns_if_the_preparation_deadline_will_be_missed,
     warnings_about_a_missed_notice_and_an_overlap_remain_until_filing,
     nominations_have_a_deadline_and_namesakes_are_pointed_out
 );

@@ -7,11 +7,11 @@ use crate::stories;
 use crate::support::election::{Election, form};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 
-/// Three flats of two voters.
+/// A roll with three flats and two voters.
 pub(crate) const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
     1,1,101,89.56,张三,990104194702218134\n1,1,102,70.10,李四,990104196705178472\n1,1,103,50.00,李四,990104196705178472\n";
 
-/// The same with another area.
+/// A copy of `ROLL` with one area changed.
 const CORRECTED: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
     1,1,101,98.56,张三,990104194702218134\n1,1,102,70.10,李四,990104196705178472\n1,1,103,50.00,李四,990104196705178472\n";
 
@@ -29,10 +29,10 @@ pub(crate) fn election() -> Value {
     })
 }
 
-/// A poll on its way, and the chair who conducts it.
+/// A poll in preparation, together with its chair.
 pub(crate) struct Stage<'s> {
     pub(crate) server: &'s Server,
-    /// `/api/v1/communities/…`
+    /// The community's API path.
     pub(crate) community: String,
     pub(crate) chair: Person<'s>,
     pub(crate) id: String,
@@ -40,8 +40,7 @@ pub(crate) struct Stage<'s> {
 }
 
 impl<'s> Stage<'s> {
-    /// A draft that asks these items. Its calendar knows all years, so that a story may be told on
-    /// any day.
+    /// Creates a draft with these items. Its calendar covers decades, so tests can run on any date.
     pub(crate) fn new(server: &'s Server, items: &[Value]) -> Self {
         let operator = server.operator();
         let id = operator.founds("湖光小区");
@@ -53,12 +52,12 @@ impl<'s> Stage<'s> {
         let id = made["id"].as_str().unwrap().to_owned();
         let poll = format!("{community}/polls/{id}");
         let stage = Self { server, community, chair, id, poll };
-        stage.chooses(&[]).ok(200);
+        stage.choose_rules(&[]).ok(200);
         stage
     }
 
-    /// The chair chooses rules.
-    pub(crate) fn chooses(&self, more: &[Value]) -> Answer {
+    /// Applies rule changes as the chair.
+    pub(crate) fn choose_rules(&self, more: &[Value]) -> Answer {
         let years: Vec<i16> = (2020..2060).collect();
         let calendar = json!({
             "utc_offset_minutes": 480,
@@ -84,7 +83,7 @@ impl<'s> Stage<'s> {
         self.chair.get(&self.poll).ok(200)
     }
 
-    /// The chair takes a step, knowing the newest version.
+    /// Performs a step as the chair, using the current ETag.
     pub(crate) fn step(&self, step: &str, body: &Value) -> Answer {
         self.chair
             .request("POST", &format!("{}/{step}", self.poll))
@@ -93,7 +92,7 @@ impl<'s> Stage<'s> {
             .send()
     }
 
-    /// The chair takes a roll and publishes it; the version.
+    /// Imports and publishes a roll, and returns its version.
     pub(crate) fn publishes(&self, roll: &str) -> String {
         let community = self.community.rsplit('/').next().unwrap();
         let version =
@@ -106,12 +105,12 @@ impl<'s> Stage<'s> {
         self.server.get(&format!("/api/v1/public/polls/{}{rest}", self.id))
     }
 
-    /// What the service's clock says, in milliseconds.
+    /// Returns the server's time in milliseconds.
     pub(crate) fn now(&self) -> i64 {
         time(self.server.get("/health/live").header("yepiao-test-clock").unwrap())
     }
 
-    /// Lets time pass until then. Everybody has to sign in again.
+    /// Advances the clock to `then` and signs the chair in again.
     pub(crate) fn wait_until(&mut self, then: i64) {
         let seconds = (then - self.now()).max(0) / 1000 + 1;
         let mut left = u32::try_from(seconds).unwrap();
@@ -123,7 +122,7 @@ impl<'s> Stage<'s> {
         self.chair = self.server.signs_in(&self.chair.login, PASSWORD);
     }
 
-    /// Lets a legal period pass.
+    /// Advances the clock to the end of a legal period.
     pub(crate) fn wait_for(&mut self, period: &str) {
         let ends = self.period(period)["ends"].as_str().map(time).unwrap();
         self.wait_until(ends);
@@ -135,12 +134,12 @@ impl<'s> Stage<'s> {
         periods.iter().find(|known| known["period"] == period).unwrap().clone()
     }
 
-    pub(crate) fn road(&self) -> Value {
+    pub(crate) fn next_step(&self) -> Value {
         self.chair.get(&format!("{}/road", self.poll)).ok(200)["next"].clone()
     }
 
-    /// An announcement with days that fit.
-    pub(crate) fn meeting(&self) -> Value {
+    /// Returns valid voting dates for an announcement.
+    pub(crate) fn voting_dates(&self) -> Value {
         let now = self.now();
         json!({ "opens": rfc3339(now + 30 * DAY), "closes": rfc3339(now + 40 * DAY) })
     }
@@ -161,7 +160,7 @@ impl<'s> Stage<'s> {
             self.server.request("POST", &path).header("Idempotency-Key", &key).json(&body).send()
         };
         let answer = send();
-        // A phone whose connection broke asks again: it is one objection.
+        // A retry after a dropped connection must not create a second objection.
         if answer.status == 201 {
             assert_eq!(send().ok(201), answer.ok(201));
         }
@@ -183,7 +182,7 @@ pub(crate) fn rfc3339(millis: i64) -> String {
     jiff::Timestamp::from_millisecond(millis).unwrap().to_string()
 }
 
-fn codes(next: &Value) -> Vec<&str> {
+fn blocker_codes(next: &Value) -> Vec<&str> {
     next["blockers"]
         .as_array()
         .unwrap()
@@ -204,6 +203,7 @@ fn a_draft_is_created_and_edited_without_lost_updates(server: &Server) {
         &polls,
         &json!({ "title": "首次业主大会", "items": [election(), fund("是否续筹维修资金")] }),
     );
+
     let poll = made.ok(201);
     let path = format!("{polls}/{}", poll["id"].as_str().unwrap());
     assert_eq!(made.header("location"), Some(path.as_str()));
@@ -213,14 +213,14 @@ fn a_draft_is_created_and_edited_without_lost_updates(server: &Server) {
     assert_eq!(poll["items"][1]["majority"], "special");
     assert_eq!(poll["rules"]["id"], "jilin-changchun");
 
-    // Two at once: whoever read before the other wrote has to read again.
+    // An edit based on an outdated version is rejected.
     let other = json!({ "title": "业主大会", "items": [fund("是否续筹维修资金")] });
     let changed = chair.put(&path, &made.etag(), &other);
     assert_eq!(changed.ok(200)["title"], "业主大会");
     member.put(&path, &made.etag(), &other).problem(412, "stale");
     assert_eq!(member.get(&path).etag(), changed.etag());
 
-    // What no ballot could show is said at once, with its place.
+    // Items that cannot go on a ballot are rejected with a pointer to the field.
     for (items, pointer, code) in [
         (json!([fund("同一个题目"), fund("同一个题目")]), "/items/1/title", "same_as"),
         (json!([fund("倒着\u{202e}的字")]), "/items/0/title", "unusable_characters"),
@@ -252,11 +252,13 @@ fn a_draft_is_created_and_edited_without_lost_updates(server: &Server) {
         );
         assert!(refused["errors"][0]["detail"].is_string());
     }
-    // A long text has its place too.
+
+    // A long text is accepted.
     let mut long = other.clone();
     long["items"][0]["text"] = "管".repeat(60_000).into();
     chair.put(&path, &changed.etag(), &long).ok(200);
-    // Nothing of it is public.
+
+    // The draft is not public.
     let id = poll["id"].as_str().unwrap();
     server.get(&format!("/api/v1/public/polls/{id}")).problem(404, "not_found");
     assert_eq!(
@@ -267,12 +269,13 @@ fn a_draft_is_created_and_edited_without_lost_updates(server: &Server) {
 
 fn a_poll_advances_from_draft_to_announcement(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
-    assert_eq!(codes(&stage.road()), ["no_roll"]);
+    assert_eq!(blocker_codes(&stage.next_step()), ["no_roll"]);
     let version = stage.publishes(ROLL);
     let seen = stage.seen();
     assert_eq!((seen["state"].as_str(), &seen["round"]), (Some("roll_published"), &json!(1)));
-    // Seven days, of which the first is not counted, to the end of the last one in Beijing; not on
-    // a weekend.
+
+    // The period lasts seven days, starting the next day. It ends at midnight Beijing time, and
+    // never on a weekend.
     let roll = stage.period("roll");
     let began = time(roll["began"].as_str().unwrap());
     let ends = time(roll["ends"].as_str().unwrap());
@@ -281,21 +284,22 @@ fn a_poll_advances_from_draft_to_announcement(server: &Server) {
         "{roll}"
     );
 
-    // The road says what is missing and until when; the step itself says the same.
-    let next = stage.road();
+    // The timeline and the step's error report the same blocker and date.
+    let next = stage.next_step();
     assert_eq!(
-        (next["action"].as_str(), codes(&next).as_slice()),
+        (next["action"].as_str(), blocker_codes(&next).as_slice()),
         (Some("announce"), ["period_runs"].as_slice())
     );
     assert_eq!(next["blockers"][0]["until"], roll["ends"]);
     assert_eq!(next["earliest"], roll["ends"]);
     assert!(time(next["opens"].as_str().unwrap()) - ends > 15 * DAY);
-    let refused = stage.step("announce", &stage.meeting()).problem(409, "period_runs");
+    let refused = stage.step("announce", &stage.voting_dates()).problem(409, "period_runs");
     assert!(
         refused["detail"].as_str().unwrap().contains(roll["last_day"].as_str().unwrap()),
         "{refused}"
     );
-    // Nobody stands: nomination is not of this road.
+
+    // The poll has no election, so nominations cannot be opened.
     stage
         .step("open-nomination", &json!({ "override_reason": "试一下" }))
         .problem(409, "nothing_to_elect");
@@ -313,20 +317,20 @@ fn a_poll_advances_from_draft_to_announcement(server: &Server) {
         .collect();
     assert_eq!(states[..4], ["draft", "roll_published", "announced", "open"]);
 
-    // An objection is in the way until it is answered.
+    // An objection blocks the announcement until it is answered.
     let number = stage.objects("roll", "王小明").ok(201)["number"].as_i64().unwrap();
     stage.wait_for("roll");
-    assert_eq!(codes(&stage.road()), ["objections_unanswered"]);
-    stage.step("announce", &stage.meeting()).problem(409, "objections_unanswered");
+    assert_eq!(blocker_codes(&stage.next_step()), ["objections_unanswered"]);
+    stage.step("announce", &stage.voting_dates()).problem(409, "objections_unanswered");
     let answer = json!({
         "decision": "rejected",
         "summary": "某户面积",
         "answer": "已核对登记簿，面积无误"
     });
     stage.answers(number, "\"1\"", &answer).ok(200);
-    assert_eq!(stage.road()["ready"], true);
+    assert_eq!(stage.next_step()["ready"], true);
 
-    // The notice hangs for fifteen days before, the voting lasts long enough.
+    // The dates must allow 15 days' notice and a long enough voting period.
     let now = stage.now();
     let soon = json!({ "opens": rfc3339(now + 14 * DAY), "closes": rfc3339(now + 24 * DAY) });
     stage.step("announce", &soon).problem(409, "period_runs");
@@ -335,14 +339,15 @@ fn a_poll_advances_from_draft_to_announcement(server: &Server) {
     stage
         .step("announce", &json!({ "opens": "bald", "closes": "später" }))
         .problem(422, "field_invalid");
-    // What nobody decided about a file is not waited for any more.
+
+    // The announcement discards pending imports.
     let community = stage.community.rsplit('/').next().unwrap();
     let import = stage.chair.uploads(community, CORRECTED.as_bytes());
-    let announced = stage.step("announce", &stage.meeting()).ok(200);
+    let announced = stage.step("announce", &stage.voting_dates()).ok(200);
     assert_eq!(announced["state"], "announced");
     assert_eq!(stage.chair.get(&import).ok(200)["state"], "discarded");
 
-    // What was announced is there to be compared with the notice, byte for byte.
+    // The announced package is public, so it can be compared with the notice byte for byte.
     let package = stage.public("/package.json");
     let digest = Digest::of(package.text.as_bytes()).to_string();
     assert_eq!(announced["meeting"]["package"], digest.as_str());
@@ -361,16 +366,17 @@ fn a_poll_advances_from_draft_to_announcement(server: &Server) {
         (&versions["digest"], &versions["masked_digest"])
     );
 
-    // Roll, items and rules stand.
+    // The roll, items and rules are now locked.
     stage
         .chair
         .put(&stage.poll, &stage.etag(), &json!({ "title": "另一个", "items": [] }))
         .problem(409, "wrong_state");
-    stage.chooses(&[]).problem(409, "other_rules");
+    stage.choose_rules(&[]).problem(409, "other_rules");
     stage
         .step("go-back", &json!({ "to": "draft", "reason": "想改题目" }))
         .problem(409, "wrong_state");
     stage.step("publish-roll", &json!({ "roll_version": version })).problem(409, "wrong_state");
+
     let steps = stage.public("/steps").ok(200);
     let actions: Vec<&str> = steps["items"]
         .as_array()
@@ -379,7 +385,8 @@ fn a_poll_advances_from_draft_to_announcement(server: &Server) {
         .map(|step| step["action"].as_str().unwrap())
         .collect();
     assert_eq!(actions, ["publish_roll", "announce"]);
-    // Nobody has voted yet, so nobody can have voted in somebody's name.
+
+    // Nobody can object to a ballot before voting has started.
     stage.objects("ballot", "王小明").problem(409, "not_published");
 }
 
@@ -393,15 +400,17 @@ fn the_announcement_includes_corrections_made_since_the_roll_was_posted(server: 
         let body = json!({ "reason": "证上的面积", "area_centi_m2": area });
         stage.chair.post(&format!("{units}/{unit}/correct"), &body).ok(200)
     };
+
     let corrected = correct(&stage, 9_999);
     assert_ne!(corrected["id"], json!(published));
     let mut period = stage.period("roll");
-    // Photos are asked for only while a period is the current one.
+    // Photos are only requested for the current period.
     period["lacks_photos"] = json!(false);
-    let announced = stage.step("announce", &stage.meeting()).ok(200);
+    let announced = stage.step("announce", &stage.voting_dates()).ok(200);
     assert_eq!(announced["roll"]["digest"], corrected["digest"]);
     assert_eq!(stage.period("roll"), period, "its period goes on");
-    // Then it stands.
+
+    // Later corrections do not change the announced roll.
     correct(&stage, 8_888);
     assert_eq!(stage.seen()["roll"]["digest"], corrected["digest"]);
 }
@@ -412,13 +421,15 @@ fn a_roll_imported_after_publication_cannot_be_ignored(server: &Server) {
     stage.wait_for("roll");
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
     stage.chair.takes(&community, CORRECTED.as_bytes());
-    let refused = stage.step("announce", &stage.meeting()).problem(409, "newer_roll");
+
+    let refused = stage.step("announce", &stage.voting_dates()).problem(409, "newer_roll");
     assert!(
         !refused["errors"].as_array().unwrap().is_empty()
             && refused["detail"].as_str().unwrap().contains(&published),
         "{refused}"
     );
-    let mut meeting = stage.meeting();
+
+    let mut meeting = stage.voting_dates();
     meeting["keep_roll"] = json!(published);
     let digest = stage.seen()["roll"]["digest"].clone();
     assert_eq!(stage.step("announce", &meeting).ok(200)["roll"]["digest"], digest);
@@ -426,9 +437,10 @@ fn a_roll_imported_after_publication_cannot_be_ignored(server: &Server) {
 
 fn the_public_contact_can_be_changed_after_the_announcement(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
-    let says = |stage: &Stage<'_>, body: &Value| {
+    let set_contact = |stage: &Stage<'_>, body: &Value| {
         stage.chair.put(&format!("{}/contact", stage.poll), &stage.etag(), body)
     };
+
     assert!(stage.seen().get("contact").is_none());
     let helper = json!({
         "name": "王书记",
@@ -436,14 +448,16 @@ fn the_public_contact_can_be_changed_after_the_announcement(server: &Server) {
         "place": "社区服务站",
         "boxes": ["社区服务站", "3栋门厅"]
     });
-    assert_eq!(says(&stage, &helper).ok(200)["contact"], helper);
+    assert_eq!(set_contact(&stage, &helper).ok(200)["contact"], helper);
     stage.publishes(ROLL);
     assert_eq!(stage.public("").ok(200)["contact"], helper);
+
     stage.wait_for("roll");
-    stage.step("announce", &stage.meeting()).ok(200);
+    stage.step("announce", &stage.voting_dates()).ok(200);
     let package = stage.public("/package.json").text;
     let stale = stage.etag();
-    // Somebody falls ill. What was announced stays as it is.
+
+    // Replacing the contact does not change the announced package.
     let other = json!({
         "name": "李大姐",
         "phone": "+86 431 8888 1111",
@@ -451,12 +465,13 @@ fn the_public_contact_can_be_changed_after_the_announcement(server: &Server) {
         "hours": "每天9点到17点",
         "boxes": []
     });
-    says(&stage, &other).ok(200);
+    set_contact(&stage, &other).ok(200);
     assert_eq!(
         (stage.public("").ok(200)["contact"].clone(), stage.public("/package.json").text),
         (other.clone(), package)
     );
     stage.chair.put(&format!("{}/contact", stage.poll), &stale, &helper).problem(412, "stale");
+
     for (field, wrong) in [
         ("phone", "8888"),
         ("phone", "找王书记就行"),
@@ -466,14 +481,15 @@ fn the_public_contact_can_be_changed_after_the_announcement(server: &Server) {
     ] {
         let mut body = other.clone();
         body[field] = wrong.into();
-        let refused = says(&stage, &body).problem(422, "field_invalid");
+        let refused = set_contact(&stage, &body).problem(422, "field_invalid");
         assert_eq!(refused["errors"][0]["pointer"], format!("/{field}").as_str());
     }
     let mut many = other.clone();
     many["boxes"] = json!(["1", "2", "3", "4", "5"]);
-    says(&stage, &many).problem(422, "field_invalid");
+    set_contact(&stage, &many).problem(422, "field_invalid");
+
     stage.step("cancel", &json!({ "reason": "不再需要" })).ok(200);
-    says(&stage, &helper).problem(409, "wrong_state");
+    set_contact(&stage, &helper).problem(409, "wrong_state");
 }
 
 fn the_reason_for_shortening_a_period_is_published(server: &Server) {
@@ -486,6 +502,7 @@ fn the_reason_for_shortening_a_period_is_published(server: &Server) {
     stage
         .step("open-nomination", &json!({ "override_reason": "倒着\u{202e}写" }))
         .problem(422, "reason_text");
+
     let reason = "街道要求年前完成";
     stage.step("open-nomination", &json!({ "override_reason": reason })).ok(200);
     let public = stage.public("").ok(200);
@@ -500,19 +517,22 @@ fn the_reason_for_shortening_a_period_is_published(server: &Server) {
     assert!(!steps.to_string().contains(&stage.chair.id), "who it was is not public");
 }
 
-fn going_back_begins_every_period_again(server: &Server) {
+fn going_back_restarts_the_legal_periods(server: &Server) {
     let mut stage = Stage::new(server, &[election()]);
     let version = stage.publishes(ROLL);
     stage.wait_for("roll");
     stage.public("/roll").problem(410, "roll_taken_down");
     stage.step("open-nomination", &json!({})).ok(200);
+
     stage.step("go-back", &json!({ "to": "roll_published", "reason": "名册漏了一户" })).ok(200);
     let seen = stage.seen();
     assert_eq!((seen["state"].as_str(), &seen["round"]), (Some("roll_published"), &json!(2)));
-    // It hangs again, for its whole period.
+
+    // The roll is displayed again for the full period.
     stage.public("/roll").ok(200);
     stage.step("open-nomination", &json!({})).problem(409, "period_runs");
-    // The same roll is not published once more; another one is, and its period begins.
+
+    // The same roll cannot be republished. Publishing a different one restarts the period.
     stage
         .step("publish-roll", &json!({ "roll_version": version }))
         .problem(409, "same_as_published");
@@ -524,10 +544,11 @@ fn going_back_begins_every_period_again(server: &Server) {
             > time(before["began"].as_str().unwrap())
     );
     assert_eq!(stage.seen()["round"], 3);
-    // Back to the draft, the rules may be others; what was published is not shown any more.
+
+    // Going back to the draft unlocks the rules and hides the published roll.
     stage.step("go-back", &json!({ "to": "draft", "reason": "改用逐人表决" })).ok(200);
     stage
-        .chooses(&[
+        .choose_rules(&[
             json!({ "key": "candidate_vote", "value": "each", "basis": "S", "source": "议事规则" }),
         ])
         .ok(200);
@@ -535,6 +556,7 @@ fn going_back_begins_every_period_again(server: &Server) {
     assert_eq!((seen["items"][0]["vote"].as_str(), &seen["round"]), (Some("each"), &json!(4)));
     assert!(seen["roll"].is_null());
     stage.public("/roll").problem(404, "not_found");
+
     let steps = stage.public("/steps").ok(200);
     let reasons: Vec<&str> = steps["items"]
         .as_array()
@@ -549,10 +571,11 @@ fn a_step_taken_by_two_chairs_concurrently_happens_once(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let etag = stage.etag();
     stage.publishes(ROLL);
+
     for step in ["publish-roll", "announce", "go-back", "cancel", "open-nomination"] {
         let body = match step {
             "publish-roll" => json!({ "roll_version": "x" }),
-            "announce" => stage.meeting(),
+            "announce" => stage.voting_dates(),
             "go-back" => json!({ "to": "draft", "reason": "有误" }),
             "cancel" => json!({ "reason": "不再需要" }),
             _ => json!({}),
@@ -576,9 +599,11 @@ fn a_cancelled_poll_shows_its_reason_and_has_no_next_step(server: &Server) {
         (public["state"].as_str(), public["cancelled"].as_str()),
         (Some("cancelled"), Some("业主已经同意续聘"))
     );
+
     stage.public("/roll").problem(410, "roll_taken_down");
     stage.step("cancel", &json!({ "reason": "再一次" })).problem(409, "wrong_state");
     stage.step("go-back", &json!({ "to": "draft", "reason": "再来" })).problem(409, "wrong_state");
+
     let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
     let states: Vec<&str> = road["stops"]
         .as_array()
@@ -593,7 +618,7 @@ fn a_cancelled_poll_shows_its_reason_and_has_no_next_step(server: &Server) {
     stage.objects("roll", "王小明").problem(409, "objections_over");
 }
 
-fn rules_are_chosen_where_the_statute_leaves_them_open(server: &Server) {
+fn only_rules_that_the_statute_leaves_open_can_be_changed(server: &Server) {
     let stage = Stage::new(server, &[election()]);
     let days = json!({ "count": 10, "unit": "working_days" });
     let ten = |key: &str| {
@@ -604,7 +629,8 @@ fn rules_are_chosen_where_the_statute_leaves_them_open(server: &Server) {
             "source": "某市业主大会规则 12"
         })
     };
-    stage.chooses(&[ten("roll_publish_days")]).ok(200);
+    stage.choose_rules(&[ten("roll_publish_days")]).ok(200);
+
     let rules = stage.chair.get(&format!("{}/rules", stage.poll)).ok(200);
     let rule = |key: &str| {
         rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap().clone()
@@ -620,6 +646,7 @@ fn rules_are_chosen_where_the_statute_leaves_them_open(server: &Server) {
     );
     assert_eq!(rule("notice_days")["basis"], "L");
     assert_eq!(rules["digest"], stage.seen()["rules"]["digest"]);
+
     for (change, pointer, code) in [
         (ten("notice_days"), "/changes/1/key", "fixed_by_law"),
         (ten("no_such_rule"), "/changes/1/key", "unknown"),
@@ -648,14 +675,15 @@ fn rules_are_chosen_where_the_statute_leaves_them_open(server: &Server) {
             "/changes/1/value",
             "malformed",
         ),
-        // The items of before would not fit.
+        // The existing items would violate this rule.
         (
             json!({ "key": "alternates", "value": "none", "basis": "A", "source": "试" }),
             "/changes",
             "alternates",
         ),
     ] {
-        let refused = stage.chooses(std::slice::from_ref(&change)).problem(422, "field_invalid");
+        let refused =
+            stage.choose_rules(std::slice::from_ref(&change)).problem(422, "field_invalid");
         let first = &refused["errors"][0];
         assert_eq!(
             (first["pointer"].as_str(), first["code"].as_str()),
@@ -663,12 +691,14 @@ fn rules_are_chosen_where_the_statute_leaves_them_open(server: &Server) {
             "{change} {refused}"
         );
     }
-    // A rule with a claim to be statute is not taken.
+
+    // A custom rule cannot claim to be statutory.
     let law = json!({ "key": "proxy_cap", "value": 5, "basis": "L", "source": "民法典" });
-    stage.chooses(&[law]).problem(400, "bad_body");
-    // By which rule the roll counts is the poll's.
+    stage.choose_rules(&[law]).problem(400, "bad_body");
+
+    // The roll must have been counted under the poll's rules.
     stage
-        .chooses(&[
+        .choose_rules(&[
             json!({ "key": "parking_as_area", "value": true, "basis": "S", "source": "议事规则" }),
         ])
         .ok(200);
@@ -677,7 +707,7 @@ fn rules_are_chosen_where_the_statute_leaves_them_open(server: &Server) {
     stage
         .step("publish-roll", &json!({ "roll_version": version }))
         .problem(409, "roll_counts_otherwise");
-    assert_eq!(codes(&stage.road()), ["roll_counts_otherwise"]);
+    assert_eq!(blocker_codes(&stage.next_step()), ["roll_counts_otherwise"]);
 }
 
 fn polls_of_other_communities_are_not_found(server: &Server) {
@@ -693,7 +723,8 @@ fn polls_of_other_communities_are_not_found(server: &Server) {
         .json(&json!({ "reason": "x" }))
         .send()
         .problem(404, "not_found");
-    // Nor is another community's roll.
+
+    // Another community's roll cannot be used either.
     let community = other.community.rsplit('/').next().unwrap();
     let theirs = other.chair.takes(community, ROLL.as_bytes())["id"].clone();
     let refused = stage
@@ -715,9 +746,11 @@ fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
     let member = chair.brings(&community, "member");
     let office = |person: &Person<'_>, role: &str| format!("{staff}/{}/roles/{role}", person.id);
     let name = |person: &Person<'_>, role: &str| chair.request("PUT", &office(person, role)).send();
+
     name(&teller, "teller").ok(204);
     name(&teller, "teller").ok(204);
-    // Only what they are in the community, and only offices that a poll has.
+
+    // The person must hold the role in the community, and it must be a role that polls use.
     name(&member, "teller").problem(422, "field_invalid");
     name(&teller, "canvasser").problem(422, "field_invalid");
     name(&member, "member").problem(404, "not_found");
@@ -728,7 +761,8 @@ fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
     );
     chair.request("DELETE", &office(&teller, "teller")).send().ok(204);
     chair.request("DELETE", &office(&teller, "teller")).send().problem(404, "not_found");
-    // Who works for the property company stays out, in whatever other role that was said.
+
+    // Property company employees are excluded, even if they were flagged under another role.
     let invitations = format!("/api/v1/communities/{community}/invitations");
     let link =
         chair.post(&invitations, &json!({ "role": "auditor", "property_staff": true })).ok(201);
@@ -739,7 +773,8 @@ fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
     );
     joined.ok(204);
     name(&manager, "teller").problem(422, "conflict_of_interest");
-    // Somebody of another community is nobody here.
+
+    // Staff of another community cannot be appointed.
     let other = operator.founds("南湖小区");
     let stranger = operator.brings(&other, "teller");
     name(&stranger, "teller").problem(404, "not_found");
@@ -749,12 +784,13 @@ fn candidates_cannot_handle_votes(server: &Server) {
     let election = Election::nominating(server);
     let road = || election.chair.get(&format!("{}/road", election.path())).ok(200)["next"].clone();
     assert_eq!(
-        (road()["action"].as_str(), codes(&road()).as_slice()),
+        (road()["action"].as_str(), blocker_codes(&road()).as_slice()),
         (Some("publish_candidates"), ["no_candidates"].as_slice())
     );
     let nominee = election.nominates("103", &form());
-    assert_eq!(codes(&road()), ["nominations_undecided", "no_candidates"]);
-    // Invited afterwards, and known by the phone that the nomination was made with.
+    assert_eq!(blocker_codes(&road()), ["nominations_undecided", "no_candidates"]);
+
+    // A nominee who is later invited as a teller is recognised by their phone number.
     let link = election.chair.invites(&election.community, "teller");
     let account = json!({
         "secret": link,
@@ -780,10 +816,10 @@ stories!(
     a_roll_imported_after_publication_cannot_be_ignored,
     the_public_contact_can_be_changed_after_the_announcement,
     the_reason_for_shortening_a_period_is_published,
-    going_back_begins_every_period_again,
+    going_back_restarts_the_legal_periods,
     a_step_taken_by_two_chairs_concurrently_happens_once,
     a_cancelled_poll_shows_its_reason_and_has_no_next_step,
-    rules_are_chosen_where_the_statute_leaves_them_open,
+    only_rules_that_the_statute_leaves_open_can_be_changed,
     polls_of_other_communities_are_not_found,
     staff_with_a_conflict_of_interest_cannot_handle_votes,
     candidates_cannot_handle_votes

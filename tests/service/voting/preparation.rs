@@ -1,5 +1,5 @@
-//! What owners read while a poll is prepared: its first notices, and texts without the hints of
-//! their models.
+//! Tests of what owners see while a poll is being prepared: early notices, and texts with their
+//! template hints removed.
 
 use serde_json::{Value, json};
 
@@ -12,7 +12,7 @@ use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339};
 
 const HINT: &str = "【本文按范本起草，不是法律意见。请按本小区情况和本地规定修改，交律师或街道办事处审阅后，删去这一行。】";
 
-fn the_public_page_lists_notices_from_the_first_one_on(server: &Server) {
+fn frozen_notices_are_public_while_the_poll_is_still_a_draft(server: &Server) {
     let stage = Stage::new(server, &[matter("是否换电梯")]);
     let public = format!("/api/v1/public/polls/{}", stage.id);
     begun(&stage.chair, &stage.poll, &json!({ "kind": "group_formed" }));
@@ -24,12 +24,13 @@ fn the_public_page_lists_notices_from_the_first_one_on(server: &Server) {
         (listed["items"].as_array().unwrap().len(), &listed["items"][0]["digest"]),
         (1, &notice["digest"])
     );
-    // The questions are still a draft, and nothing is published to which one could object online.
+
+    // The agenda is still a draft, so there is nothing to object to online.
     server.get(&public).problem(404, "not_found");
     assert!(!notice.to_string().contains("在网上提出"), "{notice}");
 }
 
-fn hints_are_no_part_of_a_question_or_a_notice(server: &Server) {
+fn template_hints_are_stripped_from_items_and_notices(server: &Server) {
     let mut item = matter("是否通过《管理规约》");
     item["text"] = json!(format!(
         "管理规约（草案）\r\n{HINT}\r\n第一条　【共有部分】归全体业主。{HINT}\n第二条"
@@ -60,6 +61,7 @@ fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) 
         ),
     );
     assert_eq!(stage.seen()["items"][0]["text"], "管理规约（草案）\n第一条　爱护公物。");
+
     stage.publishes(ROLL);
     let now = server.now().as_millisecond();
     let days = json!({
@@ -74,15 +76,14 @@ fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) 
     }
 }
 
-fn seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corrected(
-    server: &Server,
-) {
+fn changing_the_seats_causes_a_warning_until_the_call_for_candidates_is_corrected(server: &Server) {
     let poll = Election::nominating(server);
     let chair = &poll.chair;
     let path = poll.path();
     let elect = |alternates: u16| {
         let mut item = election();
-        (item["seats"], item["alternates"]) = (json!(5), json!(alternates));
+        item["seats"] = json!(5);
+        item["alternates"] = json!(alternates);
         chair
             .put(
                 &path,
@@ -105,18 +106,21 @@ fn seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corr
             .find(|warning| warning["code"] == "seats_changed")
             .map(Value::to_string)
     };
+
     elect(2);
     let call = publish(&json!({ "kind": "call_for_candidates" }));
     assert_eq!(find_warning(), None);
+
     elect(0);
     assert!(find_warning().unwrap().contains("应选 5 人，候补不超过 2 人"));
+
     publish(&json!({ "kind": "correction", "corrects": call["digest"] }));
     assert_eq!(find_warning(), None);
 }
 
 stories!(
     a_draft_that_was_stored_with_a_hint_is_announced_without_it,
-    the_public_page_lists_notices_from_the_first_one_on,
-    hints_are_no_part_of_a_question_or_a_notice,
-    seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corrected
+    frozen_notices_are_public_while_the_poll_is_still_a_draft,
+    template_hints_are_stripped_from_items_and_notices,
+    changing_the_seats_causes_a_warning_until_the_call_for_candidates_is_corrected
 );

@@ -1,4 +1,4 @@
-//! What visitors see of a poll, and what they object to.
+//! Tests of a poll's public pages and of objections.
 
 use serde_json::{Value, json};
 
@@ -12,6 +12,7 @@ fn the_masked_roll_is_public_during_its_display_period(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     stage.public("/roll").problem(404, "not_found");
     stage.publishes(ROLL);
+
     let answer = stage.public("/roll");
     let roll = answer.ok(200);
     assert_eq!(roll["without_parking"], json!({ "people": 2, "area_centi_m2": 20_966 }));
@@ -25,15 +26,16 @@ fn the_masked_roll_is_public_during_its_display_period(server: &Server) {
     for secret in ["张三", "李四", "990104194702218134", "8134"] {
         assert!(!answer.text.contains(secret), "{secret}");
     }
-    // No search engine keeps it; whoever has it already is not sent it again.
+
+    // The roll is hidden from search engines and supports conditional requests.
     assert_eq!(answer.header("x-robots-tag"), Some("noindex, nofollow, noarchive"));
     assert_eq!(answer.header("cache-control"), Some("public, max-age=60"));
     assert_eq!(answer.header("vary"), Some("*"), "this service's clock can jump");
     let again = format!("/api/v1/public/polls/{}/roll", stage.id);
     let again = server.request("GET", &again).header("If-None-Match", &answer.etag()).send();
     assert_eq!((again.status, again.text.as_str()), (304, ""));
-    // Somebody looks for the own flat as they write it, and finds all that is counted together with
-    // it.
+
+    // Searching for a flat in any spelling finds all of that voter's flats.
     for room in [
         "?building=1%E5%8F%B7%E6%A5%BC&stair=1&room=102",
         "?building=1&stair=1&room=102%E5%AE%A4",
@@ -44,7 +46,8 @@ fn the_masked_roll_is_public_during_its_display_period(server: &Server) {
         assert_eq!((found.len(), found[0]["area_centi_m2"].as_u64()), (1, Some(12_010)), "{room}");
     }
     assert_eq!(stage.public("/roll?room=9-9-999").ok(200)["voters"]["items"], json!([]));
-    // Page by page.
+
+    // The roll is paginated.
     let first = stage.public("/roll?limit=1").ok(200);
     let cursor = first["voters"]["next"].as_str().unwrap();
     let second = stage.public(&format!("/roll?limit=1&cursor={cursor}")).ok(200);
@@ -56,17 +59,18 @@ fn the_masked_roll_is_public_during_its_display_period(server: &Server) {
 
     stage.wait_for("roll");
     stage.public("/roll").problem(410, "roll_taken_down");
-    // Its digest stays.
+    // The roll's digest remains public.
     assert_eq!(stage.public("").ok(200)["roll"]["masked_digest"], roll["masked_digest"]);
 }
 
-fn anybody_objects_and_is_answered_in_public(server: &Server) {
+fn anyone_can_object_and_the_answer_is_public(server: &Server) {
     let stage = Stage::new(server, &[election()]);
     stage.objects("roll", "张三").problem(404, "not_found");
     stage.publishes(ROLL);
     stage.objects("candidates", "张三").problem(409, "not_published");
     stage.objects("weather", "张三").problem(422, "field_invalid");
-    // Whether somebody is on the roll is not told.
+
+    // The response does not reveal whether the objector is on the roll.
     let known = stage.objects("roll", "张三");
     let stranger = stage.objects("roll", "赵六");
     assert_eq!((known.ok(201), stranger.ok(201)), (json!({ "number": 1 }), json!({ "number": 2 })));
@@ -84,10 +88,11 @@ fn anybody_objects_and_is_answered_in_public(server: &Server) {
             "{secret}"
         );
     }
-    // Who looks at it is noted first.
-    let looked = stage.chair.request("POST", &format!("{list}/1/look")).send().ok(200);
+
+    // Access to the details is logged.
+    let details = stage.chair.request("POST", &format!("{list}/1/look")).send().ok(200);
     assert_eq!(
-        (looked["name"].as_str(), looked["contact"].as_str()),
+        (details["name"].as_str(), details["contact"].as_str()),
         (Some("张三"), Some("13904317788"))
     );
     let audit = stage.chair.get(&format!("{}/audit?limit=200", stage.community));
@@ -107,10 +112,12 @@ fn anybody_objects_and_is_answered_in_public(server: &Server) {
     let refused =
         stage.answers(1, "\"1\"", &json!({ "decision": "perhaps", "summary": "a", "answer": "b" }));
     assert_eq!(refused.problem(422, "field_invalid")["errors"][0]["pointer"], "/decision");
-    // Nothing to bound before the announcement.
+
+    // A disputed amount cannot be given before the announcement.
     let mut bounded = answer.clone();
     bounded["disputed"] = json!({ "people": 1, "area_centi_m2": 100 });
     stage.answers(1, "\"1\"", &bounded).problem(422, "field_invalid");
+
     let done = stage.answers(1, "\"1\"", &answer);
     assert_eq!(
         (done.etag().as_str(), done.ok(200)["answer"]["decision"].as_str()),
@@ -135,7 +142,8 @@ fn the_answer_to_a_late_objection_must_state_how_much_is_disputed(server: &Serve
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     stage.publishes(ROLL);
     stage.wait_for("roll");
-    stage.step("announce", &stage.meeting()).ok(200);
+    stage.step("announce", &stage.voting_dates()).ok(200);
+
     stage.objects("roll", "王小明").ok(201);
     stage.objects("notice", "王小明").ok(201);
     let listed = stage.chair.get(&format!("{}/objections", stage.poll)).ok(200);
@@ -143,6 +151,7 @@ fn the_answer_to_a_late_objection_must_state_how_much_is_disputed(server: &Serve
         (&listed["items"][0]["late"], listed["items"][0]["state"].as_str()),
         (&json!(true), Some("announced"))
     );
+
     let mut answer = json!({
         "decision": "partly",
         "summary": "一户未列入",
@@ -155,6 +164,7 @@ fn the_answer_to_a_late_objection_must_state_how_much_is_disputed(server: &Serve
         (&json!("/disputed"), &json!("empty")),
         "{refused}"
     );
+
     answer["disputed"] = json!({ "people": 3, "area_centi_m2": 1 });
     stage.answers(1, "\"1\"", &answer).problem(422, "field_invalid");
     answer["disputed"] = json!({ "people": 1, "area_centi_m2": 8_956 });
@@ -167,12 +177,12 @@ fn the_answer_to_a_late_objection_must_state_how_much_is_disputed(server: &Serve
 
 stories!(
     the_masked_roll_is_public_during_its_display_period,
-    anybody_objects_and_is_answered_in_public,
+    anyone_can_object_and_the_answer_is_public,
     the_answer_to_a_late_objection_must_state_how_much_is_disputed
 );
 
-/// Whoever writes objections without end is stopped.
-fn too_many(database: Option<Database>) {
+/// Checks that a flood of objections is rate limited.
+fn check_rate_limit(database: Option<Database>) {
     let server =
         Server::with(database, Rates { address: 1_000_000, attempts: 12, account: 1_000_000 });
     let stage = Stage::new(&server, &[matter("是否选聘绿园物业")]);
@@ -183,16 +193,16 @@ fn too_many(database: Option<Database>) {
 
 #[test]
 fn objections_are_rate_limited_sqlite() {
-    too_many(None);
+    check_rate_limit(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn objections_are_rate_limited_postgres() {
-    too_many(Some(Database::new()));
+    check_rate_limit(Some(Database::new()));
 }
 
-/// What a person of the public, or of the roll, would not want to find anywhere.
+/// Personal data of an objector and an owner, which must not leak.
 const SECRETS: [&str; 6] = [
     "欧阳不在名册",
     "13904317788",
@@ -202,8 +212,8 @@ const SECRETS: [&str; 6] = [
     "张三",
 ];
 
-/// Nothing of it stands in a log, an error, a list or the database.
-fn nothing_personal(server: Server) {
+/// Checks that none of `SECRETS` appears in logs, errors, lists or the database.
+fn check_no_leaks(server: Server) {
     let [name, contact, room, text, ..] = SECRETS;
     let stage = Stage::new(&server, &[matter("是否选聘绿园物业")]);
     stage.publishes(ROLL);
@@ -211,7 +221,8 @@ fn nothing_personal(server: Server) {
     let good =
         json!({ "about": "roll", "name": name, "room": room, "contact": contact, "text": text });
     server.post(&path, &good).ok(201);
-    let mut told =
+
+    let mut outputs =
         vec![stage.public("").text, stage.public("/roll").text, stage.public("/objections").text];
     for (field, value) in [
         ("about", json!(name)),
@@ -223,9 +234,10 @@ fn nothing_personal(server: Server) {
         bad[field] = value;
         let answer = server.post(&path, &bad);
         assert!(answer.status >= 400, "{}", answer.text);
-        told.push(answer.text);
+        outputs.push(answer.text);
     }
-    told.push(stage.public(&format!("/roll?cursor={contact}")).text);
+    outputs.push(stage.public(&format!("/roll?cursor={contact}")).text);
+
     let look = stage
         .chair
         .request("POST", &format!("{}/objections/1/look", stage.poll))
@@ -234,15 +246,17 @@ fn nothing_personal(server: Server) {
     assert_eq!(look.ok(200)["text"], text, "the test looks for the right thing");
     let answer = json!({ "decision": "rejected", "summary": "某户面积", "answer": "已核对登记簿" });
     stage.answers(1, "\"1\"", &answer).ok(200);
-    told.extend([
+
+    outputs.extend([
         stage.chair.get(&format!("{}/objections", stage.poll)).text,
         stage.chair.get(&format!("{}/audit?limit=200", stage.community)).text,
         stage.chair.get(&format!("{}/road", stage.poll)).text,
         server.get("/metrics").text,
     ]);
-    told.extend(server.stolen());
-    told.push(server.stopped());
-    for (place, text) in told.iter().enumerate() {
+    outputs.extend(server.stolen());
+    outputs.push(server.stopped());
+
+    for (place, text) in outputs.iter().enumerate() {
         for secret in SECRETS {
             assert!(!text.contains(secret), "{secret} in {place}");
         }
@@ -250,12 +264,12 @@ fn nothing_personal(server: Server) {
 }
 
 #[test]
-fn nothing_personal_leaves_a_poll_sqlite() {
-    nothing_personal(Server::of_the_program(None));
+fn a_poll_leaks_no_personal_data_sqlite() {
+    check_no_leaks(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn nothing_personal_leaves_a_poll_postgres() {
-    nothing_personal(Server::of_the_program(Some(Database::new())));
+fn a_poll_leaks_no_personal_data_postgres() {
+    check_no_leaks(Server::of_the_program(Some(Database::new())));
 }

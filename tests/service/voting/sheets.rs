@@ -1,5 +1,5 @@
-//! The frame of all sheets: issuer, date, the place for the seal and the rehearsal's mark.
-//! `support/sheets.rs` checks the letterhead of each sheet that any story prints.
+//! Tests of the elements shared by all printouts: issuer, date, space for the seal and rehearsal
+//! mark. `support/sheets.rs` checks the letterhead whenever any test prints something.
 
 use serde_json::json;
 
@@ -13,7 +13,7 @@ use crate::voting::polls::{Stage, matter};
 
 const LETTERHEAD: &str = "<p class=\"issuer\">湖光小区业主大会筹备组</p>";
 
-/// The names of a poll's sheets, from the API's document.
+/// Returns the names of a poll's printouts from the OpenAPI document.
 fn list_sheet_names() -> Vec<String> {
     let (.., operation) = operations(&document())
         .into_iter()
@@ -33,7 +33,7 @@ fn list_sheet_names() -> Vec<String> {
         .collect()
 }
 
-fn flats_are_written_in_words_and_a_ballot_refers_to_a_long_text(server: &Server) {
+fn printouts_spell_out_addresses_and_ballots_omit_long_texts(server: &Server) {
     let text = "第一条　业主应当爱护共有部分。\n".repeat(40);
     let items = json!([{
         "type": "matter",
@@ -45,11 +45,13 @@ fn flats_are_written_in_words_and_a_ballot_refers_to_a_long_text(server: &Server
     let desk = Desk::asking(server, 3, &items, &[], 1);
     let chair = &desk.open.poll.chair;
     let path = &desk.open.poll.path;
+
     let slips = chair.post(&format!("{path}/slips/sheet"), &json!({})).text;
     desk.gives(0);
     let ballot = desk.does(0, "forms", &json!({})).text;
     assert!(ballot.contains("见张贴的会议公告的附件") && !ballot.contains("爱护"), "{ballot}");
     assert_eq!(ballot.matches("<section").count(), 1, "a long text takes no second sheet");
+
     let [shares, register] =
         ["shares/sheet", "doors/register"].map(|sheet| chair.get(&format!("{path}/{sheet}")).text);
     assert!(shares.contains("盖章处"), "{shares}");
@@ -63,7 +65,7 @@ fn flats_are_written_in_words_and_a_ballot_refers_to_a_long_text(server: &Server
     }
 }
 
-fn each_sheet_of_a_poll_has_issuer_date_and_seal(server: &Server) {
+fn every_printout_shows_the_issuer_date_and_space_for_a_seal(server: &Server) {
     let mut open = Open::new(server, 3);
     let witness = open.poll.appoints("teller");
     for voter in 0..3 {
@@ -71,6 +73,7 @@ fn each_sheet_of_a_poll_has_issuer_date_and_seal(server: &Server) {
     }
     open.ends(None);
     open.opens();
+
     let chair = &open.poll.chair;
     let path = &open.poll.path;
     let names = list_sheet_names();
@@ -90,7 +93,7 @@ fn each_sheet_of_a_poll_has_issuer_date_and_seal(server: &Server) {
     }
 }
 
-fn a_rehearsal_marks_each_sheet_once(server: &Server) {
+fn every_rehearsal_printout_is_marked_once(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let chair = &stage.chair;
     chair.takes(stage.community.rsplit('/').next().unwrap(), roll(3).as_bytes());
@@ -103,6 +106,7 @@ fn a_rehearsal_marks_each_sheet_once(server: &Server) {
         )
         .ok(201);
     let poll = format!("{estate}/polls/{}", poll["id"].as_str().unwrap());
+
     let forms = list_sheet_names()
         .into_iter()
         .filter(|name| name.ends_with("_form"))
@@ -119,7 +123,7 @@ fn a_rehearsal_marks_each_sheet_once(server: &Server) {
 }
 
 stories!(
-    flats_are_written_in_words_and_a_ballot_refers_to_a_long_text,
-    each_sheet_of_a_poll_has_issuer_date_and_seal,
-    a_rehearsal_marks_each_sheet_once,
+    printouts_spell_out_addresses_and_ballots_omit_long_texts,
+    every_printout_shows_the_issuer_date_and_space_for_a_seal,
+    every_rehearsal_printout_is_marked_once,
 );

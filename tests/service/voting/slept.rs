@@ -1,5 +1,5 @@
-//! All instances are down when something is due. Whenever they are started again it happens, once:
-//! the opening, the end that was put off, the close, the count.
+//! Tests of deadlines that pass while all instances are down. After a restart, opening, closing and
+//! counting must each happen exactly once, and extensions must be honoured.
 
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
@@ -7,41 +7,41 @@ use yepiao::election::record::RecordStage;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server};
 use crate::support::wait::{Job, wait_for_round};
-use crate::voting::casting::world::{Open, PutAway, roll};
+use crate::voting::casting::world::{DetachedPoll, Open, roll};
 use crate::voting::opening::{Announced, later, make_key};
 
 const DAY: u32 = 24 * 3600;
 
 impl Open<'_> {
-    /// Entries of the public log that say this.
-    pub(crate) fn logged(&self, what: &str) -> usize {
+    /// Counts the public log entries that contain the given text.
+    pub(crate) fn count_log_entries(&self, what: &str) -> usize {
         let entries = self.server.get(&self.path("log/entries?limit=200")).ok(200)["items"].clone();
-        let says =
+        let contains_text =
             |entry: &Value| entry["entry"].as_str().is_some_and(|entry| entry.contains(what));
-        entries.as_array().unwrap().iter().filter(|entry| says(entry)).count()
+        entries.as_array().unwrap().iter().filter(|entry| contains_text(entry)).count()
     }
 
-    /// Steps of the poll's course.
-    fn steps(&self, action: &str) -> usize {
+    /// Counts how often the action appears in the poll's history.
+    fn count_steps(&self, action: &str) -> usize {
         let steps = self.poll.chair.get(&format!("{}/steps?limit=200", self.poll.path)).ok(200);
         steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == action).count()
     }
 }
 
-/// Two instances where there was none, so much later. Both look for what is due at the same moment.
-struct Woken<'s> {
+/// A poll served by two restarted instances, which check for due work concurrently.
+struct Resumed<'s> {
     open: Open<'s>,
     beside: Server,
 }
 
-fn woken(server: &Server, away: PutAway, days: u32) -> Woken<'_> {
+fn resume_after_days(server: &Server, detached: DetachedPoll, days: u32) -> Resumed<'_> {
     let beside = server.program_beside();
-    let open = away.on(server, days * DAY);
+    let open = detached.on(server, days * DAY);
     beside.catch_up(open.poll.waited);
-    Woken { open, beside }
+    Resumed { open, beside }
 }
 
-/// Everything is ready for the opening, and nobody is there at its hour, nor on the day after.
+/// The poll is ready to open, but the service is down until a day after the scheduled start.
 fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
     let mut server = Server::of_the_program(postgres);
     let items =
@@ -51,16 +51,18 @@ fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
         let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
         poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
         make_key(&server, &poll);
-        poll.prepares_by(&json!({}));
+        poll.prepare_with(&json!({}));
         assert_eq!(poll.state(), "announced");
         (poll.community, poll.poll, poll.path, poll.chair.login, poll.waited + 22 * DAY)
     };
+
     server.kill();
     server = server.resumed();
     let beside = server.program_beside();
     for instance in [&server, &beside] {
         instance.catch_up(waited);
     }
+
     let poll =
         Announced { chair: server.signs_in(&login, PASSWORD), community, poll, path, waited };
     poll.comes_to("open");
@@ -71,6 +73,7 @@ fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
         1,
         "{steps}"
     );
+
     for instance in [&server, &beside] {
         let head = instance.get(&format!("/api/v1/public/polls/{}/log/checkpoint", poll.poll)).text;
         assert_eq!(head.lines().nth(1), Some("1"), "{head}");
@@ -94,15 +97,16 @@ fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(
     let mut server = Server::of_the_program(postgres);
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let away = {
+    let detached = {
         let poll = Announced::asking(&server, &roll(6), &items);
         let until = json!({ "extend_until": later(poll.waited, 41) });
-        let open = Open::planned(&server, poll, &until);
+        let open = Open::with_plan(&server, poll, &until);
         let teller = open.poll.appoints("teller");
         for voter in 0..3 {
             open.votes(&teller, voter, 0, 1);
         }
-        // The voting ends in 10 days, and may be put off by 10 more.
+
+        // Voting ends in 10 days and can be extended by up to 10 more.
         let until = |days: u32| json!({ "until": later(open.poll.waited, days) });
         let extend = |until: &Value| {
             let etag = open.poll.chair.get(&open.poll.path).etag();
@@ -122,9 +126,9 @@ fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(
     server.kill();
     server = server.resumed();
 
-    // Nobody was there on the day of the first end. It is not the end: people vote.
-    let away = {
-        let Woken { open, beside } = woken(&server, away, 11);
+    // The service was down at the original deadline. Voting continues because of the extension.
+    let detached = {
+        let Resumed { open, beside } = resume_after_days(&server, detached, 11);
         wait_for_round(&[&server, &beside], &[Job::Scheduler]);
         assert_eq!(open.poll.state(), "open");
         let teller = open.poll.appoints("teller");
@@ -136,43 +140,54 @@ fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(
     server.kill();
     server = server.resumed();
 
-    // Nor on that of the second one: it is closed when somebody looks, and counted from there.
-    let away = {
-        let Woken { mut open, beside } = woken(&server, away, 20);
+    // It was also down at the extended deadline, so the poll closes on restart.
+    let detached = {
+        let Resumed { mut open, beside } = resume_after_days(&server, detached, 20);
         open.poll.comes_to("closed");
         open.count_comes_to("signing");
         wait_for_round(&[&server, &beside], &[Job::Scheduler, Job::Counting]);
         assert_eq!(
-            (open.logged("\"extend\""), open.logged("\"close\""), open.logged("\"sheet\"")),
+            (
+                open.count_log_entries("\"extend\""),
+                open.count_log_entries("\"close\""),
+                open.count_log_entries("\"sheet\"")
+            ),
             (1, 1, 1)
         );
-        assert_eq!((open.steps("extend"), open.steps("close")), (1, 1));
+        assert_eq!((open.count_steps("extend"), open.count_steps("close")), (1, 1));
         assert_eq!(open.begin(&open.voters[5]).ok(201)["hindrance"], "voting_ended");
+
         let what = open.to_decrypt(RecordStage::Closed);
         for trustee in [0, 2] {
-            open.trustees[trustee].signs(&server, &what).ok(200);
+            open.trustees[trustee].submit_signature(&server, &what).ok(200);
         }
         open.count_comes_to("decrypting");
         let what = open.to_decrypt(RecordStage::Signed);
         let closing = what.closing.clone().unwrap();
         for trustee in [0, 2] {
-            let share = open.trustees[trustee].share(&what, &closing);
+            let share = open.trustees[trustee].compute_share(&what, &closing);
             open.trustees[trustee].gives(&server, &share).ok(200);
         }
-        // All that is needed is there, and the power goes before the sums are opened, or in the
-        // middle.
+
+        // All shares are in, and the power fails before or during decryption.
         server.kill();
         beside.kill();
         open.put_away()
     };
+
     server = server.resumed();
-    let Woken { open, beside } = woken(&server, away, 1);
+    let Resumed { open, beside } = resume_after_days(&server, detached, 1);
     open.poll.comes_to("counted");
     wait_for_round(&[&server, &beside], &[Job::Scheduler, Job::Counting]);
     assert_eq!(
-        (open.logged("\"counted\""), open.steps("count"), open.logged("\"close\"")),
+        (
+            open.count_log_entries("\"counted\""),
+            open.count_steps("count"),
+            open.count_log_entries("\"close\"")
+        ),
         (1, 1, 1)
     );
+
     let result = open.result();
     let options = &result["certified"]["items"][0]["options"];
     assert_eq!(

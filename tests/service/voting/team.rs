@@ -59,7 +59,7 @@ fn one_invitation_makes_a_reviewer_teller_and_trustee(server: &Server) {
     assert!(!has_task(&chair, &community, "name_team"));
 }
 
-fn one_account_cannot_fill_two_places(server: &Server) {
+fn one_account_cannot_fill_two_team_positions(server: &Server) {
     let Stage { chair, poll, .. } = Stage::new(server, &[election()]);
     name_team(&chair, &poll, &[colleague(&chair), newcomer("刘敏")], "team")
         .problem(409, "team_member_twice");
@@ -180,7 +180,7 @@ fn an_overseer_with_a_staff_role_joins_only_by_invitation(server: &Server) {
 stories!(
     an_overseer_with_a_staff_role_joins_only_by_invitation,
     one_invitation_makes_a_reviewer_teller_and_trustee,
-    one_account_cannot_fill_two_places,
+    one_account_cannot_fill_two_team_positions,
     property_staff_and_auditors_cannot_be_put_on_the_team,
     replaced_members_lose_their_invitation_appointment_and_key,
     an_invitation_lasts_until_it_is_renewed,

@@ -1,4 +1,4 @@
-//! Time stamps of a poll. `governance/time_stamps.rs` has those of boards and lists.
+//! Tests of a poll's timestamps. See `governance/time_stamps.rs` for posts and consultations.
 
 use std::net::TcpListener;
 
@@ -13,7 +13,7 @@ use crate::voting::casting::world::Open;
 
 const LOGIN: &str = "[tsa]\nuser = 'Aladdin'\npassword = 'open sesame'\n";
 
-/// The line of `yepiao doctor` about time stamps, if there is one.
+/// Returns the line about timestamps in the output of `yepiao doctor`, if any.
 pub(crate) fn find_doctors_line(server: &Server, tsa_url: &str) -> Option<String> {
     let printed = run_doctor(server, tsa_url);
 
@@ -51,24 +51,25 @@ pub(crate) fn find_commands(printed: &str) -> Vec<&str> {
         .collect()
 }
 
-fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
+fn a_poll_is_timestamped_without_changing_its_record(postgres: Option<Database>) {
     let authority = StampAuthority::new();
     authority.set_mood(Mood::IsDown);
     let server = Server::of_the_program_with(postgres, &["--tsa-url", &authority.url]);
     add_to_secrets(&server, LOGIN);
     let server = server.started_again();
     let mut open = Open::new(&server, 3);
-    let is_told = |words: &str| {
+
+    let doctor_reports = |words: &str| {
         find_doctors_line(&server, &authority.url).is_some_and(|line| line.starts_with(words))
     };
     wait_for("the failure is told", || {
-        is_told("NOTE  time stamps: the authority gave none (HTTP 503), 1 waiting")
+        doctor_reports("NOTE  time stamps: the authority gave none (HTTP 503), 1 waiting")
     });
 
     // People vote and the count goes on without the authority. After a day the operator is alerted.
     open.votes(&open.poll.appoints("teller"), 0, 0, 1);
     open.ends(None);
-    assert!(is_told("BAD   time stamps: the authority gave none (HTTP 503)"));
+    assert!(doctor_reports("BAD   time stamps: the authority gave none (HTTP 503)"));
     open.opens();
     assert_eq!(server.get(&open.path("time-stamps")).ok(200), json!({}));
     server.get(&open.path("opening.tsr")).problem(404, "not_found");
@@ -79,8 +80,9 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
         server.wait(301);
         server.get(&open.path("time-stamps")).ok(200).as_object().unwrap().len() == 2
     });
-    assert!(is_told("good  time stamps: no request has failed, 0 waiting"));
+    assert!(doctor_reports("good  time stamps: no request has failed, 0 waiting"));
     assert!(server.get(&open.path("record")).bytes == record, "the record keeps its bytes");
+
     let listed = server.get(&open.path("time-stamps")).ok(200);
     let stamps = [("opening", "opening/opening.json"), ("certificate", "certificate.jws")].map(
         |(name, file)| {
@@ -108,6 +110,7 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
         commands.len() == 2 && commands.iter().all(|command| authority.verifies(command)),
         "{printed}"
     );
+
     let mut forged = std::fs::read(&stamps[0]).unwrap();
     let digest = hex::decode(listed["opening"]["digest"].as_str().unwrap()).unwrap();
     let start = forged.windows(32).position(|window| window == digest).unwrap();
@@ -123,18 +126,18 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
 
 #[test]
 #[ignore = "needs openssl"]
-fn a_poll_is_stamped_beside_its_record_sqlite() {
-    a_poll_is_stamped_beside_its_record(None);
+fn a_poll_is_timestamped_without_changing_its_record_sqlite() {
+    a_poll_is_timestamped_without_changing_its_record(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL; needs openssl"]
-fn a_poll_is_stamped_beside_its_record_postgres() {
-    a_poll_is_stamped_beside_its_record(Some(Database::new()));
+fn a_poll_is_timestamped_without_changing_its_record_postgres() {
+    a_poll_is_timestamped_without_changing_its_record(Some(Database::new()));
 }
 
 #[test]
-fn no_authority_is_the_default_and_a_wrong_address_is_named() {
+fn timestamps_are_off_by_default_and_an_invalid_url_is_reported() {
     let server = Server::of_the_program(None);
     assert_eq!(find_doctors_line(&server, ""), None);
     let line = find_doctors_line(&server, "ftp://127.0.0.1/").unwrap();

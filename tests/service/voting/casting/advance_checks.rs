@@ -34,7 +34,7 @@ fn notice_mentions_checks(poll: &Announced<'_>) -> bool {
     draft["parts"].to_string().contains("事先当面核验")
 }
 
-fn an_owner_without_a_number_is_checked_once_and_votes_alone(server: &Server) {
+fn an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check(server: &Server) {
     let poll = announce(server, 3);
     let teller = poll.appoints("teller");
     let phone = Browser::new(server, &poll.community);
@@ -117,7 +117,7 @@ fn a_sale_a_revocation_or_a_newer_check_ends_a_check(server: &Server) {
     assert_eq!(read_public_count(server, poll), 6);
 }
 
-fn a_ballot_opens_only_for_an_announced_check_of_its_own_owner(server: &Server) {
+fn an_id_check_allows_voting_only_for_its_owner_and_if_the_poll_offers_checks(server: &Server) {
     let open = Open::of(server, announce(server, 3));
     let poll = &open.poll;
     let teller = poll.appoints("teller");
@@ -131,7 +131,7 @@ fn a_ballot_opens_only_for_an_announced_check_of_its_own_owner(server: &Server) 
     try_pass(0, &sign_in()).problem(403, "check_missing");
     try_pass(0, &phone.resume()).problem(403, "check_missing");
 
-    // A later code keeps the check in the cookie, and signing out everywhere ends it.
+    // The check survives a later sign-in by code, but not signing out of all devices.
     let checked_pass = phone.get_checked(poll, &teller, &first);
     let code_pass = sign_in();
     try_pass(0, &phone.resume()).ok(200);
@@ -210,7 +210,7 @@ fn a_check_expires_after_180_days_and_is_erased_after_three_years(server: &Serve
     wait_for("the check to be erased", || poll.chair.get(&path).ok(200)["items"] == json!([]));
 }
 
-fn a_checked_owner_without_a_number_reports_issues_and_reads_old_records(server: &Server) {
+fn a_verified_owner_without_a_phone_number_can_report_issues_and_read_old_records(server: &Server) {
     let mut open = Open::of(server, announce(server, 2));
     let phone = Browser::new(server, &open.poll.community);
     let pass = phone.get_checked(&open.poll, &open.poll.appoints("teller"), &owner(1));
@@ -227,7 +227,7 @@ fn a_checked_owner_without_a_number_reports_issues_and_reads_old_records(server:
     assert_eq!(download.send().status, 200);
 }
 
-fn a_check_opens_no_ballot_once_its_witness_is_a_candidate(server: &Server) {
+fn an_id_check_cannot_be_used_to_vote_once_its_witness_is_a_candidate(server: &Server) {
     let election = Election::nominating(server);
     let poll = Announced {
         chair: server.signs_in(&election.chair.login, PASSWORD),
@@ -273,11 +273,11 @@ fn a_check_opens_no_ballot_once_its_witness_is_a_candidate(server: &Server) {
 }
 
 stories!(
-    a_check_opens_no_ballot_once_its_witness_is_a_candidate,
-    a_checked_owner_without_a_number_reports_issues_and_reads_old_records,
-    an_owner_without_a_number_is_checked_once_and_votes_alone,
+    an_id_check_cannot_be_used_to_vote_once_its_witness_is_a_candidate,
+    a_verified_owner_without_a_phone_number_can_report_issues_and_read_old_records,
+    an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check,
     a_sale_a_revocation_or_a_newer_check_ends_a_check,
-    a_ballot_opens_only_for_an_announced_check_of_its_own_owner,
+    an_id_check_allows_voting_only_for_its_owner_and_if_the_poll_offers_checks,
     requests_reveal_nothing_and_a_flood_blocks_no_owner,
     a_check_expires_after_180_days_and_is_erased_after_three_years
 );

@@ -18,7 +18,7 @@ fn wait_until_saved(server: &Server, open: &Open<'_>, file: &Path) -> String {
 }
 
 #[test]
-fn checkpoints_reach_the_backup_folder_and_tell_what_a_restore_lost() {
+fn checkpoints_in_the_backup_folder_reveal_what_a_restore_lost() {
     let disk = tempfile::tempdir().unwrap();
     let folder = disk.path().join("backups");
     let backup_dir = ["--backup-dir", folder.to_str().unwrap()];
@@ -34,11 +34,12 @@ fn checkpoints_reach_the_backup_folder_and_tell_what_a_restore_lost() {
             .collect()
     };
 
-    // The disk is not mounted: people vote all the same, and the service catches up.
+    // Voting continues while the backup disk is missing, and the service catches up afterwards.
     open.cast(&casts[0].0, &casts[0].1, None).ok(201);
     assert!(!folder.exists());
     fs::create_dir(&folder).unwrap();
     wait_until_saved(&server, &open, &file);
+
     let printed = program(
         &[&["backup", "--rotate", "--database", server.database()][..], &backup_dir].concat(),
     )
@@ -51,6 +52,7 @@ fn checkpoints_reach_the_backup_folder_and_tell_what_a_restore_lost() {
     program(&["restore", "--database", &restored, printed.lines().next().unwrap()]).ok();
     let server = server.serving(&restored);
     let mut open = open.on(&server, 0);
+
     let secrets = server.folder().join("secrets.toml");
     let resume = |more: &[&str]| {
         let now = server.now().to_string();
@@ -67,12 +69,14 @@ fn checkpoints_reach_the_backup_folder_and_tell_what_a_restore_lost() {
                 .concat(),
         )
     };
+
     assert!(resume(&[]).impossible().contains("is missing 1 entries"));
     assert_eq!(
         fs::read_to_string(&file).unwrap(),
         before_loss,
         "the restored service leaves it alone"
     );
+
     assert!(resume(&["--accept-loss"]).ok().contains("resumed without 1 entries"));
     open.cast(&casts[2].0, &casts[2].1, None).ok(201);
     wait_until_saved(&server, &open, &file);

@@ -1,4 +1,4 @@
-//! A provider that sends nothing but one-time codes.
+//! Tests with an SMS provider that can only send one-time codes.
 
 use serde_json::json;
 
@@ -10,7 +10,7 @@ use crate::voting::casting::remote::sends;
 use crate::voting::casting::world::Open;
 
 #[test]
-fn nothing_is_promised_or_queued_that_the_provider_cannot_send() {
+fn other_messages_are_refused_when_the_provider_only_sends_codes() {
     let server = Server::of_the_program(None);
     let provider = Gateway::new();
     add_keys(&server.folder().join("secrets.toml"));
@@ -23,6 +23,7 @@ fn nothing_is_promised_or_queued_that_the_provider_cannot_send() {
         ["--sms-templates", "3"],
     ];
     let server = server.started_again_with(flags.as_flattened());
+
     let sms = server.get("/api/v1/public/service").ok(200)["sms"].clone();
     assert_eq!((&sms["codes_only"], &sms["signature"]), (&json!(true), &json!("速通互联验证码")));
     assert!(server.get("/privacy").text.contains("阿里云"));
@@ -45,7 +46,8 @@ fn nothing_is_promised_or_queued_that_the_provider_cannot_send() {
     ] {
         refused.problem(409, "sms_codes_only");
     }
-    // The printed slip is still good, and no notice is listed as failed.
+
+    // The printed slip still works, and no notification is listed as failed.
     open.cast(&open.token(&open.poll.appoints("teller"), voter), &open.ballot(voter, 0, 1), None)
         .ok(201);
     chair

@@ -1,6 +1,6 @@
-//! Power cuts while people vote: what was acknowledged is in the log, once, and counts once.
+//! Tests that every acknowledged ballot is logged and counted exactly once despite power cuts.
 //!
-//! Ten of them wherever all stories are told; 200 in the long form: `cargo test --test service
+//! The normal suite simulates ten power cuts. For 200, run `cargo test --test service
 //! two_hundred_power_cuts -- --ignored`.
 
 use std::collections::BTreeMap;
@@ -13,6 +13,7 @@ use yepiao::election::log::note::Note;
 use yepiao::election::log::opening::Opening;
 use yepiao::election::log::receipt::Receipt;
 
+use super::disturbed::PreparedBallot;
 use super::world::{Open, digests};
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, Server};
@@ -21,34 +22,28 @@ use crate::support::wait::{HANG_LIMIT, wait_for_some};
 const VOTERS: u32 = 40;
 const ROUNDS: usize = 10;
 
-/// A ballot that is ready to be cast.
-struct Ready {
-    token: String,
-    ballot: String,
-    hints: String,
-}
-
-fn cast(server: &Server, path: &str, ready: &Ready) -> Option<Answer> {
+fn cast(server: &Server, path: &str, ready: &PreparedBallot) -> Option<Answer> {
     let body = json!({ "ballot": ready.ballot, "hints": ready.hints });
     let request = server.request("POST", &format!("{path}/ballots"));
     request.header("Authorization", &format!("Bearer {}", ready.token)).json(&body).try_send()
 }
 
-/// `shift`: each time elsewhere in the middle.
-fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
+/// Kills the server repeatedly during casting. `shift` varies the point at which it is killed.
+fn check_power_cuts(postgres: Option<Database>, shift: usize) {
     let mut server = Server::of_the_program(postgres);
-    let (path, phi, opening, ready): (String, String, Opening, Vec<Ready>) = {
+    let (path, phi, opening, ready): (String, String, Opening, Vec<PreparedBallot>) = {
         let open = Open::new(&server, VOTERS);
         let teller = open.poll.appoints("teller");
         let make = |voter| {
             let ballot = open.ballot(voter, 0, 1);
-            Ready { token: open.token(&teller, voter), hints: open.hints(&ballot), ballot }
+            PreparedBallot { token: open.token(&teller, voter), hints: open.hints(&ballot), ballot }
         };
         let ready = open.voters.iter().map(make).collect();
         let path = open.path("").trim_end_matches('/').to_owned();
         (path, open.election.phi().to_owned(), open.opening.clone(), ready)
     };
-    // By ballot: what was answered.
+
+    // The receipts received so far, by ballot index.
     let acknowledged: Mutex<BTreeMap<usize, Value>> = Mutex::default();
     for round in 0..ROUNDS {
         let next = AtomicUsize::new(0);
@@ -58,20 +53,21 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
             for _ in 0..3 {
                 scope.spawn(|| {
                     loop {
-                        let at = next.fetch_add(1, Ordering::SeqCst);
-                        let Some(ready) = ready.get(at) else { return };
-                        if acknowledged.lock().unwrap().contains_key(&at) {
+                        let index = next.fetch_add(1, Ordering::SeqCst);
+                        let Some(ready) = ready.get(index) else { return };
+                        if acknowledged.lock().unwrap().contains_key(&index) {
                             continue;
                         }
                         let Some(answer) = cast(&server, &path, ready) else { return };
                         if answer.status == 201 {
-                            acknowledged.lock().unwrap().insert(at, answer.ok(201));
+                            acknowledged.lock().unwrap().insert(index, answer.ok(201));
                             notify.send(()).unwrap();
                         }
                     }
                 });
             }
-            // Somewhere in the middle, each round elsewhere.
+
+            // Kill the server after a different number of receipts in each round.
             let wanted = (known + 1 + (round + shift) % 3).min(ready.len());
             for _ in known..wanted {
                 acknowledgements.recv_timeout(HANG_LIMIT).expect("a receipt");
@@ -80,21 +76,23 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
         });
         server = server.resumed();
     }
+
     let acknowledged = acknowledged.into_inner().unwrap();
     assert!(acknowledged.len() >= ROUNDS, "{}", acknowledged.len());
-    // Whoever got no answer asks again; who got one gets the same.
+
+    // Every voter retries. Those who already had a receipt get the same one.
     let mut promises = Vec::new();
-    for (at, ready) in ready.iter().enumerate() {
+    for (index, ready) in ready.iter().enumerate() {
         let cast = cast(&server, &path, ready).unwrap().ok(201);
-        if let Some(before) = acknowledged.get(&at) {
+        if let Some(before) = acknowledged.get(&index) {
             assert_eq!(*before, cast);
         }
         let note = Note::parse(cast["receipt"].as_str().unwrap().as_bytes()).unwrap();
         promises.push(Receipt::open(&note, &opening.receipt_key().unwrap(), &phi).unwrap());
     }
-    // Every receipt's promise is kept by the head of the log as it is now; how many entries that
-    // has.
-    let kept = || {
+
+    // Verifies every receipt against the current checkpoint and returns the log's size.
+    let verify_receipts = || {
         let note =
             Note::parse(server.get(&format!("{path}/log/checkpoint")).text.as_bytes()).unwrap();
         let (checkpoint, _) = Checkpoint::open(&note, &opening.log_key().unwrap(), &[]).unwrap();
@@ -107,8 +105,9 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
         }
         checkpoint.size
     };
-    assert_eq!(kept(), 1 + u64::from(VOTERS), "every ballot once");
-    // And counts once.
+    assert_eq!(verify_receipts(), 1 + u64::from(VOTERS), "every ballot once");
+
+    // Each ballot is also counted once.
     server.wait(12 * 24 * 3600);
     let count = wait_for_some("the sums", || {
         let count = server.get(&format!("{path}/count")).ok(200);
@@ -119,46 +118,46 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
         (&json!("signing"), &json!(VOTERS)),
         "{count}"
     );
-    assert!(kept() > 1 + u64::from(VOTERS), "the close");
-    // Everything was logged that can be, and nothing of it by which somebody could vote or be
-    // known.
-    let said = server.stopped();
-    assert!(said.contains("answered"));
+    assert!(verify_receipts() > 1 + u64::from(VOTERS), "the close");
+
+    // Even the most verbose log contains no tokens or credentials.
+    let log = server.stopped();
+    assert!(log.contains("answered"));
     for ready in &ready {
         let (head, rest) = ready.ballot.split_once("\"credential\":\"").unwrap();
         assert!(
-            !said.contains(&ready.token) && !said.contains(&rest[..64]) && !head.is_empty(),
+            !log.contains(&ready.token) && !log.contains(&rest[..64]) && !head.is_empty(),
             "in the log"
         );
     }
 }
 
 #[test]
-fn power_cuts_take_no_ballot_back_sqlite() {
-    power_cuts_take_no_ballot_back(None, 0);
+fn acknowledged_ballots_survive_power_cuts_sqlite() {
+    check_power_cuts(None, 0);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn power_cuts_take_no_ballot_back_postgres() {
-    power_cuts_take_no_ballot_back(Some(Database::new()), 0);
+fn acknowledged_ballots_survive_power_cuts_postgres() {
+    check_power_cuts(Some(Database::new()), 0);
 }
 
-/// Power cuts of the long form, over polls of [`ROUNDS`] each: a session does not live longer than
-/// that.
-const LONG: usize = 200;
+/// The number of power cuts in the long test. Each poll gets only [`ROUNDS`] of them, because its
+/// sessions would otherwise expire.
+const LONG_RUN_POWER_CUTS: usize = 200;
 
 #[test]
 #[ignore = "long; by hand"]
 fn two_hundred_power_cuts_sqlite() {
-    (0..LONG / ROUNDS).for_each(|shift| power_cuts_take_no_ballot_back(None, shift));
+    (0..LONG_RUN_POWER_CUTS / ROUNDS).for_each(|shift| check_power_cuts(None, shift));
 }
 
 #[test]
 #[ignore = "long; by hand"]
 fn two_hundred_power_cuts_postgres() {
-    for shift in 0..LONG / ROUNDS {
+    for shift in 0..LONG_RUN_POWER_CUTS / ROUNDS {
         let database = Database::new();
-        power_cuts_take_no_ballot_back(Some(database), shift);
+        check_power_cuts(Some(database), shift);
     }
 }

@@ -1,4 +1,4 @@
-//! 送达: who handed a slip over is written down, and confirms nobody with it.
+//! Tests of slip delivery records. Staff who deliver a slip cannot confirm that voter's identity.
 
 use serde_json::{Value, json};
 
@@ -8,29 +8,29 @@ use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 
 /// The path of a poll's deliveries.
-fn deliveries(open: &Open<'_>, rest: &str) -> String {
+fn deliveries_path(open: &Open<'_>, rest: &str) -> String {
     format!("{}/slips/deliveries{rest}", open.poll.path)
 }
 
-fn delivers(open: &Open<'_>, staff: &Person<'_>, voter: &Voter, how: &str) -> Answer {
-    staff.post(&deliveries(open, ""), &json!({ "serial": voter.serial, "how": how }))
+fn record_delivery(open: &Open<'_>, staff: &Person<'_>, voter: &Voter, how: &str) -> Answer {
+    staff.post(&deliveries_path(open, ""), &json!({ "serial": voter.serial, "how": how }))
 }
 
 #[track_caller]
-fn id(recorded: &Answer) -> String {
+fn delivery_id(recorded: &Answer) -> String {
     recorded.ok(201)["id"].as_str().unwrap().to_owned()
 }
 
-fn takes_back(open: &Open<'_>, staff: &Person<'_>, delivery: &str) -> Answer {
+fn retract_delivery(open: &Open<'_>, staff: &Person<'_>, delivery: &str) -> Answer {
     staff.post(
-        &deliveries(open, &format!("/{delivery}/take-back")),
+        &deliveries_path(open, &format!("/{delivery}/take-back")),
         &json!({ "because": "other_slip" }),
     )
 }
 
-/// A canvasser who had no building works in these.
+/// Assigns buildings to a canvasser who has none yet.
 #[track_caller]
-pub(super) fn assigns(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value) {
+pub(super) fn assign_buildings(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value) {
     let path = format!(
         "/api/v1/communities/{}/staff/{}/roles/canvasser/buildings",
         open.poll.community, canvasser.id
@@ -40,8 +40,8 @@ pub(super) fn assigns(open: &Open<'_>, canvasser: &Person<'_>, buildings: &Value
 
 /// The row of a voter in the list of slips.
 #[track_caller]
-pub(super) fn listed(open: &Open<'_>, voter: &Voter) -> Value {
-    let list = open.poll.chair.get(&deliveries(open, "/list")).ok(200);
+pub(super) fn delivery_row(open: &Open<'_>, voter: &Voter) -> Value {
+    let list = open.poll.chair.get(&deliveries_path(open, "/list")).ok(200);
     list["items"]
         .as_array()
         .unwrap()
@@ -57,9 +57,10 @@ fn whoever_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
     let first = teller();
     let second = teller();
     let canvasser = open.poll.appoints("canvasser");
-    assigns(&open, &canvasser, &json!(["1栋", "2栋"]));
+    assign_buildings(&open, &canvasser, &json!(["1栋", "2栋"]));
     let voter = &open.voters[0];
-    let recorded = delivers(&open, &canvasser, voter, "in_person");
+
+    let recorded = record_delivery(&open, &canvasser, voter, "in_person");
     let shown = recorded.ok(201);
     assert_eq!(
         (&shown["number"], &shown["handed_by"]),
@@ -67,27 +68,28 @@ fn whoever_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
         "{shown}"
     );
     assert!(shown["name"].as_str().unwrap().ends_with("**"));
+
     let page = open.page(voter);
     open.attest(&canvasser, voter, &page.pairing).problem(403, "same_hand");
     open.renew(voter, &page).problem(403, "not_recognised");
 
-    // Taking the record back helps nobody: it stands, and so does that it was taken back.
-    let delivery = id(&recorded);
-    takes_back(&open, &first, &delivery).problem(403, "forbidden");
-    takes_back(&open, &canvasser, "none").problem(404, "not_found");
-    takes_back(&open, &canvasser, &delivery).ok(204);
-    takes_back(&open, &open.poll.chair, &delivery).problem(409, "delivery_taken_back");
+    // Retracting the record does not lift the ban. Both it and the retraction stay on file.
+    let delivery = delivery_id(&recorded);
+    retract_delivery(&open, &first, &delivery).problem(403, "forbidden");
+    retract_delivery(&open, &canvasser, "none").problem(404, "not_found");
+    retract_delivery(&open, &canvasser, &delivery).ok(204);
+    retract_delivery(&open, &open.poll.chair, &delivery).problem(409, "delivery_taken_back");
     open.attest(&canvasser, voter, &page.pairing).problem(403, "same_hand");
-    let row = listed(&open, voter);
+    let row = delivery_row(&open, voter);
     assert_eq!(
         (&row["state"], &row["deliveries"][0]["taken_back"]),
         (&json!("waiting"), &json!("other_slip")),
         "{row}"
     );
 
-    // Nor does it to say that a colleague was it, who then may not confirm either.
+    // Attributing the delivery to a colleague bars both of them.
     let named = |by: &str| json!({ "serial": voter.serial, "how": "letterbox", "by": by });
-    let path = deliveries(&open, "");
+    let path = deliveries_path(&open, "");
     first.post(&path, &named("nobody")).problem(422, "field_invalid");
     first
         .post(&path, &named(&open.poll.chair.brings(&open.poll.community, "auditor").id))
@@ -96,7 +98,8 @@ fn whoever_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
     for staff in [&first, &second] {
         open.attest(staff, voter, &page.pairing).problem(403, "same_hand");
     }
-    // Somebody else does, and each of them does for another voter.
+
+    // A third teller can confirm this voter, and barred staff can still confirm others.
     open.attest(&teller(), voter, &page.pairing).ok(204);
     open.renew(voter, &page).ok(200);
     let other = &open.voters[1];
@@ -119,8 +122,9 @@ fn a_replacement_slip_keeps_the_credential_and_the_delivery_history(server: &Ser
     let open = Open::new(server, 2);
     let [early, late] = [(); 2].map(|()| open.poll.appoints("teller"));
     let voter = &open.voters[0];
-    delivers(&open, &early, voter, "household").ok(201);
-    assert_eq!(listed(&open, voter)["state"], "handed_over");
+    record_delivery(&open, &early, voter, "household").ok(201);
+    assert_eq!(delivery_row(&open, voter)["state"], "handed_over");
+
     let before = server.now().to_string();
     server.wait(60);
     open.poll
@@ -144,7 +148,8 @@ fn a_replacement_slip_keeps_the_credential_and_the_delivery_history(server: &Ser
         number: *number,
         link: link.clone(),
     };
-    let row = listed(&open, voter);
+
+    let row = delivery_row(&open, voter);
     assert_eq!(
         (&row["state"], &row["deliveries"][0]["current"]),
         (&json!("waiting"), &json!(false)),
@@ -153,12 +158,12 @@ fn a_replacement_slip_keeps_the_credential_and_the_delivery_history(server: &Ser
     let page = open.page(&again);
     open.attest(&early, &again, &page.pairing).problem(403, "same_hand");
 
-    // The void slip is not handed out any more. That it was handed out before it was void is no
-    // less true for being told late.
-    delivers(&open, &late, voter, "in_person").problem(410, "slip_void");
+    // A void slip cannot be delivered, but a delivery from before it was voided can still be
+    // recorded.
+    record_delivery(&open, &late, voter, "in_person").problem(410, "slip_void");
     let at = |at: &str| {
         late.post(
-            &deliveries(&open, ""),
+            &deliveries_path(&open, ""),
             &json!({ "serial": voter.serial, "how": "in_person", "at": at }),
         )
     };
@@ -166,7 +171,7 @@ fn a_replacement_slip_keeps_the_credential_and_the_delivery_history(server: &Ser
     at("2099-01-01T00:00:00Z").problem(422, "field_invalid");
     at("yesterday").problem(422, "field_invalid");
     at(&before).ok(201);
-    assert_eq!(listed(&open, voter)["state"], "waiting");
+    assert_eq!(delivery_row(&open, voter)["state"], "waiting");
     open.attest(&late, &again, &page.pairing).problem(403, "same_hand");
     open.attest(&open.poll.appoints("teller"), &again, &page.pairing).ok(204);
 }
@@ -177,27 +182,30 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
     let canvasser = open.poll.appoints("canvasser");
     let own = of_room(&open, "1-1-101");
     let other = of_room(&open, "2-1-101");
-    delivers(&open, &canvasser, own, "in_person").problem(403, "other_building");
-    assigns(&open, &canvasser, &json!(["１号楼"]));
-    let first = id(&delivers(&open, &canvasser, own, "letterbox"));
-    delivers(&open, &canvasser, other, "in_person").problem(403, "other_building");
+
+    record_delivery(&open, &canvasser, own, "in_person").problem(403, "other_building");
+    assign_buildings(&open, &canvasser, &json!(["１号楼"]));
+    let first = delivery_id(&record_delivery(&open, &canvasser, own, "letterbox"));
+    record_delivery(&open, &canvasser, other, "in_person").problem(403, "other_building");
     let unknown = json!({ "serial": "ABCDEFGH", "how": "post" });
-    canvasser.post(&deliveries(&open, ""), &unknown).problem(403, "slip_unknown");
+    canvasser.post(&deliveries_path(&open, ""), &unknown).problem(403, "slip_unknown");
     chair
         .brings(&open.poll.community, "auditor")
-        .get(&deliveries(&open, ""))
+        .get(&deliveries_path(&open, ""))
         .problem(403, "forbidden");
 
-    // The voter is met on the stairs afterwards: the latest record that stands says how.
-    let second = id(&delivers(&open, &canvasser, own, "in_person"));
-    let stairs = |person: &Person<'_>| person.get(&deliveries(&open, "")).ok(200)["stairs"].clone();
+    // The canvasser later meets the voter. The latest unretracted record determines the method.
+    let second = delivery_id(&record_delivery(&open, &canvasser, own, "in_person"));
+    let stairs =
+        |person: &Person<'_>| person.get(&deliveries_path(&open, "")).ok(200)["stairs"].clone();
     let stair = |building: &str, in_person: u64, letterbox: u64, waiting: u64, without: u64| {
         json!({ "building": building, "stair": "1", "in_person": in_person, "household": 0, "letterbox": letterbox, "post": 0, "sent": 0,
                 "not_sent": 0, "waiting": waiting, "without": without })
     };
     assert_eq!(stairs(&canvasser), json!([stair("1", 1, 0, 1, 0)]));
-    takes_back(&open, &canvasser, &second).ok(204);
+    retract_delivery(&open, &canvasser, &second).ok(204);
     assert_eq!(stairs(&canvasser), json!([stair("1", 0, 1, 1, 0)]));
+
     let gone = of_room(&open, "2-1-102");
     chair
         .post(
@@ -213,13 +221,14 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
         "{turnout}"
     );
 
-    // Where to go next, page by page, and not where there is nothing to bring.
+    // The list of pending deliveries is paginated and omits void slips.
     let rooms = |person: &Person<'_>, query: &str| -> Vec<String> {
         let mut rooms = Vec::new();
         let mut cursor = String::new();
         loop {
-            let page =
-                person.get(&deliveries(&open, &format!("/list?limit=1{query}{cursor}"))).ok(200);
+            let page = person
+                .get(&deliveries_path(&open, &format!("/list?limit=1{query}{cursor}")))
+                .ok(200);
             rooms.extend(
                 page["items"]
                     .as_array()
@@ -231,19 +240,21 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
             cursor = format!("&cursor={next}");
         }
     };
+
     assert_eq!(rooms(&canvasser, ""), ["1-1-101", "1-1-102"]);
     assert_eq!(rooms(&canvasser, "&waiting=true"), ["1-1-102"]);
     assert_eq!(rooms(chair, "&waiting=true&building=2%E5%8F%B7%E6%A5%BC&stair=1"), ["2-1-101"]);
-    assert_eq!(listed(&open, gone)["state"], "void");
-    takes_back(&open, chair, &first).ok(204);
+    assert_eq!(delivery_row(&open, gone)["state"], "void");
+    retract_delivery(&open, chair, &first).ok(204);
     assert_eq!(rooms(&canvasser, "&waiting=true"), ["1-1-101", "1-1-102"]);
-    // Nobody brings what went out by message.
+
+    // A slip sent by SMS needs no delivery.
     let sent = chair
         .request("POST", &format!("{}/voters/{}/slip/send", open.poll.path, own.number))
         .send();
     assert!(sent.status < 300, "{}", sent.text);
     assert_eq!(
-        (listed(&open, own)["state"].clone(), rooms(&canvasser, "&waiting=true")),
+        (delivery_row(&open, own)["state"].clone(), rooms(&canvasser, "&waiting=true")),
         (json!("sent"), vec!["1-1-102".to_owned()])
     );
 }

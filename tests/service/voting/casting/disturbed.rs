@@ -1,5 +1,4 @@
-//! What goes wrong around a service while people vote: a full disk, a database that restarts, a
-//! clock that jumps, slow clients.
+//! Tests of casting with a full disk, a database restart, a clock jump or slow clients.
 
 use std::collections::BTreeMap;
 use std::io::{Read as _, Write as _};
@@ -14,26 +13,33 @@ use crate::support::cluster::Database;
 use crate::support::server::Server;
 use crate::support::wait::wait_for;
 
-/// A ballot of each voter that is ready to be cast: token, ballot, hints.
-pub(super) fn ready(open: &Open<'_>) -> Vec<(String, String, String)> {
+/// A ballot that is ready to be cast.
+pub(super) struct PreparedBallot {
+    pub(super) token: String,
+    pub(super) ballot: String,
+    pub(super) hints: String,
+}
+
+/// Prepares a token, ballot and hints for each voter.
+pub(super) fn prepare_ballots(open: &Open<'_>) -> Vec<PreparedBallot> {
     let teller = open.poll.appoints("teller");
     let make = |voter| {
         let ballot = open.ballot(voter, 1, 1);
-        (open.token(&teller, voter), open.hints(&ballot), ballot)
+        PreparedBallot { token: open.token(&teller, voter), hints: open.hints(&ballot), ballot }
     };
-    open.voters.iter().map(make).map(|(token, hints, ballot)| (token, ballot, hints)).collect()
+    open.voters.iter().map(make).collect()
 }
 
-/// Whoever was told that the ballot is in gets the same answer again, the others cast now; each is
-/// in the log once.
-pub(super) fn all_is_well(
+/// Casts every ballot, asserting that each is logged once and that acknowledged ballots get their
+/// original receipts.
+pub(super) fn assert_each_logged_once(
     open: &Open<'_>,
-    ready: &[(String, String, String)],
+    ready: &[PreparedBallot],
     acknowledged: &BTreeMap<usize, Value>,
 ) {
-    for (at, (token, ballot, hints)) in ready.iter().enumerate() {
+    for (index, PreparedBallot { token, ballot, hints }) in ready.iter().enumerate() {
         let cast = open.cast(token, ballot, Some(hints)).ok(201);
-        assert!(acknowledged.get(&at).is_none_or(|before| *before == cast));
+        assert!(acknowledged.get(&index).is_none_or(|before| *before == cast));
         open.keeps(&open.promise(&cast));
     }
     assert_eq!(open.checkpoint().size, 1 + u64::try_from(ready.len()).unwrap());
@@ -41,24 +47,25 @@ pub(super) fn all_is_well(
 
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
-fn on_a_full_disk_no_ballot_is_taken_and_none_is_lost() {
+fn a_full_disk_rejects_new_ballots_and_loses_none() {
     let server = Server::of_the_program(None);
     let open = Open::new(&server, 24);
-    let ready = ready(&open);
+    let ready = prepare_ballots(&open);
     let log = std::path::PathBuf::from(format!(
         "{}-wal",
         server.database().strip_prefix("sqlite:").unwrap()
     ));
+
     let mut acknowledged = BTreeMap::new();
     let mut refused = 0;
-    for (at, (token, ballot, hints)) in ready.iter().enumerate() {
-        if at == 4 {
-            // Room for a few more pages, or for none.
+    for (index, PreparedBallot { token, ballot, hints }) in ready.iter().enumerate() {
+        if index == 4 {
+            // Leave room for at most a few more pages.
             server.full_disk(Some(std::fs::metadata(&log).unwrap().len().min(65_536)));
         }
         let answer = open.cast(token, ballot, Some(hints));
         match answer.status {
-            201 => drop(acknowledged.insert(at, answer.ok(201))),
+            201 => drop(acknowledged.insert(index, answer.ok(201))),
             500 | 503 => refused += 1,
             _ => panic!("{} {}", answer.status, answer.text),
         }
@@ -66,14 +73,16 @@ fn on_a_full_disk_no_ballot_is_taken_and_none_is_lost() {
             break;
         }
     }
+
     assert!(
         acknowledged.len() >= 4 && refused == 3,
         "{} in, {refused} refused",
         acknowledged.len()
     );
     assert_eq!(server.get("/health/live").status, 200);
+
     server.full_disk(None);
-    all_is_well(&open, &ready, &acknowledged);
+    assert_each_logged_once(&open, &ready, &acknowledged);
 }
 
 #[test]
@@ -82,13 +91,14 @@ fn casting_resumes_after_a_database_restart() {
     let database = Database::new();
     let server = Server::of_the_program(Some(database));
     let open = Open::new(&server, 24);
-    let ready = ready(&open);
+    let ready = prepare_ballots(&open);
+
     let mut acknowledged = BTreeMap::new();
-    for (at, (token, ballot, hints)) in ready.iter().enumerate() {
-        match at {
+    for (index, PreparedBallot { token, ballot, hints }) in ready.iter().enumerate() {
+        match index {
             6 => server.postgres().goes_away(),
             10 => server.postgres().comes_back(),
-            // In the middle of everything.
+            // Restart the database between two ballots.
             16 => {
                 server.postgres().goes_away();
                 server.postgres().comes_back();
@@ -97,46 +107,54 @@ fn casting_resumes_after_a_database_restart() {
         }
         let answer = open.cast(token, ballot, Some(hints));
         match answer.status {
-            201 => drop(acknowledged.insert(at, answer.ok(201))),
+            201 => drop(acknowledged.insert(index, answer.ok(201))),
             500 | 503 => {
-                assert!((6..10).contains(&at) || at >= 16 || at == 10, "{at}: {}", answer.text);
+                assert!(
+                    (6..10).contains(&index) || index >= 16 || index == 10,
+                    "{index}: {}",
+                    answer.text
+                );
             }
             _ => panic!("{} {}", answer.status, answer.text),
         }
         assert!(
-            !(6..10).contains(&at) || answer.status != 201,
+            !(6..10).contains(&index) || answer.status != 201,
             "without a database nothing is promised"
         );
     }
-    // Nobody has to start anything again.
+
+    // The service recovers without a restart.
     wait_for("the service is ready again", || server.get("/health/ready").status == 200);
-    all_is_well(&open, &ready, &acknowledged);
+    assert_each_logged_once(&open, &ready, &acknowledged);
 }
 
 fn casting_is_refused_when_the_clock_jumps_past_the_end(server: &Server) {
     let mut open = Open::new(server, 3);
-    let ready = ready(&open);
-    let cast = |open: &Open<'_>, at: usize| {
-        let (token, ballot, hints) = &ready[at];
+    let ready = prepare_ballots(&open);
+    let cast = |open: &Open<'_>, index: usize| {
+        let PreparedBallot { token, ballot, hints } = &ready[index];
         open.cast(token, ballot, Some(hints))
     };
     let first = cast(&open, 0).ok(201);
+
     open.poll.wait(server, 40 * 24 * 3600);
-    // Whether or not the end was noticed already.
+    // The ballot is rejected even if the scheduler has not closed the poll yet.
     let late = cast(&open, 1);
     assert!(matches!(late.status, 401 | 409), "{} {}", late.status, late.text);
     open.poll.comes_to("closed");
     let late = cast(&open, 2);
     assert!(matches!(late.status, 401 | 409), "{} {}", late.status, late.text);
-    // The count may have gone on behind the end.
-    assert_eq!((open.logged("\"ballot\""), open.logged("\"close\"")), (1, 1));
+
+    // The count may already have added entries, so check by type rather than by log size.
+    assert_eq!((open.count_log_entries("\"ballot\""), open.count_log_entries("\"close\"")), (1, 1));
     open.keeps(&open.promise(&first));
 }
 
-fn a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up(server: &Server) {
+fn a_ballot_submitted_several_times_concurrently_counts_once(server: &Server) {
     let open = Open::new(server, 3);
-    let ready = ready(&open);
-    let (token, ballot, hints) = &ready[0];
+    let ready = prepare_ballots(&open);
+    let PreparedBallot { token, ballot, hints } = &ready[0];
+
     let together = std::sync::Barrier::new(8);
     let send = || {
         together.wait();
@@ -145,7 +163,8 @@ fn a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up(s
     let answers = std::thread::scope(|scope| {
         [(); 8].map(|()| scope.spawn(send)).map(|sent| sent.join().unwrap())
     });
-    let (taken, refused): (Vec<_>, Vec<_>) =
+
+    let (accepted, refused): (Vec<_>, Vec<_>) =
         answers.into_iter().partition(|answer| answer.status == 201);
     for answer in refused {
         assert!(
@@ -155,12 +174,16 @@ fn a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up(s
             answer.text
         );
     }
-    all_is_well(&open, &ready, &BTreeMap::from([(0, taken.into_iter().next().unwrap().ok(201))]));
+    assert_each_logged_once(
+        &open,
+        &ready,
+        &BTreeMap::from([(0, accepted.into_iter().next().unwrap().ok(201))]),
+    );
 }
 
-fn slow_clients_hold_nobody_up(server: &Server) {
+fn slow_clients_do_not_block_casting(server: &Server) {
     let open = Open::new(server, 3);
-    let ready = ready(&open);
+    let ready = prepare_ballots(&open);
     let slow: Vec<TcpStream> = (0..60)
         .map(|number| {
             let mut client = TcpStream::connect(server.address()).unwrap();
@@ -168,29 +191,32 @@ fn slow_clients_hold_nobody_up(server: &Server) {
                 "POST {} HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n",
                 open.path("objections")
             );
-            // Some never finish their headers, some their body.
+            // Half of the clients never finish their headers, and the rest never finish their body.
             let rest = if number % 2 == 0 { "Content-Length: 9000\r\n\r\n{\"ballot\"" } else { "" };
             client.write_all((head + rest).as_bytes()).unwrap();
             client
         })
         .collect();
-    for (token, ballot, hints) in &ready {
+
+    for PreparedBallot { token, ballot, hints } in &ready {
         open.cast(token, ballot, Some(hints)).ok(201);
     }
-    // Each is shown out; nobody keeps a connection by saying nothing.
+
+    // The server eventually closes every stalled connection.
     for mut client in slow {
         // This limits the service's timers, which run at the same speed on every machine.
         client.set_read_timeout(Some(Duration::from_secs(60))).unwrap();
-        let mut said = Vec::new();
-        let _ = client.read_to_end(&mut said).unwrap_or_else(|error| panic!("still open: {error}"));
-        let said = String::from_utf8_lossy(&said);
-        assert!(said.starts_with("HTTP/1.1 408") || said.is_empty(), "{said}");
+        let mut response = Vec::new();
+        let _ =
+            client.read_to_end(&mut response).unwrap_or_else(|error| panic!("still open: {error}"));
+        let response = String::from_utf8_lossy(&response);
+        assert!(response.starts_with("HTTP/1.1 408") || response.is_empty(), "{response}");
     }
     assert_eq!(open.checkpoint().size, 4);
 }
 
 stories!(
     casting_is_refused_when_the_clock_jumps_past_the_end,
-    a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up,
-    slow_clients_hold_nobody_up
+    a_ballot_submitted_several_times_concurrently_counts_once,
+    slow_clients_do_not_block_casting
 );

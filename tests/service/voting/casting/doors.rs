@@ -1,11 +1,11 @@
-//! 上门: visits from phones that were without signal, the register, the public notice, and
-//! reminders.
+//! Tests of door-to-door work: visits recorded offline, the delivery register, delivery by public
+//! notice, and reminders.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
-use super::deliveries::{assigns, listed};
+use super::deliveries::{assign_buildings, delivery_row};
 use super::world::{Open, is_told_of, phone};
 use crate::stories;
 use crate::support::pictures;
@@ -23,7 +23,7 @@ fn doors(open: &Open<'_>) -> Value {
     open.poll.chair.get(&path(open, "doors")).ok(200)
 }
 
-/// A visit by a phone whose clock is years ahead.
+/// Builds a visit as reported by a phone whose clock is years ahead.
 fn visit(id: u8, number: i64, outcome: &str) -> Value {
     json!({
         "id": format!("{id:032x}"),
@@ -33,16 +33,16 @@ fn visit(id: u8, number: i64, outcome: &str) -> Value {
     })
 }
 
-fn with(mut body: Value, field: &str, value: Value) -> Value {
+fn with_field(mut body: Value, field: &str, value: Value) -> Value {
     body[field] = value;
     body
 }
 
-fn takes_back(open: &Open<'_>, staff: &Person<'_>, id: u8) -> Answer {
+fn retract_visit(open: &Open<'_>, staff: &Person<'_>, id: u8) -> Answer {
     staff.request("POST", &path(open, &format!("visits/{id:032x}/take-back"))).send()
 }
 
-fn register(open: &Open<'_>) -> String {
+fn read_register(open: &Open<'_>) -> String {
     open.poll.chair.get(&path(open, "doors/register")).text
 }
 
@@ -60,7 +60,7 @@ fn count_reminders(open: &Open<'_>) -> usize {
         .count()
 }
 
-/// Lets some days pass, until noon.
+/// Advances the clock to noon, then by the given number of days.
 fn wait_days<'s>(open: &mut Open<'s>, server: &'s Server, days: u32) {
     server.wait_until(12);
     open.poll.wait(server, days * DAY);
@@ -69,20 +69,22 @@ fn wait_days<'s>(open: &mut Open<'s>, server: &'s Server, days: u32) {
 fn a_request_made_at_the_door_is_a_task_until_it_is_fulfilled(server: &Server) {
     let desk = Desk::new(server, 3, &[], 1);
     let open = &desk.open;
-    let count_wishes = || {
+    let count_requests = || {
         let work = desk.tellers[0].get("/api/v1/work").ok(200);
         let tasks = work["communities"][0]["polls"][0]["tasks"].as_array().unwrap();
         tasks.iter().find(|task| task["kind"] == "door_wishes").map(|task| task["count"].clone())
     };
-    let notes = |id, voter: usize, outcome| {
+    let record_visit = |id, voter: usize, outcome| {
         open.poll
             .chair
             .post(&path(open, "visits"), &visit(id, open.voters[voter].number, outcome))
             .ok(200)
     };
-    notes(1, 0, "wants_paper");
-    notes(2, 1, "wants_help");
-    assert_eq!(count_wishes(), Some(json!(2)));
+
+    record_visit(1, 0, "wants_paper");
+    record_visit(2, 1, "wants_help");
+    assert_eq!(count_requests(), Some(json!(2)));
+
     let got_paper = || {
         open.poll.chair.get(&path(open, "doors")).ok(200)["doors"][0]["visits"][0]["got_paper"]
             == true
@@ -90,9 +92,10 @@ fn a_request_made_at_the_door_is_a_task_until_it_is_fulfilled(server: &Server) {
     assert!(!got_paper());
     desk.gives(0);
     assert!(got_paper(), "the door's wish ends with the task");
-    assert_eq!(count_wishes(), Some(json!(1)));
-    notes(3, 1, "wish_met");
-    assert_eq!(count_wishes(), None);
+    assert_eq!(count_requests(), Some(json!(1)));
+
+    record_visit(3, 1, "wish_met");
+    assert_eq!(count_requests(), None);
 }
 
 fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
@@ -102,12 +105,12 @@ fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
     let visits = path(&open, "visits");
     let first = open.poll.appoints("canvasser");
     let second = open.poll.appoints("teller");
-    assigns(&open, &first, &json!(["1栋"]));
+    assign_buildings(&open, &first, &json!(["1栋"]));
     let own = first.get(&path(&open, "doors")).ok(200)["doors"].clone();
     assert_eq!(own.as_array().unwrap().len(), 2);
     first.post(&visits, &visit(9, 3, "refused")).problem(403, "other_building");
 
-    let handed = |id| with(visit(id, 1, "in_person"), "slip", own[0]["slip"].clone());
+    let handed = |id| with_field(visit(id, 1, "in_person"), "slip", own[0]["slip"].clone());
     let door = first.post(&visits, &handed(1)).ok(200);
     assert_eq!(door["state"], "handed_over");
     assert!(
@@ -117,38 +120,39 @@ fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
     assert_eq!(first.post(&visits, &handed(1)).ok(200), door);
     second.post(&visits, &handed(1)).problem(422, "field_invalid");
     assert_eq!(second.post(&visits, &handed(2)).ok(200)["visits"][1]["conflicts"], true);
-    assert_eq!(listed(&open, voter)["deliveries"].as_array().unwrap().len(), 1);
-    assert!(register(&open).contains("（待核对）"));
+    assert_eq!(delivery_row(&open, voter)["deliveries"].as_array().unwrap().len(), 1);
+    assert!(read_register(&open).contains("（待核对）"));
     open.attest(&second, voter, &open.page(voter).pairing).problem(403, "same_hand");
 
-    takes_back(&open, &second, 1).problem(403, "forbidden");
-    let door = takes_back(&open, &first, 1).ok(200);
-    assert_eq!(takes_back(&open, &first, 1).ok(200), door);
+    retract_visit(&open, &second, 1).problem(403, "forbidden");
+    let door = retract_visit(&open, &first, 1).ok(200);
+    assert_eq!(retract_visit(&open, &first, 1).ok(200), door);
     assert_eq!(first.post(&visits, &handed(1)).ok(200), door, "a late copy does not bring it back");
     assert_eq!(
         (&door["state"], &door["visits"][0]["conflicts"]),
         (&json!("handed_over"), &json!(false))
     );
-    assert_eq!(listed(&open, voter)["deliveries"][1]["handed_by"], json!(second.id));
-    assert_eq!(takes_back(&open, chair, 2).ok(200)["state"], "waiting");
+    assert_eq!(delivery_row(&open, voter)["deliveries"][1]["handed_by"], json!(second.id));
+    assert_eq!(retract_visit(&open, chair, 2).ok(200)["state"], "waiting");
 
-    // The same when the desk takes a delivery back.
+    // The second report also takes over when a delivery is retracted in the staff console.
     first.post(&visits, &handed(5)).ok(200);
     second.post(&visits, &handed(6)).ok(200);
     let wrong = format!(
         "slips/deliveries/{}/take-back",
-        listed(&open, voter)["deliveries"][2]["id"].as_str().unwrap()
+        delivery_row(&open, voter)["deliveries"][2]["id"].as_str().unwrap()
     );
     chair.post(&path(&open, &wrong), &json!({ "because": "other" })).ok(204);
-    assert_eq!(listed(&open, voter)["deliveries"][3]["handed_by"], json!(second.id));
-    assert_eq!(takes_back(&open, chair, 6).ok(200)["state"], "waiting");
+    assert_eq!(delivery_row(&open, voter)["deliveries"][3]["handed_by"], json!(second.id));
+    assert_eq!(retract_visit(&open, chair, 6).ok(200)["state"], "waiting");
 
-    // A slip that was carried in vain was in hand as well.
+    // A failed delivery also counts as handling the slip.
     let neighbour = &open.voters[1];
     first.post(&visits, &visit(3, 2, "nobody_home")).ok(200);
     open.attest(&first, neighbour, &open.page(neighbour).pairing).problem(403, "same_hand");
 
-    // The phone did not hear of the replacement, whose serial would make the old slip work again.
+    // The offline phone missed the replacement. The new serial is withheld, because it would make
+    // the old slip usable again.
     chair.post(&path(&open, "voters/1/slip"), &json!({ "because": "lost" })).ok(204);
     assert!(first.post(&visits, &handed(4)).text.contains("slip_void"));
     assert!(own[0]["serial"].is_string() && doors(&open)["doors"][0]["serial"].is_null());
@@ -160,7 +164,7 @@ fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
     let voter = &open.voters[0];
     let visits = path(&open, "visits");
     let canvasser = poll.chair.brings(&poll.community, "canvasser");
-    assigns(&open, &canvasser, &json!(["1栋"]));
+    assign_buildings(&open, &canvasser, &json!(["1栋"]));
     let attests = || open.attest(&canvasser, voter, &open.page(voter).pairing);
     let tasks =
         || canvasser.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].clone();
@@ -177,8 +181,8 @@ fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
             .send()
     };
 
-    // As long as the chair has named nobody, each canvasser of the estate confirms owners; until
-    // one of them is named, each delivers.
+    // Any canvasser can confirm owners until the chair appoints someone to the poll, and can
+    // deliver slips until a canvasser is appointed.
     attests().ok(204);
     poll.office("PUT", &poll.chair.brings(&poll.community, "teller"), "teller").ok(204);
     tap().ok(200);
@@ -193,7 +197,7 @@ fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
     canvasser.post(&visits, &visit(2, 1, "refused")).problem(403, "not_serving");
     assert_eq!((tasks(), &card()["polls"]), (json!([]), &json!([])));
 
-    // A role that is given again does not bring back the office.
+    // Granting the role again does not restore the appointment.
     poll.office("PUT", &canvasser, "canvasser").ok(204);
     let role =
         format!("/api/v1/communities/{}/staff/{}/roles/canvasser", poll.community, canvasser.id);
@@ -207,7 +211,7 @@ fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
     attests().problem(403, "not_serving");
 }
 
-fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
+fn the_delivery_register_lists_recipients_attempts_and_the_public_notice(server: &Server) {
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let visits = path(&open, "visits");
@@ -216,30 +220,34 @@ fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
     draft().problem(409, "nobody_unreachable");
     chair.post(&path(&open, "doors/photo-rule"), &json!({ "photo_rule": "unsigned" })).ok(204);
 
-    let handed = with(visit(1, 1, "household"), "slip", all[0]["slip"].clone());
+    let handed = with_field(visit(1, 1, "household"), "slip", all[0]["slip"].clone());
     for (field, value) in [
         ("id", json!("1")),
         ("photo", json!("?")),
         ("come_back_at", json!("2026-05-02T10:00:00Z")),
         ("recipient", json!({ "signed_stub": false, "signature": "M1 1\"/>" })),
     ] {
-        chair.post(&visits, &with(handed.clone(), field, value)).problem(422, "field_invalid");
+        chair
+            .post(&visits, &with_field(handed.clone(), field, value))
+            .problem(422, "field_invalid");
     }
     chair
-        .post(&visits, &with(handed.clone(), "slip", all[1]["slip"].clone()))
+        .post(&visits, &with_field(handed.clone(), "slip", all[1]["slip"].clone()))
         .problem(403, "slip_unknown");
+
     let recipient = json!({
         "name": "<i>钱多多",
         "relation": "配偶",
         "signed_stub": false,
         "signature": "M17 23L405 211"
     });
-    let handed = with(
-        with(handed, "recipient", recipient),
+    let handed = with_field(
+        with_field(handed, "recipient", recipient),
         "photo",
         json!(STANDARD.encode(pictures::photo(40, 30))),
     );
     chair.post(&visits, &handed).ok(200);
+
     let photo = chair.get(&path(&open, &format!("visits/{:032x}/photo", 1)));
     assert!(
         photo.header("content-type") == Some("image/jpeg") && !photo.text.contains(pictures::GPS)
@@ -247,24 +255,29 @@ fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
     assert!(
         server.stolen().is_none_or(|disk| !disk.contains("钱多多") && !disk.contains("M17 23"))
     );
-    chair.post(&visits, &with(visit(2, 2, "letterbox"), "slip", all[1]["slip"].clone())).ok(200);
+
+    chair
+        .post(&visits, &with_field(visit(2, 2, "letterbox"), "slip", all[1]["slip"].clone()))
+        .ok(200);
     chair.post(&visits, &visit(3, 3, "nobody_home")).ok(200);
 
     let notice = path(&open, &format!("notices/{}", draft().ok(201)["notice"].as_str().unwrap()));
     let mut text = chair.get(&notice).ok(200);
-    // It counts as delivery under any title.
+    // The notice counts as delivery whatever its title.
     text["parts"][0]["text"] = json!("请来领取表决票");
     assert!(text["parts"][3]["text"].as_str().unwrap().ends_with("\n2-1-101"), "{text}");
     chair.put(&notice, "\"2\"", &notices::filled(&text, &json!(["A"]))).ok(200);
     assert_eq!(doors(&open)["unreachable"], 1);
     notices::froze(chair, &notice, "\"3\"").ok(200);
     assert_eq!(doors(&open)["unreachable"], 0);
-    assert!(!register(&open).contains("公告送达"), "it does not hang yet");
+
+    assert!(!read_register(&open).contains("公告送达"), "it does not hang yet");
     assert_eq!(count_undelivered(chair, &open.poll.community), 2);
     notices::seen(chair, &notice, "place=A&seen=hangs").ok(201);
     assert_eq!(count_undelivered(chair, &open.poll.community), 1);
-    let sheet = register(&open);
-    for told in [
+
+    let sheet = read_register(&open);
+    for expected in [
         "&lt;i&gt;钱多多",
         "配偶",
         "M17 23L405 211",
@@ -274,12 +287,12 @@ fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
         "公告送达 1 户",
         "无送达记录 1 户",
     ] {
-        assert_eq!(sheet.matches(told).count(), 1, "{told}: {sheet}");
+        assert_eq!(sheet.matches(expected).count(), 1, "{expected}: {sheet}");
     }
     assert_eq!(chair.get(&path(&open, "doors/lists")).text.matches("<section").count(), 2);
 }
 
-fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(server: &Server) {
+fn reminders_go_to_owners_who_asked_and_to_non_voters_in_a_chosen_stairwell(server: &Server) {
     // Voters 1 to 3 live in building 1 and have phones.
     let mut open = Open::new(server, 6);
     let ask = |at: usize| {
@@ -290,14 +303,16 @@ fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(se
     };
     assert_eq!(ask(0).ok(200), ask(0).ok(200));
     ask(3).problem(409, "reminder_without_phone");
+
     for (id, number) in [(1, 2), (2, 3), (3, 1), (4, 2)] {
         open.poll.chair.post(&path(&open, "visits"), &visit(id, number, "wants_reminder")).ok(200);
     }
-    // The wish of voter 1 on the page stays, and so does the first wish of voter 2.
+    // Voter 1's online request and voter 2's first request remain.
     for id in 2..=4 {
-        takes_back(&open, &open.poll.chair, id).ok(200);
+        retract_visit(&open, &open.poll.chair, id).ok(200);
     }
     assert_eq!(open.poll.chair.get(&path(&open, "reminders")).ok(200)["requested"], 2);
+
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None);
@@ -306,6 +321,7 @@ fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(se
     wait_days(&mut open, server, 8);
     is_told_of(server, &phone(2), "vote_reminder");
     assert_eq!(count_reminders(&open), 2, "the list would show that one of the two has voted");
+
     let remind = |building| {
         open.poll
             .chair
@@ -322,6 +338,6 @@ stories!(
     a_request_made_at_the_door_is_a_task_until_it_is_fulfilled,
     a_slip_that_two_phones_report_is_delivered_once,
     revoking_a_role_ends_its_rights_in_a_poll,
-    the_register_has_recipients_attempts_and_the_public_notice,
-    reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted
+    the_delivery_register_lists_recipients_attempts_and_the_public_notice,
+    reminders_go_to_owners_who_asked_and_to_non_voters_in_a_chosen_stairwell
 );

@@ -1,4 +1,4 @@
-//! A standby of PostgreSQL is promoted while a poll is open.
+//! Tests of promoting a PostgreSQL standby while a poll is open.
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -26,7 +26,7 @@ for server in */; do pg_ctl -D "$server" -m immediate stop; done > /dev/null 2>&
 rm -rf "$2"
 "#;
 
-/// Servers `a` to `d`, each made as a standby of the one before it.
+/// Servers `a` to `d`, each a standby of the previous one.
 struct Servers {
     keeper: std::process::Child,
     folder: PathBuf,
@@ -42,6 +42,7 @@ impl Servers {
             std::os::unix::fs::chown(&folder, Some(65534), Some(65534)).unwrap();
             keeper.args(["--reuid=65534", "--regid=65534", "--clear-groups"]);
         }
+
         keeper.args(["sh", "-c", KEEPER, "keeper"]).arg(bin).arg(&folder).current_dir("/");
         let mut servers = Self {
             keeper: keeper.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap(),
@@ -67,7 +68,7 @@ impl Servers {
         );
     }
 
-    /// Leads to whichever of them takes changes.
+    /// Returns a URL that connects to whichever host accepts writes.
     fn url(&self, hosts: &[&str]) -> String {
         let hosts: Vec<String> =
             hosts.iter().map(|host| self.folder.join(host).display().to_string()).collect();
@@ -81,7 +82,7 @@ impl Servers {
         PgConnection::establish(&self.url(&[host])).unwrap().batch_execute(sql).unwrap();
     }
 
-    /// Makes a standby that does not run yet, and so falls behind.
+    /// Creates a standby without starting it, so that it falls behind.
     fn copy(&mut self, primary: &str, standby: &str) {
         self.run(&format!(
             "pg_basebackup -h $PWD/{primary} -U yepiao -D {standby} -R -c fast --no-sync --no-manifest"
@@ -104,15 +105,15 @@ impl Drop for Servers {
     }
 }
 
-/// Asks again while the service is busy, as a phone does.
-pub(super) fn until_served(ask: impl Fn() -> Answer) -> Answer {
+/// Retries while the service is busy, as the web app does.
+pub(super) fn retry_while_busy(ask: impl Fn() -> Answer) -> Answer {
     wait_for_some("the service is no longer busy", || {
         Some(ask()).filter(|answer| !answer.text.contains(r#""code":"busy""#))
     })
 }
 
-/// Runs an operator's command beside the service.
-pub(super) fn operate(server: &Server, command: &[&str]) -> Said {
+/// Runs an operator command against the service's database.
+pub(super) fn run_command(server: &Server, command: &[&str]) -> Said {
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
     let service = ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap()];
@@ -121,11 +122,11 @@ pub(super) fn operate(server: &Server, command: &[&str]) -> Said {
 
 #[test]
 #[ignore = "needs initdb"]
-fn after_a_failover_a_poll_goes_on_by_itself_only_if_nothing_was_lost() {
+fn a_poll_resumes_automatically_after_a_failover_only_if_nothing_was_lost() {
     let mut servers = Servers::new();
     let url = servers.url(&["a", "b", "c", "d"]);
-    let word = ["--replication", "synchronous"];
-    let server = Server::of_the_program_with(None, &word).serving(&url);
+    let replication_args = ["--replication", "synchronous"];
+    let server = Server::of_the_program_with(None, &replication_args).serving(&url);
     let open = Open::new(&server, 4);
     let teller = open.poll.appoints("teller");
     let votes: Vec<_> = open
@@ -134,42 +135,48 @@ fn after_a_failover_a_poll_goes_on_by_itself_only_if_nothing_was_lost() {
         .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
         .collect();
     let cast = |open: &Open<'_>, voter: usize| {
-        until_served(|| open.cast(&votes[voter].0, &votes[voter].1, None))
+        retry_while_busy(|| open.cast(&votes[voter].0, &votes[voter].1, None))
     };
-    let doctor = |server: &Server| operate(server, &["doctor", word[0], word[1]]);
+    let doctor = |server: &Server| {
+        run_command(server, &["doctor", replication_args[0], replication_args[1]])
+    };
     assert!(doctor(&server).ok().contains("commits wait for no standby"));
 
-    // Synchronous, and the operator has said so.
+    // Replication is synchronous, as the operator declared.
     servers.copy("a", "b");
     servers.run("start b");
     servers.execute("a", "ALTER SYSTEM SET synchronous_standby_names = '*'");
     servers.execute("a", "SELECT pg_reload_conf()");
     assert!((0..100).any(|_| !doctor(&server).ok().contains("commits wait for no standby")));
+
     let first = open.promise(&cast(&open, 0).ok(201));
     servers.fail_over("a", "b");
     assert_eq!(open.promise(&cast(&open, 1).ok(201)).leaf.index, first.leaf.index + 1);
     open.keeps(&first);
     doctor(&server).ok();
 
-    // The operator's word is wrong, and the instance knows better: it gave out a receipt.
+    // The declaration is now wrong. The instance notices because a ballot it acknowledged is
+    // missing.
     servers.copy("b", "c");
     let lost = cast(&open, 2).ok(201);
     servers.fail_over("b", "c");
     cast(&open, 3).problem(503, "restored");
     assert!(doctor(&server).out.contains("BAD   restoration mark"));
+
     let resume = ["admin", "resume", "--without-checkpoint", &open.poll.poll];
-    assert!(operate(&server, &resume).impossible().contains("is missing 1 entries"));
-    operate(&server, &[&resume[..], &["--accept-loss"]].concat()).ok();
+    assert!(run_command(&server, &resume).impossible().contains("is missing 1 entries"));
+    run_command(&server, &[&resume[..], &["--accept-loss"]].concat()).ok();
     let public = open.path("").trim_end_matches('/').to_owned();
     assert_eq!(server.get(&public).ok(200)["losses"][0]["index"], open.promise(&lost).leaf.index);
     cast(&open, 2).ok(201);
 
-    // Asynchronous, and no instance has seen the loss.
+    // Replication is asynchronous, and no running instance witnesses the loss.
     servers.copy("c", "d");
     let lost = cast(&open, 3).ok(201);
     let open = open.put_away();
     server.kill();
     servers.fail_over("c", "d");
+
     let secrets = server.folder().join("secrets.toml");
     let before_start =
         program(&["doctor", "--database", &url, "--secrets-file", secrets.to_str().unwrap()]);
@@ -177,10 +184,11 @@ fn after_a_failover_a_poll_goes_on_by_itself_only_if_nothing_was_lost() {
         before_start.code == Some(1) && before_start.out.contains("promoted standby"),
         "{before_start:?}"
     );
+
     let server = server.started_again_with(&[]);
     let open = open.on(&server, 0);
     cast(&open, 3).problem(503, "restored");
-    operate(&server, &["admin", "resume", "--without-checkpoint", &open.poll.poll]).ok();
+    run_command(&server, &["admin", "resume", "--without-checkpoint", &open.poll.poll]).ok();
     cast(&open, 3).ok(201);
     server.post(&open.path("lost-receipts"), &json!({ "receipt": lost["receipt"] })).ok(201);
     let shown = server.get(&public).ok(200);

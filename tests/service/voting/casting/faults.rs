@@ -1,4 +1,4 @@
-//! Ballots and tokens that are not what they say.
+//! Tests of forged and malformed ballots and tokens.
 
 use serde_json::json;
 
@@ -6,28 +6,31 @@ use super::world::Open;
 use crate::stories;
 use crate::support::server::Server;
 
-fn nobody_casts_for_another(server: &Server) {
+fn forged_ballots_and_tokens_are_rejected(server: &Server) {
     let open = Open::new(server, 4);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
     let other = &open.voters[1];
     let token = open.token(&teller, voter);
-    let of_other = open.token(&teller, other);
+    let other_token = open.token(&teller, other);
     let ballot = open.ballot(voter, 0, 1);
     let hints = open.hints(&ballot);
-    // The session of another voter, and a ballot replayed under it.
-    open.cast(&of_other, &ballot, Some(&hints)).problem(403, "ballot_of_another");
-    // A credential put in the place of another.
+
+    // Replay the ballot in another voter's session.
+    open.cast(&other_token, &ballot, Some(&hints)).problem(403, "ballot_of_another");
+
+    // Substitute the other voter's credential.
     let renamed = ballot.replace(&voter.credential.to_string(), &other.credential.to_string());
-    open.cast(&of_other, &renamed, None).problem(422, "ballot_false");
-    open.cast(&of_other, &renamed, Some(&hints)).problem(422, "ballot_false");
-    // Tokens: of the staff, for another algorithm, key or poll, and none.
+    open.cast(&other_token, &renamed, None).problem(422, "ballot_false");
+    open.cast(&other_token, &renamed, Some(&hints)).problem(422, "ballot_false");
+
+    // Try a staff token, tampered tokens, no token, and a token for another poll.
     let parts: Vec<&str> = token.split('.').collect();
     let other_poll = format!("/api/v1/public/polls/{}/ballots", "1".repeat(22));
     for wrong in [
         open.poll.chair.token.clone(),
         format!("{}.{}.", parts[0], parts[1]),
-        format!("{}.{}.{}", parts[0], of_other.split('.').nth(1).unwrap(), parts[2]),
+        format!("{}.{}.{}", parts[0], other_token.split('.').nth(1).unwrap(), parts[2]),
         "nonsense".into(),
     ] {
         open.cast(&wrong, &ballot, None).problem(401, "cast_session_ended");
@@ -38,24 +41,27 @@ fn nobody_casts_for_another(server: &Server) {
     let elsewhere =
         server.request("POST", &other_poll).header("Authorization", &format!("Bearer {token}"));
     elsewhere.json(&json!({ "ballot": ballot })).send().problem(401, "cast_session_ended");
-    // A voter's token opens nothing of the staff's.
+
+    // A voter's token gives no access to staff routes.
     let staff = server
         .request("GET", "/api/v1/me")
         .header("Authorization", &format!("Bearer {token}"))
         .send();
     staff.problem(401, "not_signed_in");
-    // Altered, and not a ballot at all.
+
+    // Try an altered ballot and some malformed ones.
     let (before, response) = ballot.split_once("\"response\":\"").unwrap();
     let first = if response.starts_with('1') { '2' } else { '1' };
     let altered = format!("{before}\"response\":\"{first}{}", &response[1..]);
     for bad in [altered.as_str(), "{}", "", &format!("{ballot} ")] {
         open.cast(&token, bad, None).problem(422, "ballot_false");
     }
+
     assert_eq!(open.checkpoint().size, 1, "nothing of it is in the log");
     open.cast(&token, &ballot, Some(&hints)).ok(201);
 }
 
-fn poisoned_hints_decide_nothing(server: &Server) {
+fn a_valid_ballot_is_accepted_despite_bad_hints(server: &Server) {
     let open = Open::new(server, 6);
     let teller = open.poll.appoints("teller");
     let ready: Vec<(String, String, String)> = open
@@ -64,12 +70,13 @@ fn poisoned_hints_decide_nothing(server: &Server) {
         .enumerate()
         .map(|(at, voter)| {
             let ballot = open.ballot(voter, at % 3, 1);
-            // Hints of another ballot of the same voter: well formed, and false.
+            // Every other voter sends well-formed hints that belong to a different ballot.
             let hints =
                 open.hints(&if at % 2 == 0 { ballot.clone() } else { open.ballot(voter, 0, 9) });
             (open.token(&teller, voter), ballot, hints)
         })
         .collect();
+
     std::thread::scope(|scope| {
         for (token, ballot, hints) in &ready {
             let open = &open;
@@ -80,10 +87,11 @@ fn poisoned_hints_decide_nothing(server: &Server) {
         }
     });
     assert_eq!(open.checkpoint().size, 7);
-    // From now on this voter goes slowly.
+
+    // A voter who sent bad hints is rate limited afterwards.
     let (token, ballot, hints) = &ready[1];
     let statuses: Vec<u16> = (0..6).map(|_| open.cast(token, ballot, Some(hints)).status).collect();
     assert!(statuses.contains(&429) && statuses[0] == 201, "{statuses:?}");
 }
 
-stories!(nobody_casts_for_another, poisoned_hints_decide_nothing);
+stories!(forged_ballots_and_tokens_are_rejected, a_valid_ballot_is_accepted_despite_bad_hints);

@@ -1,66 +1,68 @@
-//! PostgreSQL's own disk is full while people vote. SQLite's is in [`super::disturbed`].
+//! Tests of casting while PostgreSQL's disk is full. See [`super::disturbed`] for SQLite.
 //!
-//! Bounded: a cluster of its own on a disk in memory, 24 ballots, and what waits gives up after a
-//! minute.
+//! Each test uses its own cluster on a RAM disk and casts 24 ballots. All waits have a timeout.
 
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::disturbed::{all_is_well, ready};
+use super::disturbed::{PreparedBallot, assert_each_logged_once, prepare_ballots};
 use super::world::Open;
 use crate::support::cluster::SmallDisk;
 use crate::support::server::{Answer, Server};
 use crate::support::wait::wait_for;
 
-/// MiB. A fresh cluster has about 25 and two segments of its log of 16 each.
-const DISK: u32 = 112;
+/// The disk size. A fresh cluster needs about 25 MiB, plus two WAL segments of 16 MiB each.
+const DISK_MIB: u32 = 112;
 const BALLOTS: u32 = 24;
-/// Ballots that are in before the disk is full.
-const BEFORE: usize = 4;
-/// After so many refusals in a row there is room again.
-const REFUSED: usize = 3;
+/// The number of ballots cast before the disk fills up.
+const BALLOTS_BEFORE_FULL: usize = 4;
+/// The number of rejected ballots after which space is freed.
+const MAX_REJECTIONS: usize = 3;
 
-/// Refused so that the page tries again, and says nothing of what is wrong inside.
+/// Asserts that the error asks the client to retry and reveals no internal details.
 #[track_caller]
-fn refused(answer: &Answer) {
-    let said = answer.problem(503, "busy");
+fn assert_retryable(answer: &Answer) {
+    let problem = answer.problem(503, "busy");
     assert_eq!(answer.header("retry-after"), Some("2"));
-    assert!(!said.to_string().contains("space left"), "{said}");
+    assert!(!problem.to_string().contains("space left"), "{problem}");
 }
 
 #[test]
 #[ignore = "needs initdb; needs the right to mount a disk"]
-fn on_a_full_disk_of_postgres_no_ballot_is_taken_and_none_is_lost() {
-    let mut disk = SmallDisk::new(DISK);
+fn a_full_postgres_disk_rejects_new_ballots_and_loses_none() {
+    let mut disk = SmallDisk::new(DISK_MIB);
     let server = Server::of_the_program(None).serving(disk.url());
     let open = Open::new(&server, BALLOTS);
-    let ready = ready(&open);
-    // What is logged goes on having room: the tables have none.
+    let ready = prepare_ballots(&open);
+
+    // Leave room in the write-ahead log, so that only the tables run out of space.
     disk.with_a_fresh_segment();
-    let (mut acknowledged, mut turned_away): (BTreeMap<usize, Value>, usize) = (BTreeMap::new(), 0);
-    for (at, (token, ballot, hints)) in ready.iter().enumerate() {
-        if at == BEFORE {
+    let mut acknowledged: BTreeMap<usize, Value> = BTreeMap::new();
+    let mut rejected: usize = 0;
+    for (index, PreparedBallot { token, ballot, hints }) in ready.iter().enumerate() {
+        if index == BALLOTS_BEFORE_FULL {
             disk.fill();
         }
         let answer = open.cast(token, ballot, Some(hints));
         if answer.status == 201 {
-            acknowledged.insert(at, answer.ok(201));
+            acknowledged.insert(index, answer.ok(201));
         } else {
-            assert!(at >= BEFORE, "{}", answer.text);
-            refused(&answer);
-            turned_away += 1;
+            assert!(index >= BALLOTS_BEFORE_FULL, "{}", answer.text);
+            assert_retryable(&answer);
+            rejected += 1;
         }
-        if turned_away == REFUSED {
+        if rejected == MAX_REJECTIONS {
             break;
         }
     }
     assert!(
-        acknowledged.len() >= BEFORE && turned_away == REFUSED,
-        "{} in, {turned_away} refused",
+        acknowledged.len() >= BALLOTS_BEFORE_FULL && rejected == MAX_REJECTIONS,
+        "{} in, {rejected} refused",
         acknowledged.len()
     );
-    // What is there can be read, and is exactly what was promised.
+
+    // The log is still readable and contains exactly the acknowledged ballots.
     assert_eq!(server.get("/health/ready").status, 200);
     assert_eq!(open.checkpoint().size, 1 + u64::try_from(acknowledged.len()).unwrap());
     for receipt in acknowledged.values() {
@@ -69,37 +71,37 @@ fn on_a_full_disk_of_postgres_no_ballot_is_taken_and_none_is_lost() {
     let turnout = server.get(&open.path("turnout")).ok(200);
     assert_eq!(turnout["turnout"]["took_part"]["people"], acknowledged.len(), "{turnout}");
 
-    // Nobody has to start anything again.
+    // The service recovers without a restart.
     disk.free();
-    all_is_well(&open, &ready, &acknowledged);
+    assert_each_logged_once(&open, &ready, &acknowledged);
 }
 
 #[test]
 #[ignore = "needs initdb; needs the right to mount a disk"]
-fn where_postgres_cannot_write_its_log_nothing_is_promised_until_it_can() {
-    let mut disk = SmallDisk::new(DISK);
+fn no_receipt_is_issued_while_postgres_cannot_write_its_wal() {
+    let mut disk = SmallDisk::new(DISK_MIB);
     let server = Server::of_the_program(None).serving(disk.url());
     let open = Open::new(&server, BALLOTS);
-    let ready = ready(&open);
-    let cast = |at: usize| {
-        let (token, ballot, hints) = &ready[at];
+    let ready = prepare_ballots(&open);
+    let cast = |index: usize| {
+        let PreparedBallot { token, ballot, hints } = &ready[index];
         open.cast(token, ballot, Some(hints))
     };
     let mut acknowledged: BTreeMap<usize, Value> =
-        (0..BEFORE).map(|at| (at, cast(at).ok(201))).collect();
-    // The next segment of its log finds no room: PostgreSQL ends itself, begins again, and gives
-    // up.
+        (0..BALLOTS_BEFORE_FULL).map(|index| (index, cast(index).ok(201))).collect();
+
+    // With no room for the next WAL segment, PostgreSQL crashes and fails to recover.
     disk.fill();
     disk.needs_another_segment();
-    for at in BEFORE..BEFORE + 2 {
-        refused(&cast(at));
+    for index in BALLOTS_BEFORE_FULL..BALLOTS_BEFORE_FULL + 2 {
+        assert_retryable(&cast(index));
     }
     assert_eq!((server.get("/health/live").status, server.get("/health/ready").status), (200, 503));
 
-    // There is room, and somebody starts the database; the service finds it again by itself.
+    // Once space is freed and the database is started, the service reconnects automatically.
     disk.free();
     disk.start();
     wait_for("the service is ready again", || server.get("/health/ready").status == 200);
-    acknowledged.insert(BEFORE, cast(BEFORE).ok(201));
-    all_is_well(&open, &ready, &acknowledged);
+    acknowledged.insert(BALLOTS_BEFORE_FULL, cast(BALLOTS_BEFORE_FULL).ok(201));
+    assert_each_logged_once(&open, &ready, &acknowledged);
 }

@@ -1,13 +1,13 @@
-//! A large estate from its roll to its filing bundle, with the time and the memory of every step,
-//! list, print and export. By hand, as `rate`: docs/reference/performance.md says how.
+//! Measures the time and memory of every step, list, printout and export in a large community, from
+//! roll import to filing. Run it manually, as described in docs/reference/performance.md.
 
 use std::cell::RefCell;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use super::rate::at_once;
-use super::size::{asked, estate, paths};
+use super::rate::for_each_parallel;
+use super::size::{env_numbers, estate, paths};
 use super::world::Open;
 use crate::accounts::offices::{Office, supervise};
 use crate::support::cluster::Database;
@@ -17,7 +17,7 @@ use crate::voting::opening::{Announced, DAY, later, make_key};
 use crate::voting::paper::{Desk, tally, weight};
 
 /// The service's limit, 200 MB, in MiB.
-const MEMORY: u64 = 190;
+const MEMORY_LIMIT_MIB: u64 = 190;
 const WORKBOOK: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 const SHEETS: &[&str] = &[
     "proxy_form",
@@ -33,12 +33,12 @@ const SHEETS: &[&str] = &[
     "poster",
 ];
 
-/// What a step took. The clock includes PostgreSQL and this test; the processor's time and the
-/// memory are the service's.
+/// The cost of one step. Wall time includes PostgreSQL and the test itself, while CPU time and
+/// memory cover only the service.
 struct Cost {
     step: String,
-    clock: Duration,
-    processor: Duration,
+    wall_time: Duration,
+    cpu_time: Duration,
     memory: u64,
 }
 
@@ -52,15 +52,16 @@ impl Meter<'_> {
         let begun = Instant::now();
         let before = self.server.total_processor();
         let done = work();
-        let clock = begun.elapsed();
-        let processor = self.server.total_processor() - before;
+        let wall_time = begun.elapsed();
+        let cpu_time = self.server.total_processor() - before;
         let memory = self.server.memory();
+
         eprintln!(
             "{:7} ms clock {:7} ms processor {memory:4} MiB  {step}",
-            clock.as_millis(),
-            processor.as_millis()
+            wall_time.as_millis(),
+            cpu_time.as_millis()
         );
-        self.costs.borrow_mut().push(Cost { step: step.to_owned(), clock, processor, memory });
+        self.costs.borrow_mut().push(Cost { step: step.to_owned(), wall_time, cpu_time, memory });
         done
     }
 
@@ -70,8 +71,8 @@ impl Meter<'_> {
         assert!(answer.status < 300, "{step}: {}", answer.text);
     }
 
-    /// Gets every path of the API whose parameters are among `ids`; each list also searched and as
-    /// a spreadsheet. The first of `logins` who may read a path does.
+    /// Fetches every API path whose parameters are in `ids`, as the first of `logins` that has
+    /// access. Lists are also searched and exported as spreadsheets.
     fn read_everything(&self, stage: &str, logins: &[String], ids: &[(&str, &str)]) {
         let staff: Vec<_> =
             logins.iter().map(|login| self.server.signs_in(login, PASSWORD)).collect();
@@ -81,21 +82,22 @@ impl Meter<'_> {
             format!("/api/v1/communities/{{community}}/polls/{{poll}}/sheets/{sheet}")
         }));
         patterns.push("/api/v1/communities/{community}/roll/card?unit=3-2-501".into());
+
         for pattern in patterns {
             let path = ids.iter().fold(pattern.clone(), |path, (name, id)| path.replace(name, id));
-            let ways = [
+            let variants = [
                 ("", "", "*/*"),
                 (", searched", "?q=501&count=true", "*/*"),
                 (", saved", "", WORKBOOK),
             ];
             let count = if lists.contains(&pattern) {
-                ways.len()
+                variants.len()
             } else {
                 usize::from(!path.contains('{'))
             };
-            for (way, query, media) in &ways[..count] {
+            for (label, query, media) in &variants[..count] {
                 let step = format!(
-                    "{stage}: {}{way}",
+                    "{stage}: {}{label}",
                     pattern.replace("/api/v1", "").replace("/communities/{community}", "")
                 );
                 let requests = staff.iter().map(|person| {
@@ -119,6 +121,7 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = meter.measure("sign in", || operator.brings(&community, "chair"));
+
     let file = estate(flats);
     let import = meter.measure("upload the roll", || chair.uploads(&community, file.as_bytes()));
     for rest in ["", "/causes", "/changes", "/columns", "/questions", "/rows?state=waiting"] {
@@ -134,6 +137,7 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
         .as_str()
         .unwrap()
         .to_owned();
+
     let polls = format!("/api/v1/communities/{community}/polls");
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
@@ -146,6 +150,7 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
     meter.measure("publish the roll", || {
         poll.step("publish-roll", &json!({ "roll_version": version }))
     });
+
     poll.wait(server, 13 * DAY);
     meter.measure("announce", || {
         poll.step(
@@ -153,12 +158,14 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
             &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
         )
     });
+
     let post = |rest: &str, body: Value| poll.chair.post(&format!("{}/{rest}", poll.path), &body);
     meter.measure_answer("freeze the voters", || {
         post("voters", json!({ "made_by": "service", "because": "业主同意由系统制作" }))
     });
     let trustees = make_key(server, &poll);
-    meter.measure("prepare the opening", || poll.prepares_by(&json!({})));
+    meter.measure("prepare the opening", || poll.prepare_with(&json!({})));
+
     meter.measure_answer("print the slips of a building", || {
         post("slips/sheet", json!({ "building": "1" }))
     });
@@ -171,17 +178,18 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
     )
 }
 
-/// A tenth of the voters get a paper and hand it in. Returns the tellers' count.
+/// Has a tenth of the voters vote on paper, and returns the tellers' tally.
 fn vote_on_paper(meter: &Meter<'_>, desk: &Desk<'_>) -> Value {
-    let issue = |some: &[super::world::Voter]| {
-        desk.does(0, "", &json!({ "count": some.len() })).ok(201);
+    let issue = |batch: &[super::world::Voter]| {
+        desk.does(0, "", &json!({ "count": batch.len() })).ok(201);
         let voters: Vec<Value> =
-            some.iter().map(|voter| json!({ "number": voter.number })).collect();
+            batch.iter().map(|voter| json!({ "number": voter.number })).collect();
         desk.does(0, "issue", &json!({ "voters": voters, "handed": true })).ok(200)["papers"]
             .as_array()
             .unwrap()
             .clone()
     };
+
     let voters = &desk.open.voters[..desk.open.voters.len() / 10];
     let papers: Vec<Value> =
         meter.measure("issue papers", || voters.chunks(500).flat_map(issue).collect());
@@ -191,6 +199,7 @@ fn vote_on_paper(meter: &Meter<'_>, desk: &Desk<'_>) -> Value {
             desk.takes(paper["serial"].as_str().unwrap(), "sound").ok(200);
         }
     });
+
     let people = u64::try_from(papers.len()).unwrap();
     let all = weight(people, papers.iter().map(|paper| paper["area"].as_u64().unwrap()).sum());
     tally([0, people, 0, 0], &all, &all)
@@ -199,12 +208,12 @@ fn vote_on_paper(meter: &Meter<'_>, desk: &Desk<'_>) -> Value {
 /// The last voters of the list vote on their phones.
 fn vote_online(desk: &Desk<'_>) {
     let open = &desk.open;
-    let percent = usize::try_from(asked("ONLINE", &[60])[0]).unwrap();
-    for some in open.voters[open.voters.len() * (100 - percent) / 100..].chunks(1000) {
+    let percent = usize::try_from(env_numbers("ONLINE", &[60])[0]).unwrap();
+    for batch in open.voters[open.voters.len() * (100 - percent) / 100..].chunks(1000) {
         let witness = desk.server.signs_in(&desk.tellers[1].login, PASSWORD);
-        at_once(
+        for_each_parallel(
             4,
-            some,
+            batch,
             || (),
             |(), _, voter| {
                 drop(
@@ -236,6 +245,7 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     let community = open.poll.community.clone();
     let poll = open.poll.poll.clone();
     let mut desk = Desk::of(open);
+
     let Office { overview, login: supervisor } = supervise(server, &community);
     let office = overview.rsplit('/').nth(1).unwrap();
     let ids = [
@@ -244,13 +254,14 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
         ("{version}", &version),
         ("{office}", office),
     ];
-    // The first account is the operator's, who alone may list the estates' usage.
+    // Only the operator, whose account is the first, can list usage by community.
     let logins = [
         desk.open.poll.chair.login.clone(),
         desk.tellers[0].login.clone(),
         supervisor,
         "person-0".to_owned(),
     ];
+
     let stair = json!({ "building": "1", "stair": "1" });
     meter.measure_answer("remind a stair", || {
         desk.open.poll.chair.post(&format!("{}/reminders", desk.open.poll.path), &stair)
@@ -263,23 +274,25 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     meter.costs.into_inner()
 }
 
-/// Holds the poll in estates of each size. In the last, no step may pass the limit of memory, or
-/// take more than twice as long for each flat as in the first.
+/// Runs the poll in a community of each size. In the largest, no step may exceed the memory limit
+/// or take more than twice as long per flat as in the smallest.
 fn compare_sizes(database: impl Fn() -> Option<Database>) {
-    let sizes = asked("FLATS", &[3_750, 37_500]);
+    let sizes = env_numbers("FLATS", &[3_750, 37_500]);
     let hold = |flats: &u32| {
         hold_poll(&Server::of_the_program_with(database(), &["--log", "warn"]), *flats)
     };
     let costs: Vec<Vec<Cost>> = sizes.iter().map(hold).collect();
-    // Steps that are over in a moment vary too much.
+
+    // Steps shorter than a second are too noisy to compare.
     let grew = |small: Duration, large: Duration| {
         large.as_secs() > 0 && large * sizes[0] > small * 2 * sizes[sizes.len() - 1]
     };
     let is_over = |(small, large): &(&Cost, &Cost)| {
-        large.memory > MEMORY
-            || grew(small.clock, large.clock)
-            || grew(small.processor, large.processor)
+        large.memory > MEMORY_LIMIT_MIB
+            || grew(small.wall_time, large.wall_time)
+            || grew(small.cpu_time, large.cpu_time)
     };
+
     let over: Vec<&str> = costs[0]
         .iter()
         .zip(&costs[costs.len() - 1])

@@ -1,4 +1,4 @@
-//! What a receipt promises is kept, whoever asks how often.
+//! Tests that receipts match the public log, including after retries and concurrent requests.
 
 use serde_json::json;
 use yepiao::election::log::replay::Replay;
@@ -10,11 +10,12 @@ use super::world::{Open, digests};
 use crate::stories;
 use crate::support::server::Server;
 
-fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
+fn a_cast_ballot_gets_a_receipt_that_matches_the_log(server: &Server) {
     let mut open = Open::new(server, 4);
     let teller = open.poll.appoints("teller");
     let before = open.checkpoint();
     assert_eq!(before.size, 1, "the opening");
+
     let voter = &open.voters[0];
     let token = open.token(&teller, voter);
     let ballot = open.ballot(voter, 0, 1);
@@ -23,16 +24,17 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
     let promise = open.promise(&cast);
     assert_eq!(promise.leaf.index, 1);
     open.keeps(&promise);
-    // The same again, with hints and without: the same receipt. A lost answer is found by its
-    // tracker.
+
+    // Resubmitting returns the same receipt, whatever the hints. A lost receipt can be looked up by
+    // its tracker.
     assert_eq!(open.cast(&token, &ballot, None).ok(201), cast);
     assert_eq!(open.cast(&token, &ballot, Some("nonsense")).ok(201), cast);
     let tracker = cast["tracker"].as_str().unwrap().replace('+', "-").replace('/', "_");
     assert_eq!(server.get(&open.path(&format!("receipts/{tracker}"))).ok(200), cast);
     server.get(&open.path("receipts/AAAA")).problem(404, "not_found");
-    // What never changes may be kept by whoever carries it; the head is asked for again, and sent
-    // when it is another.
-    let kept = |path: &str| {
+
+    // Immutable responses can be cached. The checkpoint must be revalidated on each request.
+    let cache_headers = |path: &str| {
         let answer = server.get(&open.path(path));
         answer.ok(200);
         (answer.header("cache-control").unwrap().to_owned(), answer.etag())
@@ -42,37 +44,40 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
         "log/inclusion?index=1&size=2",
         "log/consistency?old=1&size=2",
     ] {
-        assert_eq!(kept(path).0, "public, max-age=31536000, immutable", "{path}");
+        assert_eq!(cache_headers(path).0, "public, max-age=31536000, immutable", "{path}");
     }
-    assert_eq!(kept("log/entries").0, "no-cache");
+    assert_eq!(cache_headers("log/entries").0, "no-cache");
     let lost = server.get(&open.path("log/inclusion?index=2&size=2"));
     assert!(
         lost.status >= 400 && lost.header("cache-control") == Some("no-store"),
         "{}",
         lost.text
     );
+
     let head = server.get(&open.path("log/checkpoint"));
     assert_eq!(head.header("cache-control"), Some("no-cache"));
     assert_eq!(head.header("content-type"), Some("text/plain; charset=utf-8"));
     let known = head.etag();
-    let same = || {
+    let revalidate = || {
         server
             .request("GET", &open.path("log/checkpoint"))
             .header("If-None-Match", &known)
             .send()
             .status
     };
-    assert_eq!(same(), 304);
-    // Another ballot of the same voter: the rule set does not let anybody vote again.
+    assert_eq!(revalidate(), 304);
+
+    // A different ballot from the same voter is rejected, because the rules forbid revoting.
     open.cast(&token, &open.ballot(voter, 1, 2), None).problem(409, "voted_already");
 
-    // Without hints; and the log has grown, not changed.
+    // A second voter casts without hints. The log grows, and earlier entries are unchanged.
     let second = &open.voters[1];
     let token = open.token(&teller, second);
     let cast = open.cast(&token, &open.ballot(second, 2, 3), None).ok(201);
-    assert_eq!(same(), 200);
+    assert_eq!(revalidate(), 200);
     open.keeps(&open.promise(&cast));
     open.keeps(&promise);
+
     let after = open.checkpoint();
     let proof = server
         .get(&open.path(&format!("log/consistency?old={}&size={}", before.size, after.size)))
@@ -83,27 +88,30 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
         &digests(&proof["proof"]),
     )
     .unwrap();
-    for nowhere in [
+
+    for out_of_range in [
         "log/inclusion?index=9&size=3",
         "log/inclusion?index=0&size=99",
         "log/consistency?old=3&size=2",
     ] {
-        server.get(&open.path(nowhere)).problem(404, "not_in_log");
+        server.get(&open.path(out_of_range)).problem(404, "not_in_log");
     }
 
-    // Who took part; never what.
+    // Turnout is public during voting, but choices are not.
     assert_eq!(server.get(&open.path("turnout")).ok(200)["turnout"]["entitled"]["people"], 4);
     assert_eq!(open.turnout(), 2);
 
-    // Hashes only while people vote; afterwards everything, and an audit finds nothing.
+    // Only hashes are public during voting. Afterwards the full log is public and passes an audit.
     let entries = server.get(&open.path("log/entries")).ok(200)["items"].clone();
     assert!(entries.as_array().unwrap().iter().all(|entry| entry.get("entry").is_none()));
+
     open.poll.wait(server, 10 * 24 * 3600);
     open.poll.comes_to("closed");
     let late = &open.voters[2];
     assert!(matches!(open.begin(late).status, 201 | 409));
-    // The count logs its sheet soon after the close, which must not fall between the entries and
-    // the checkpoint.
+
+    // The count logs its tally sheet soon after the close. Wait for it, so that the entries and the
+    // checkpoint describe the same log.
     open.count_comes_to("signing");
     let rules = RuleSet::parse(BuiltIn::JilinChangchun.text().as_bytes()).unwrap();
     let mut replay = Replay::new(Rules::of(rules.rules(), open.opening.closing));
@@ -123,7 +131,7 @@ fn a_ballot_is_cast_and_its_receipt_is_kept(server: &Server) {
     );
 }
 
-fn two_instances_write_one_log(server: &Server) {
+fn two_instances_append_to_the_same_log_without_duplicates(server: &Server) {
     let open = Open::new(server, 8);
     let beside = server.beside();
     beside.wait(open.poll.waited);
@@ -137,7 +145,8 @@ fn two_instances_write_one_log(server: &Server) {
             (open.token(&teller, voter), ballot, hints)
         })
         .collect();
-    // Every ballot at both at the same time: each stands once, and both answers are the same.
+
+    // Send every ballot to both instances at once. Each is logged once and gets identical receipts.
     let answers: Vec<_> = std::thread::scope(|scope| {
         let sent: Vec<_> = ready
             .iter()
@@ -150,16 +159,20 @@ fn two_instances_write_one_log(server: &Server) {
             .collect();
         sent.into_iter().map(|sent| sent.join().unwrap()).collect()
     });
-    let mut places = Vec::new();
+
+    let mut indexes = Vec::new();
     for pair in answers.chunks(2) {
         let cast = pair[0].ok(201);
         assert_eq!(pair[1].ok(201), cast);
         let promise = open.promise(&cast);
         open.keeps(&promise);
-        places.push(promise.leaf.index);
+        indexes.push(promise.leaf.index);
     }
-    places.sort_unstable();
-    assert_eq!(places, (1..=8).collect::<Vec<u64>>());
+    indexes.sort_unstable();
+    assert_eq!(indexes, (1..=8).collect::<Vec<u64>>());
 }
 
-stories!(a_ballot_is_cast_and_its_receipt_is_kept, two_instances_write_one_log);
+stories!(
+    a_cast_ballot_gets_a_receipt_that_matches_the_log,
+    two_instances_append_to_the_same_log_without_duplicates
+);

@@ -19,7 +19,7 @@ enum Act {
 
 struct Plan {
     order: Vec<Act>,
-    /// What the insider does as the colleague, if they have reset the password by then.
+    /// The action that the insider performs from the colleague's account, once they control it.
     disguised: Act,
 }
 

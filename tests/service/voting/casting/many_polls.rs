@@ -1,5 +1,5 @@
-//! Many polls on one service. These stories count statements, commits and loads, as `/metrics`
-//! tells them; they time nothing.
+//! Tests of many polls on one service. They count statements, commits and cache loads through
+//! `/metrics` rather than measuring time.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -10,7 +10,7 @@ use diesel::connection::SimpleConnection;
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 use serde_json::json;
 
-use super::disturbed::{all_is_well, ready};
+use super::disturbed::{PreparedBallot, assert_each_logged_once, prepare_ballots};
 use super::world::{Open, alter, roll};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
@@ -26,7 +26,7 @@ const ROUNDS: &str = "yepiao_scheduler_rounds_total";
 const CHECKED: &str = "yepiao_ballots_checked_total";
 const COMMITS: &str = "yepiao_ballot_commits_total";
 
-/// So many estates whose polls are open at the same time.
+/// Creates `count` communities whose polls are open at the same time.
 fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
     let operator = server.operator();
     let begin = |_| {
@@ -49,10 +49,12 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
         poll
     };
     let mut polls: Vec<Announced<'_>> = (0..count).map(begin).collect();
+
     server.wait(13 * DAY);
     let mut trustees = Vec::new();
     for poll in &mut polls {
-        (poll.chair, poll.waited) = (server.signs_in(&poll.chair.login, PASSWORD), 13 * DAY);
+        poll.chair = server.signs_in(&poll.chair.login, PASSWORD);
+        poll.waited = 13 * DAY;
         poll.step(
             "announce",
             &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }),
@@ -66,9 +68,11 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
         trustees.push(make_key(server, poll));
         poll.prepares();
     }
+
     server.wait(21 * DAY);
     for poll in &mut polls {
-        (poll.chair, poll.waited) = (server.signs_in(&poll.chair.login, PASSWORD), 34 * DAY);
+        poll.chair = server.signs_in(&poll.chair.login, PASSWORD);
+        poll.waited = 34 * DAY;
     }
     polls
         .into_iter()
@@ -112,7 +116,8 @@ fn a_poll_is_loaded_once_and_the_least_used_is_evicted() {
     });
     assert_eq!(read_metric(&roomy, POLL_LOADS), 4);
 
-    // Three of the four fit. The first is asked for all the time, the others in turn.
+    // The cache holds three of the four polls. The first is requested constantly, and the rest in
+    // rotation.
     let limit = read_metric(&roomy, CACHED_BYTES) * 7 / 8;
     let tight = server.beside_with_cache(limit);
     ask(&tight, 0);
@@ -126,7 +131,7 @@ fn a_poll_is_loaded_once_and_the_least_used_is_evicted() {
     assert!(read_metric(&tight, POLL_LOADS) > 4, "nothing was dropped");
 }
 
-/// The statements of one round of the scheduler, with all else that runs meanwhile.
+/// Counts the SQL statements per scheduler round, including other background work.
 fn count_idle_statements(server: &Server) -> u64 {
     wait_for_metric(server, ROUNDS, read_metric(server, ROUNDS) + 1);
     let rounds = read_metric(server, ROUNDS);
@@ -162,7 +167,7 @@ struct Count {
 }
 
 #[test]
-fn closed_polls_keep_their_records_and_cost_nothing_while_they_wait() {
+fn closed_polls_cache_their_records_and_add_no_idle_work() {
     let backups = tempfile::tempdir().unwrap();
     let arguments =
         ["--backup-dir", backups.path().to_str().unwrap(), "--cache-mib", "16", "--log", "warn"];
@@ -198,11 +203,11 @@ fn closed_polls_keep_their_records_and_cost_nothing_while_they_wait() {
     assert_eq!(tried.get_result::<Count>(&mut connection).unwrap().count, 100);
 }
 
-/// The first of `polls` casts, then the others while the writer has to wait. The log of `locked`
-/// stays locked until all other polls have their answers.
+/// Casts a ballot in each poll while the writer is blocked. The log of poll `locked` stays locked
+/// until all other polls have responded.
 fn cast_together(
     polls: &[Open<'_>],
-    ballots: &[&(String, String, String)],
+    ballots: &[&PreparedBallot],
     locked: Option<usize>,
 ) -> Vec<Answer> {
     let server = polls[0].server;
@@ -213,13 +218,15 @@ fn cast_together(
         if is_sqlite { "SELECT 1" } else { "LOCK TABLE log_leaves IN SHARE MODE" },
     );
     let checked = read_metric(server, CHECKED);
+
     std::thread::scope(|scope| {
         let mut casts = Vec::new();
-        for (open, (token, ballot, hints)) in polls.iter().zip(ballots) {
+        for (open, PreparedBallot { token, ballot, hints }) in polls.iter().zip(ballots) {
             casts.push(scope.spawn(move || open.cast(token, ballot, Some(hints))));
             wait_for_metric(server, CHECKED, checked + u64::try_from(casts.len()).unwrap());
         }
         assert!(casts.iter().all(|cast| !cast.is_finished()), "a receipt before the commit");
+
         drop(lock);
         let waiting = locked.map(|index| (index, casts.remove(index)));
         let mut answers: Vec<Answer> = casts.into_iter().map(|cast| cast.join().unwrap()).collect();
@@ -235,10 +242,11 @@ fn cast_together(
 fn polls_share_a_commit_without_sharing_failures_or_locks(server: &Server) {
     let is_sqlite = server.database().starts_with("sqlite:");
     let polls = open_polls(server, 4, 3);
-    let ballots: Vec<_> = polls.iter().map(ready).collect();
+    let ballots: Vec<_> = polls.iter().map(prepare_ballots).collect();
     let cast = |voter: usize, locked| {
         cast_together(&polls, &Vec::from_iter(ballots.iter().map(|all| &all[voter])), locked)
     };
+
     let first = cast(0, None);
     assert!(
         (1..=2).contains(&read_metric(server, COMMITS)),
@@ -246,7 +254,7 @@ fn polls_share_a_commit_without_sharing_failures_or_locks(server: &Server) {
         read_metric(server, COMMITS)
     );
 
-    // The fault strikes after the poll's leaf is written, and between two sound polls.
+    // One poll fails after its log entry is written, in a batch between two healthy polls.
     let broken = &polls[2].poll.poll;
     let (damage, repair) = if is_sqlite {
         let abort = "BEGIN SELECT RAISE(ABORT, 'broken'); END";
@@ -267,7 +275,7 @@ fn polls_share_a_commit_without_sharing_failures_or_locks(server: &Server) {
     assert_eq!(second.iter().map(|answer| answer.status).collect::<Vec<_>>(), [201, 201, 503, 201]);
     alter(server, repair);
 
-    // SQLite has no lock for one poll.
+    // SQLite cannot lock a single poll.
     let third = cast(2, (!is_sqlite).then_some(2));
     assert_eq!(
         polls.iter().map(|open| (open.checkpoint().size, open.turnout())).collect::<Vec<_>>(),
@@ -277,18 +285,18 @@ fn polls_share_a_commit_without_sharing_failures_or_locks(server: &Server) {
         let mut acknowledged =
             BTreeMap::from([(0, first[index].ok(201)), (2, third[index].ok(201))]);
         acknowledged.extend((index != 2).then(|| (1, second[index].ok(201))));
-        all_is_well(open, &ballots[index], &acknowledged);
+        assert_each_logged_once(open, &ballots[index], &acknowledged);
     }
 }
 
 #[test]
-fn on_sqlite_polls_share_a_commit_but_no_fault() {
+fn on_sqlite_polls_share_a_commit_but_fail_independently() {
     polls_share_a_commit_without_sharing_failures_or_locks(&Server::on_sqlite());
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn on_postgres_polls_share_a_commit_but_no_fault_or_lock() {
+fn on_postgres_polls_share_a_commit_but_fail_and_lock_independently() {
     let server = Server::on_postgres();
     polls_share_a_commit_without_sharing_failures_or_locks(&server);
 }
@@ -308,6 +316,7 @@ fn on_postgres_a_locked_poll_blocks_no_other_and_a_single_ballot_needs_few_state
         .collect();
     let token = free.token(&teller, &free.voters[0]);
     let ballot = free.ballot(&free.voters[0], 0, 1);
+
     std::thread::scope(|scope| {
         let lock = lock_log(locked);
         let mut casts = Vec::new();
@@ -330,8 +339,8 @@ fn on_postgres_a_locked_poll_blocks_no_other_and_a_single_ballot_needs_few_state
         "the two that waited behind the first share a commit"
     );
 
-    // Five statements for the first look and eight for writing. Idle work may add to one ballot,
-    // but not to all of them.
+    // A ballot needs five statements for the initial checks and eight for writing. Background work
+    // may inflate some samples, but not all of them.
     let mut counts = Vec::new();
     let is_cheap = free.voters[1..].iter().any(|voter| {
         let token = free.token(&teller, voter);
@@ -349,31 +358,34 @@ fn on_postgres_a_locked_poll_blocks_no_other_and_a_single_ballot_needs_few_state
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn on_postgres_a_sound_poll_goes_on_when_more_logs_are_stuck_than_there_are_writers() {
+fn on_postgres_a_healthy_poll_continues_when_locked_logs_outnumber_writers() {
     let server = Server::on_postgres();
     // This server has four connections, and one writer for locked logs.
     let polls = open_polls(&server, 5, 3);
-    let ballots: Vec<_> = polls.iter().map(ready).collect();
-    let cast =
-        |poll: usize| polls[poll].cast(&ballots[poll][0].0, &ballots[poll][0].1, None).ok(201);
+    let ballots: Vec<_> = polls.iter().map(prepare_ballots).collect();
+    let cast = |poll: usize| {
+        polls[poll].cast(&ballots[poll][0].token, &ballots[poll][0].ballot, None).ok(201)
+    };
+
     let receipts: Vec<_> = std::thread::scope(|scope| {
         let locks: Vec<_> = polls[..4].iter().map(lock_log).collect();
         let stuck = [0, 1, 2, 3].map(|poll| scope.spawn(move || cast(poll)));
         wait_for_metric(&server, CHECKED, 4);
-        let sound = cast(4);
+        let healthy = cast(4);
         assert!(stuck.iter().all(|cast| !cast.is_finished()));
         drop(locks);
-        stuck.into_iter().map(|cast| cast.join().unwrap()).chain([sound]).collect()
+        stuck.into_iter().map(|cast| cast.join().unwrap()).chain([healthy]).collect()
     });
+
     for (poll, receipt) in receipts.into_iter().enumerate() {
-        all_is_well(&polls[poll], &ballots[poll], &BTreeMap::from([(0, receipt)]));
+        assert_each_logged_once(&polls[poll], &ballots[poll], &BTreeMap::from([(0, receipt)]));
     }
 }
 
-fn a_ballot_whose_phone_lost_its_signal_is_not_overtaken(server: &Server) {
+fn a_second_ballot_cannot_overtake_one_whose_connection_dropped(server: &Server) {
     let open = Open::new(server, 3);
-    let ballots = ready(&open);
-    let (token, first, _) = &ballots[0];
+    let ballots = prepare_ballots(&open);
+    let PreparedBallot { token, ballot: first, .. } = &ballots[0];
     let body = json!({ "ballot": first }).to_string();
     let next = open.ballot(&open.voters[0], 0, 2);
     let head =
@@ -389,7 +401,8 @@ fn a_ballot_whose_phone_lost_its_signal_is_not_overtaken(server: &Server) {
     )
     .unwrap();
     wait_for_metric(server, CHECKED, 1);
-    // A reset, because the server goes on with a request whose connection is only closed.
+    // Reset the connection, because the server would keep handling the request after a normal
+    // close.
     socket2::SockRef::from(&phone).set_linger(Some(Duration::ZERO)).unwrap();
     drop(phone);
     open.cast(token, &next, None).problem(409, "cast_in_flight");
@@ -399,4 +412,4 @@ fn a_ballot_whose_phone_lost_its_signal_is_not_overtaken(server: &Server) {
     assert_eq!((open.checkpoint().size, open.turnout()), (2, 1));
 }
 
-stories!(a_ballot_whose_phone_lost_its_signal_is_not_overtaken);
+stories!(a_second_ballot_cannot_overtake_one_whose_connection_dropped);

@@ -1,4 +1,4 @@
-//! From the slip to the receipt: sessions, ballots, the public log, who took part.
+//! Tests of casting, from the slip to the receipt: sessions, ballots, the public log and turnout.
 
 mod advance_checks;
 mod checkpoints;

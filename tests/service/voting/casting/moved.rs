@@ -21,7 +21,7 @@ fn start_session(open: &Open<'_>, server: &Server, origin: &str) -> Answer {
     server.post(&open.path("cast-sessions"), &body)
 }
 
-/// Makes the slips look as the migration leaves those of an earlier release.
+/// Clears the stored origins, as for slips migrated from an earlier release.
 fn forget_origins(server: &Server) {
     alter(server, "UPDATE slip_origins SET origin = ''");
 }

@@ -1,5 +1,5 @@
-//! Owners who prove who they are at a real-name service; somebody else who tries to; and whoever is
-//! not that service.
+//! Tests of identity verification by a real-name service, including impersonation of an owner or of
+//! the service.
 
 use serde_json::{Value, json};
 
@@ -12,14 +12,14 @@ use crate::support::gateway::GatewayKey;
 use crate::support::server::{Answer, PASSWORD, REAL_NAMES, Server};
 use crate::voting::opening::Announced;
 
-fn refers(open: &Open<'_>, page: &Page) -> Answer {
+fn request_referral(open: &Open<'_>, page: &Page) -> Answer {
     open.server.post(&open.path("cast-sessions/official"), &json!({ "session": page.session }))
 }
 
-/// What stands for the session in the address that the page shows.
+/// Returns the opaque reference that identifies the session in the redirect URL.
 #[track_caller]
 fn reference(open: &Open<'_>, page: &Page) -> String {
-    let referred = refers(open, page).ok(201);
+    let referred = request_referral(open, page).ok(201);
     let address = referred["address"].as_str().unwrap();
     assert!(!address.contains(&page.session), "{address}");
     address.strip_prefix("https://id.example.cn/yepiao?reference=").unwrap().to_owned()
@@ -29,8 +29,8 @@ fn report(server: &Server, key: &GatewayKey, body: &Value) -> Answer {
     server.request("POST", "/api/v1/identity/confirmations").signed(key).json(body).send()
 }
 
-/// The service says whom it saw.
-fn says(open: &Open<'_>, reference: &str, name: &str, last_four: &str) -> Answer {
+/// Reports a verified identity as the real-name service.
+fn report_identity(open: &Open<'_>, reference: &str, name: &str, last_four: &str) -> Answer {
     let body = json!({ "reference": reference, "name": name, "last_four": last_four });
     report(open.server, &GatewayKey::of_real_names(), &body)
 }
@@ -39,9 +39,9 @@ fn levels(open: &Open<'_>, voter: &Voter) -> Value {
     open.begin(voter).ok(201)["levels"].clone()
 }
 
-/// A poll on a roll with two rows that the chair took in spite of what is wrong: a company with the
-/// card of whoever represents it, and an owner without a number.
-fn unsure(server: &Server) -> Announced<'_> {
+/// Announces a poll whose roll has two rows accepted despite warnings: a company listed with its
+/// representative's ID number, and an owner with no ID number.
+fn announce_with_irregular_roll(server: &Server) -> Announced<'_> {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -79,33 +79,34 @@ fn an_owner_verified_by_a_real_name_service_can_vote(server: &Server) {
     let first = reference(&open, &page);
     open.renew(voter, &page).problem(403, "not_recognised");
 
-    // Somebody else has the slip. The service hears nothing of that; the page does, and the next
-    // reference is another.
-    let named = format!("业主{}", name(0));
+    // Someone else uses the slip. The mismatch is reported to the voting page but not to the
+    // real-name service, and a retry needs a new reference.
+    let owner_name = format!("业主{}", name(0));
     let four = last_four(0);
-    let another = says(&open, &first, &format!("业主{}", name(2)), &last_four(2));
+    let another = report_identity(&open, &first, &format!("业主{}", name(2)), &last_four(2));
     assert_eq!((another.status, another.text.as_str()), (204, ""));
     open.renew(voter, &page).problem(403, "another_person");
-    says(&open, &first, &named, &four).ok(204);
+    report_identity(&open, &first, &owner_name, &four).ok(204);
     open.renew(voter, &page).problem(403, "another_person");
     let second = reference(&open, &page);
     assert_ne!(first, second);
     open.renew(voter, &page).problem(403, "not_recognised");
-    says(&open, &first, &named, &four).problem(410, "reference_worthless");
+    report_identity(&open, &first, &owner_name, &four).problem(410, "reference_worthless");
     open.renew(voter, &page).problem(403, "not_recognised");
 
-    // The owner, as a document is typed; the same name with other characters is somebody else.
+    // The owner matches regardless of spacing and case, but a namesake with other ID digits does
+    // not.
     let beside = open.page(voter);
-    says(&open, &reference(&open, &beside), &named, &last_four(2)).ok(204);
+    report_identity(&open, &reference(&open, &beside), &owner_name, &last_four(2)).ok(204);
     open.renew(voter, &beside).problem(403, "another_person");
-    says(&open, &second, &format!(" 业　主{} ", name(0)), &four.to_lowercase()).ok(204);
-    says(&open, &second, &named, &four).ok(204);
+    report_identity(&open, &second, &format!(" 业　主{} ", name(0)), &four.to_lowercase()).ok(204);
+    report_identity(&open, &second, &owner_name, &four).ok(204);
     let renewed = open.renew(voter, &page).ok(200);
     assert_eq!(renewed["level"], "official");
-    refers(&open, &page).problem(409, "recognised_already");
+    request_referral(&open, &page).problem(409, "recognised_already");
     open.cast(renewed["access_token"].as_str().unwrap(), &open.ballot(voter, 0, 1), None).ok(201);
 
-    // Each time is written down, and nothing of the person.
+    // Each attempt is logged, without personal data.
     let audit = open
         .poll
         .chair
@@ -119,7 +120,7 @@ fn an_owner_verified_by_a_real_name_service_can_vote(server: &Server) {
     let same: Vec<Value> = seen.map(|entry| entry["details"]["same"].clone()).collect();
     assert_eq!(same.iter().filter(|same| **same == json!(true)).count(), 1, "{same:?}");
     assert_eq!(same.len(), 3, "{same:?}");
-    for personal in [named.as_str(), &format!("\"{four}\""), &first, &second] {
+    for personal in [owner_name.as_str(), &format!("\"{four}\""), &first, &second] {
         assert!(!audit.text.contains(personal), "{personal}");
     }
 }
@@ -139,7 +140,7 @@ fn only_the_real_name_service_can_report_a_verification(server: &Server) {
     let key = GatewayKey::of_real_names();
     let now = server.now().as_second();
     let bytes = body.to_string();
-    let asked = |seconds: i64, name: &str, signature: &str| {
+    let post_signed = |seconds: i64, name: &str, signature: &str| {
         let request = server
             .request("POST", "/api/v1/identity/confirmations")
             .json(&body)
@@ -149,50 +150,55 @@ fn only_the_real_name_service_can_report_a_verification(server: &Server) {
             .header("Yepiao-Signature", signature)
             .send()
     };
+
     for (what, answer) in [
         ("nothing signed", server.post("/api/v1/identity/confirmations", &body)),
         ("the gateway of messages", report(server, &GatewayKey::of_the_demo(), &body)),
-        ("another body", asked(now, &key.name, &key.says(now, b"{}"))),
+        ("another body", post_signed(now, &key.name, &key.says(now, b"{}"))),
         (
             "signed as a report about messages",
-            asked(now, &key.name, &key.sign("gateway/v1|report", now, bytes.as_bytes())),
+            post_signed(now, &key.name, &key.sign("gateway/v1|report", now, bytes.as_bytes())),
         ),
-        ("another time", asked(now + 1, &key.name, &key.says(now, bytes.as_bytes()))),
-        ("too old", asked(now - 400, &key.name, &key.says(now - 400, bytes.as_bytes()))),
+        ("another time", post_signed(now + 1, &key.name, &key.says(now, bytes.as_bytes()))),
+        ("too old", post_signed(now - 400, &key.name, &key.says(now - 400, bytes.as_bytes()))),
         ("an instance without such a service", report(&without, &key, &body)),
     ] {
         assert_eq!(answer.status, 401, "{what}");
         answer.problem(401, "bad_signature");
     }
     open.renew(voter, &page).problem(403, "not_recognised");
-    says(&open, "nobody was given this", "王小明", "123X").problem(410, "reference_worthless");
-    for unfit in [
+
+    report_identity(&open, "nobody was given this", "王小明", "123X")
+        .problem(410, "reference_worthless");
+    for malformed in [
         json!({}),
         json!({ "reference": given, "name": "王小明", "last_four": "123X", "id_number": "" }),
     ] {
-        report(server, &key, &unfit).problem(400, "bad_body");
+        report(server, &key, &malformed).problem(400, "bad_body");
     }
-    // A voter who was confirmed otherwise meanwhile, and one who waited too long.
+
+    // A report has no effect if the voter was already confirmed or the session has expired.
     let teller = open.poll.appoints("teller");
     open.attest(&teller, voter, &page.pairing).ok(204);
-    says(&open, &given, "王小明", "123X").ok(204);
+    report_identity(&open, &given, "王小明", "123X").ok(204);
     assert_eq!(open.renew(voter, &page).ok(200)["level"], "witness");
+
     let late = open.page(voter);
     let given = reference(&open, &late);
     server.wait(31 * 60);
-    says(&open, &given, &format!("业主{}", name(0)), &last_four(0))
+    report_identity(&open, &given, &format!("业主{}", name(0)), &last_four(0))
         .problem(410, "reference_worthless");
     open.renew(voter, &late).problem(401, "cast_session_ended");
 }
 
-fn without_a_real_name_service_nobody_is_sent_to_one(server: &Server) {
+fn real_name_verification_is_not_offered_unless_configured(server: &Server) {
     let without = server.beside_without_real_names();
     let mut open = Open::new(server, 2);
     without.wait(open.poll.waited);
     open.server = &without;
     let voter = &open.voters[0];
     assert_eq!(levels(&open, voter), json!(["sms", "witness"]));
-    refers(&open, &open.page(voter)).problem(409, "level_not_allowed");
+    request_referral(&open, &open.page(voter)).problem(409, "level_not_allowed");
 }
 
 fn real_name_verification_is_not_offered_if_the_rules_exclude_it(server: &Server) {
@@ -207,7 +213,7 @@ fn real_name_verification_is_not_offered_if_the_rules_exclude_it(server: &Server
     let open = Open::ruled(server, 2, &items, &changes);
     let voter = &open.voters[0];
     assert_eq!(levels(&open, voter), json!(["witness"]));
-    refers(&open, &open.page(voter)).problem(409, "level_not_allowed");
+    request_referral(&open, &open.page(voter)).problem(409, "level_not_allowed");
 }
 
 fn references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Server) {
@@ -215,10 +221,12 @@ fn references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Se
     let voter = of_room(&open, "1-1-101");
     let page = open.page(voter);
     let given: Vec<String> = (0..20).map(|_| reference(&open, &page)).collect();
-    refers(&open, &open.page(voter)).problem(429, "locked");
-    // Somebody else's are not used up by that; and what was given is good.
+    request_referral(&open, &open.page(voter)).problem(429, "locked");
+
+    // The limit applies to each voter separately.
     let other = of_room(&open, "2-1-101");
     reference(&open, &open.page(other));
+
     open.poll
         .chair
         .post(
@@ -226,8 +234,9 @@ fn references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Se
             &json!({ "because": "lost" }),
         )
         .ok(204);
-    says(&open, &given[19], &format!("业主{}", name(0)), &last_four(0))
+    report_identity(&open, &given[19], &format!("业主{}", name(0)), &last_four(0))
         .problem(410, "reference_worthless");
+
     server.wait(24 * 3600);
     let chair = server.signs_in(&open.poll.chair.login, PASSWORD);
     let again = chair
@@ -236,11 +245,12 @@ fn references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Se
     let voter =
         Voter::with(again["slips"][0]["link"].as_str().unwrap(), voter.number, &open.poll.poll);
     let page = open.page(&voter);
-    says(&open, &reference(&open, &page), &format!("业主{}", name(0)), &last_four(0)).ok(204);
+    report_identity(&open, &reference(&open, &page), &format!("业主{}", name(0)), &last_four(0))
+        .ok(204);
     assert_eq!(open.renew(&voter, &page).ok(200)["level"], "official");
 }
 
-fn companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either(server: &Server) {
+fn companies_need_a_witness_and_either_joint_owner_can_be_verified(server: &Server) {
     let mixed = format!(
         "楼栋,单元,房号,专有面积,权利人姓名,证件类型,证件号码,手机号,建设单位持有\n\
             1,1,101,80.00,长春市湖光餐饮有限公司,统一社会信用代码,91990104MA5HE8CLEC,13900000001,\n\
@@ -256,11 +266,12 @@ fn companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::of(server, Announced::ruled(server, &mixed, &items, &[]));
     let teller = open.poll.appoints("teller");
+
     for room in ["1-1-101", "1-1-102"] {
         let voter = of_room(&open, room);
         assert_eq!(levels(&open, voter), json!(["witness"]), "{room}");
         let page = open.page(voter);
-        refers(&open, &page).problem(409, "witness_only");
+        request_referral(&open, &page).problem(409, "witness_only");
         server
             .post(&open.path("cast-sessions/code"), &json!({ "session": page.session }))
             .problem(409, "witness_only");
@@ -272,41 +283,44 @@ fn companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either
         open.attest(&teller, voter, &page.pairing).ok(204);
         assert_eq!(open.renew(voter, &page).ok(200)["level"], "witness", "{room}");
     }
+
     let couple = of_room(&open, "1-1-103");
-    for (named, number) in [("王小明", 1), ("李四", 2)] {
+    for (owner_name, number) in [("王小明", 1), ("李四", 2)] {
         let page = open.page(couple);
         let four = id_number(number).split_off(14);
-        says(&open, &reference(&open, &page), named, &four).ok(204);
-        assert_eq!(open.renew(couple, &page).ok(200)["level"], "official", "{named}");
+        report_identity(&open, &reference(&open, &page), owner_name, &four).ok(204);
+        assert_eq!(open.renew(couple, &page).ok(200)["level"], "official", "{owner_name}");
     }
-    // Who has two flats is one voter; names are written in more than one way.
+
+    // An owner of two flats is a single voter, and punctuation in names may vary.
     let two = of_room(&open, "2-1-101");
     let four = id_number(3).split_off(14);
     let page = open.page(two);
-    says(&open, &reference(&open, &page), "买买提．艾力", &four).ok(204);
+    report_identity(&open, &reference(&open, &page), "买买提．艾力", &four).ok(204);
     assert_eq!(open.renew(two, &page).ok(200)["level"], "official");
 }
 
 fn real_name_verification_is_not_offered_to_companies_or_owners_without_an_id_number(
     server: &Server,
 ) {
-    let open = Open::of(server, unsure(server));
-    // The card of whoever represents the company does not make it a human being.
+    let open = Open::of(server, announce_with_irregular_roll(server));
+    // A company is not treated as a person just because its representative's ID is on the roll.
     let company = of_room(&open, "1-1-101");
     assert_eq!(levels(&open, company), json!(["witness"]));
-    refers(&open, &open.page(company)).problem(409, "witness_only");
+    request_referral(&open, &open.page(company)).problem(409, "witness_only");
+
     let unknown = of_room(&open, "1-1-102");
     assert_eq!(levels(&open, unknown), json!(["sms", "witness"]));
-    refers(&open, &open.page(unknown)).problem(409, "witness_only");
+    request_referral(&open, &open.page(unknown)).problem(409, "witness_only");
 }
 
 stories!(
     an_owner_verified_by_a_real_name_service_can_vote,
     only_the_real_name_service_can_report_a_verification,
-    without_a_real_name_service_nobody_is_sent_to_one,
+    real_name_verification_is_not_offered_unless_configured,
     real_name_verification_is_not_offered_if_the_rules_exclude_it,
     references_are_limited_to_twenty_a_day_and_expire_with_their_slip,
-    companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either,
+    companies_need_a_witness_and_either_joint_owner_can_be_verified,
     real_name_verification_is_not_offered_to_companies_or_owners_without_an_id_number
 );
 
@@ -317,30 +331,33 @@ fn no_identity_data_leaks_into_logs_metrics_urls_or_the_database() {
     let voter = of_room(&open, "1-1-101");
     let key = GatewayKey::of_real_names_in(&server.folder().join("secrets.toml"));
     let page = open.page(voter);
-    let named = format!("业主{}", name(0));
+    let owner_name = format!("业主{}", name(0));
     let another = "欧阳无名";
-    let said = |reference: &str, name: &str| {
+    let confirmation = |reference: &str, name: &str| {
         json!({
             "reference": reference,
             "name": name,
             "last_four": last_four(0)
         })
     };
+
     let first = reference(&open, &page);
-    report(&server, &key, &said(&first, another)).ok(204);
+    report(&server, &key, &confirmation(&first, another)).ok(204);
     let mut answers = vec![open.renew(voter, &page)];
     let second = reference(&open, &page);
-    answers.push(report(&server, &key, &said(&first, &named)));
+    answers.push(report(&server, &key, &confirmation(&first, &owner_name)));
     answers.push(report(
         &server,
         &key,
-        &json!({ "reference": [second], "name": { "is": named }, "last_four": last_four(0) }),
+        &json!({ "reference": [second], "name": { "is": owner_name }, "last_four": last_four(0) }),
     ));
-    answers.push(server.post("/api/v1/identity/confirmations", &said(&second, &named)));
+    answers
+        .push(server.post("/api/v1/identity/confirmations", &confirmation(&second, &owner_name)));
     assert!(answers.iter().all(|answer| answer.status >= 400));
-    report(&server, &key, &said(&second, &named)).ok(204);
+    report(&server, &key, &confirmation(&second, &owner_name)).ok(204);
     open.renew(voter, &page).ok(200);
     answers.push(server.get("/metrics"));
+
     let secrets = [
         ("reference", first.as_str()),
         ("reference", &second),
@@ -354,9 +371,10 @@ fn no_identity_data_leaks_into_logs_metrics_urls_or_the_database() {
         nowhere("an address", &path, &secrets);
     }
     nowhere("the database", &server.stolen().unwrap(), &secrets);
+
     let log = server.stopped();
     assert!(log.contains("\"answered\""), "requests are logged: {log}");
     nowhere("the log", &log, &secrets);
-    nowhere("the log", &log, &[("name", &named)]);
+    nowhere("the log", &log, &[("name", &owner_name)]);
     assert!(!log.contains("fault"), "{log}");
 }

@@ -1,4 +1,4 @@
-//! What somebody of the staff tries alone to vote for who stays away.
+//! Tests that a staff member acting alone cannot vote for an absent owner.
 
 use serde_json::{Value, json};
 
@@ -9,10 +9,10 @@ use crate::support::election::codes;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::opening::Announced;
 
-/// Who knows this phone is no owner.
-const OWN: &str = "13900009999";
+/// A phone number that belongs to a staff member rather than an owner.
+const STAFF_PHONE: &str = "13900009999";
 
-/// The voter of a room.
+/// Returns the voter who owns the given flat.
 pub(crate) fn of_room<'o>(open: &'o Open<'_>, room: &str) -> &'o Voter {
     let printed =
         open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
@@ -21,10 +21,10 @@ pub(crate) fn of_room<'o>(open: &'o Open<'_>, room: &str) -> &'o Voter {
     open.voters.iter().find(|voter| json!(voter.number) == number).unwrap()
 }
 
-/// Makes up a registration with a phone of the own, and confirms it.
+/// Forges and approves a registration with the staff member's phone number.
 #[track_caller]
-pub(super) fn puts_own_phone(open: &Open<'_>, room: &str, name: &str) {
-    submit(open.server, &open.poll.community, &of(room, name, OWN));
+pub(super) fn register_staff_phone(open: &Open<'_>, room: &str, name: &str) {
+    submit(open.server, &open.poll.community, &of(room, name, STAFF_PHONE));
     let community = format!("/api/v1/communities/{}", open.poll.community);
     let listed = open.poll.chair.get(&format!("{community}/claims")).ok(200);
     let id = listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap().to_owned();
@@ -42,27 +42,33 @@ pub(super) fn puts_own_phone(open: &Open<'_>, room: &str, name: &str) {
 
 fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
     let open = Open::new(server, 4);
-    // One whose phone the roll had, and one without.
-    let with = of_room(&open, "1-1-101");
-    let without = of_room(&open, "2-1-101");
-    puts_own_phone(&open, "1栋1单元101", "业主甲");
-    puts_own_phone(&open, "2栋1单元101", "业主乙");
+    // One voter has a phone number on the roll and the other does not.
+    let with_phone = of_room(&open, "1-1-101");
+    let without_phone = of_room(&open, "2-1-101");
+    register_staff_phone(&open, "1栋1单元101", "业主甲");
+    register_staff_phone(&open, "2栋1单元101", "业主乙");
+
     let code = |voter: &Voter| {
         server
             .post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }))
     };
-    assert_eq!(code(with).ok(201)["phone"], "138****0000", "the phone of before");
-    code(without).problem(409, "voter_has_no_phone");
-    // Whose vote it would have been is told of it, and nobody else is.
+    assert_eq!(code(with_phone).ok(201)["phone"], "138****0000", "the phone of before");
+    code(without_phone).problem(409, "voter_has_no_phone");
+
+    // The notification goes only to the owner's original number.
     let teller = open.poll.appoints("teller");
-    open.cast(&open.token(&teller, with), &open.ballot(with, 0, 1), None).ok(201);
+    open.cast(&open.token(&teller, with_phone), &open.ballot(with_phone, 0, 1), None).ok(201);
     is_told_of(server, "13804310000", "ballot_received");
-    assert!(codes(server, OWN).is_empty());
-    let kept = server.get("/api/test-outbox").ok(200);
-    assert!(kept.as_array().unwrap().iter().all(|message| message["phone"] != OWN), "{kept}");
-    // Who had none then is told by the one that is known now.
-    open.cast(&open.token(&teller, without), &open.ballot(without, 0, 1), None).ok(201);
-    is_told_of(server, OWN, "ballot_received");
+    assert!(codes(server, STAFF_PHONE).is_empty());
+    let outbox = server.get("/api/test-outbox").ok(200);
+    assert!(
+        outbox.as_array().unwrap().iter().all(|message| message["phone"] != STAFF_PHONE),
+        "{outbox}"
+    );
+
+    // A voter who had no number when the roll was frozen is notified at the new one.
+    open.cast(&open.token(&teller, without_phone), &open.ballot(without_phone, 0, 1), None).ok(201);
+    is_told_of(server, STAFF_PHONE, "ballot_received");
 }
 
 fn a_voter_is_notified_when_their_ballot_is_voided(server: &Server) {
@@ -70,6 +76,7 @@ fn a_voter_is_notified_when_their_ballot_is_voided(server: &Server) {
     let voter = of_room(&open, "1-1-101");
     let teller = open.poll.appoints("teller");
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
+
     let void = |person: &Person<'_>| {
         person.post(
             &format!("{}/voters/{}/void-ballot", open.poll.path, voter.number),
@@ -79,18 +86,20 @@ fn a_voter_is_notified_when_their_ballot_is_voided(server: &Server) {
     void(&teller).problem(403, "forbidden");
     void(&open.poll.chair).ok(200);
     is_told_of(server, "13804310000", "ballot_voided");
-    // It stands in the open for everybody, and the voter votes again.
+
+    // The public turnout reflects the voided ballot, and the voter can vote again.
     assert_eq!(open.turnout(), 0);
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 2), None).ok(201);
     assert_eq!(open.turnout(), 1);
 }
 
-fn whoever_prints_the_slips_does_not_attest_as_well(server: &Server) {
+fn staff_who_issued_slips_cannot_confirm_voters(server: &Server) {
     let open = Open::new(server, 2);
     let voter = &open.voters[0];
     let page = open.page(voter);
     open.attest(&open.poll.chair, voter, &page.pairing).problem(403, "forbidden");
-    // The chair takes the other office, too.
+
+    // The chair also becomes a teller.
     let link = open.poll.chair.invites(&open.poll.community, "teller");
     open.poll.chair.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
     open.poll.office("PUT", &open.poll.chair, "teller").ok(204);
@@ -98,17 +107,19 @@ fn whoever_prints_the_slips_does_not_attest_as_well(server: &Server) {
     open.renew(voter, &page).problem(403, "not_recognised");
 }
 
-fn whoever_printed_slips_that_somebody_else_issued_does_not_attest_either(server: &Server) {
+fn staff_who_only_printed_slips_cannot_confirm_voters(server: &Server) {
     let operator = server.operator();
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::of(server, Announced::by(server, &operator, 0, &roll(2), &items, &[]));
     let voter = &open.voters[0];
-    // Another chair: the slips are not that one's, but the credentials were on the screen.
+
+    // A second chair did not issue the slips, but sees credentials by printing one.
     let second = server.signs_in(&operator.login, PASSWORD).brings(&open.poll.community, "chair");
     let link = second.invites(&open.poll.community, "teller");
     second.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
     open.poll.office("PUT", &second, "teller").ok(204);
+
     let page = open.page(voter);
     let print = || {
         second
@@ -121,6 +132,7 @@ fn whoever_printed_slips_that_somebody_else_issued_does_not_attest_either(server
     for _ in 0..2 {
         print();
     }
+
     open.attest(&second, voter, &page.pairing).problem(403, "same_hand");
     open.renew(voter, &page).problem(403, "not_recognised");
     open.attest(&open.poll.appoints("teller"), voter, &page.pairing).ok(204);
@@ -136,11 +148,13 @@ fn a_canvassers_buildings_match_in_any_spelling(server: &Server) {
             .get(&format!("{}/turnout", open.poll.path))
             .ok(200)
     };
+
     assert_eq!(turnout()["stairs"], json!([]), "nothing before a building is assigned");
     let own = of_room(&open, "1-1-101");
     let other = of_room(&open, "2-1-101");
     let page = open.page(own);
     open.attest(&canvasser, own, &page.pairing).problem(403, "other_building");
+
     let buildings = format!(
         "/api/v1/communities/{}/staff/{}/roles/canvasser/buildings",
         open.poll.community, canvasser.id
@@ -149,6 +163,7 @@ fn a_canvassers_buildings_match_in_any_spelling(server: &Server) {
     open.attest(&canvasser, own, &page.pairing).ok(204);
     open.renew(own, &page).ok(200);
     open.attest(&canvasser, other, &open.page(other).pairing).problem(403, "other_building");
+
     let seen = turnout();
     let stairs: Vec<&Value> =
         seen["stairs"].as_array().unwrap().iter().map(|stair| &stair["building"]).collect();
@@ -158,7 +173,7 @@ fn a_canvassers_buildings_match_in_any_spelling(server: &Server) {
 stories!(
     a_phone_number_corrected_during_voting_gets_no_voting_code,
     a_voter_is_notified_when_their_ballot_is_voided,
-    whoever_prints_the_slips_does_not_attest_as_well,
-    whoever_printed_slips_that_somebody_else_issued_does_not_attest_either,
+    staff_who_issued_slips_cannot_confirm_voters,
+    staff_who_only_printed_slips_cannot_confirm_voters,
     a_canvassers_buildings_match_in_any_spelling
 );

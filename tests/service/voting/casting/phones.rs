@@ -1,9 +1,9 @@
-//! Phones of voters: landlines, numbers that two share, numbers that cannot be read.
+//! Tests of landlines, shared phone numbers and corrupted phone numbers.
 
 use serde_json::{Value, json};
 
 use super::organiser::of_room;
-use super::remote::{PHONE, by_day, came, count, next};
+use super::remote::{PHONE, by_day, came, count_rows, next_message};
 use super::world::{Open, Voter, alter, is_told_of, roll};
 use crate::stories;
 use crate::support::election::{codes, next_code};
@@ -11,7 +11,7 @@ use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
 use crate::voting::opening::Announced;
 
-/// An open poll of six owners. On its roll, these phones stand in the place of others.
+/// Opens a poll with six owners, after replacing each given phone number on the roll.
 fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
     let mut file = roll(6);
     for (before, after) in phones {
@@ -25,13 +25,13 @@ fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
     open
 }
 
-fn asks(open: &Open<'_>, voter: &Voter) -> Answer {
+fn request_code(open: &Open<'_>, voter: &Voter) -> Answer {
     open.server
         .post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }))
 }
 
-/// The messages of a kind that failed, as the staff sees them.
-fn failed(chair: &Person<'_>, community: &str, template: &str) -> Vec<Value> {
+/// Returns the failed messages of one template, as shown to staff.
+fn failed_messages(chair: &Person<'_>, community: &str, template: &str) -> Vec<Value> {
     let listed = chair.get(&format!("/api/v1/communities/{community}/messages?limit=200")).ok(200);
     let all = listed["items"].as_array().unwrap().iter();
     all.filter(|message| message["state"] == "failed" && message["template"] == template)
@@ -47,9 +47,11 @@ fn a_landline_does_not_block_notifications_to_mobile_numbers(server: &Server) {
     let landline = of_room(&open, "1-1-101");
     let both = of_room(&open, "1-1-102");
     let mobile = of_room(&open, "1-1-103");
-    // The first number that takes SMS gets the code; without one the staff helps.
-    assert_eq!(asks(&open, both).ok(201)["phone"], "138****0002");
-    asks(&open, landline).problem(409, "voter_has_no_phone");
+
+    // The code goes to the first mobile number. A voter without one needs help from staff.
+    assert_eq!(request_code(&open, both).ok(201)["phone"], "138****0002");
+    request_code(&open, landline).problem(409, "voter_has_no_phone");
+
     let teller = open.poll.appoints("teller");
     for voter in [landline, both, mobile] {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
@@ -57,49 +59,54 @@ fn a_landline_does_not_block_notifications_to_mobile_numbers(server: &Server) {
     is_told_of(server, "13804310002", "ballot_received");
     is_told_of(server, "13804310004", "ballot_received");
     let chair = &open.poll.chair;
-    let seen = failed(chair, &open.poll.community, "ballot_received");
+    let seen = failed_messages(chair, &open.poll.community, "ballot_received");
     assert_eq!((seen.len(), &seen[0]["because"]), (1, &json!("undeliverable")), "{seen:?}");
-    // What the message is about is done all the same.
+
+    // An action still succeeds when its notification cannot be delivered.
     let void = format!("{}/voters/{}/void-ballot", open.poll.path, landline.number);
     chair.post(&void, &json!({ "reason": "不是本人投的" })).ok(200);
-    assert_eq!(failed(chair, &open.poll.community, "ballot_voided").len(), 1);
+    assert_eq!(failed_messages(chair, &open.poll.community, "ballot_voided").len(), 1);
+
     let tellers = [teller, open.poll.appoints("teller")];
     let voter = open.voters.iter().position(|own| own.number == landline.number).unwrap();
     let desk = crate::voting::paper::Desk { server, open, tellers };
     for teller in &desk.tellers {
-        desk.names(teller, "teller").ok(204);
+        desk.appoint(teller, "teller").ok(204);
     }
     desk.does(0, "", &json!({ "count": 1 })).ok(201);
     assert_eq!(desk.votes(voter)["fate"], "valid");
 }
 
-fn a_number_that_cannot_be_read_harms_nobody_else(server: &Server) {
+fn a_corrupted_phone_number_does_not_affect_other_voters(server: &Server) {
     let open = with_phones(server, &[]);
     alter(
         server,
         "UPDATE poll_voters SET phone = 'demo.AAAA' WHERE room = '101' AND building = '1'",
     );
-    let spoiled = of_room(&open, "1-1-101");
-    let sound = of_room(&open, "1-1-102");
+    let corrupted = of_room(&open, "1-1-101");
+    let intact = of_room(&open, "1-1-102");
+
     let teller = open.poll.appoints("teller");
-    for voter in [spoiled, sound] {
+    for voter in [corrupted, intact] {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     }
     is_told_of(server, "13804310002", "ballot_received");
+
     let chair = &open.poll.chair;
-    assert_eq!(failed(chair, &open.poll.community, "ballot_received").len(), 1);
-    let void = format!("{}/voters/{}/void-ballot", open.poll.path, spoiled.number);
+    assert_eq!(failed_messages(chair, &open.poll.community, "ballot_received").len(), 1);
+    let void = format!("{}/voters/{}/void-ballot", open.poll.path, corrupted.number);
     chair.post(&void, &json!({ "reason": "不是本人投的" })).ok(200);
 }
 
-fn two_who_share_a_phone_get_their_codes_in_turn(server: &Server) {
+fn codes_for_a_shared_phone_are_spaced_apart(server: &Server) {
     let open = with_phones(server, &[("13804310002", "13804310000")]);
     let phone = "13804310000";
     let wife = of_room(&open, "1-1-101");
     let husband = of_room(&open, "1-1-102");
-    let first = asks(&open, wife).ok(201);
+    let first = request_code(&open, wife).ok(201);
     assert_eq!(first["wait_seconds"], 0);
     next_code(server, phone, 0);
+
     let page = open.page(husband);
     let asked = server.now();
     let second =
@@ -109,6 +116,7 @@ fn two_who_share_a_phone_get_their_codes_in_turn(server: &Server) {
     let sends_at: jiff::Timestamp = second["sends_at"].as_str().unwrap().parse().unwrap();
     assert!((sends_at.as_second() - asked.as_second() - wait).abs() <= 2, "{second}");
     assert_eq!(codes(server, phone).len(), 1, "a carrier would drop it");
+
     server.wait(u32::try_from(wait).unwrap());
     let code = next_code(server, phone, 1);
     let body = json!({
@@ -118,13 +126,14 @@ fn two_who_share_a_phone_get_their_codes_in_turn(server: &Server) {
         "typed": code
     });
     server.post(&open.path("cast-sessions/confirm"), &body).ok(200);
-    // Five in an hour: then the answer says when the next one can come.
+
+    // After five codes in an hour, the error says when the next one can be sent.
     for sent in 2..5 {
         server.wait(63);
-        asks(&open, wife).ok(201);
+        request_code(&open, wife).ok(201);
         next_code(server, phone, sent);
     }
-    let refused = asks(&open, husband);
+    let refused = request_code(&open, husband);
     let body = refused.problem(429, "phone_busy");
     let seconds: i64 = refused.header("retry-after").unwrap().parse().unwrap();
     assert!((3000..3600).contains(&seconds), "{seconds}");
@@ -132,7 +141,7 @@ fn two_who_share_a_phone_get_their_codes_in_turn(server: &Server) {
     assert_eq!(came(server, phone, "code").len(), 5);
 }
 
-fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Server) {
+fn a_shared_phone_gets_one_reminder_and_identical_messages_a_minute_apart(server: &Server) {
     let open = with_phones(server, &[("13804310002", "13804310000")]);
     let chair = &open.poll.chair;
     let queued = |template: &str| -> Vec<Value> {
@@ -147,6 +156,7 @@ fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Se
             .cloned()
             .collect()
     };
+
     chair
         .post(&format!("{}/reminders", open.poll.path), &json!({ "building": "1", "stair": "1" }))
         .ok(202);
@@ -156,18 +166,20 @@ fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Se
     for voter in [of_room(&open, "1-1-101"), of_room(&open, "1-1-102")] {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     }
-    // The clock is set forward only when the service has put a message off.
-    let is_put_off = |message: &Value| {
+
+    // Advance the clock only after the service has deferred the second message.
+    let is_deferred = |message: &Value| {
         message["state"] == "waiting"
             && message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap() > server.now()
     };
-    next(server, "ballot_received", 0);
+    next_message(server, "ballot_received", 0);
     wait_for("the second message is sent or put off", || {
         came(server, PHONE, "ballot_received").len() == 2
-            || queued("ballot_received").iter().any(is_put_off)
+            || queued("ballot_received").iter().any(is_deferred)
     });
     server.wait(63);
-    next(server, "ballot_received", 1);
+    next_message(server, "ballot_received", 1);
+
     let outbox = server.get("/api/test-outbox").ok(200);
     let sent = outbox
         .as_array()
@@ -181,31 +193,31 @@ fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Se
 fn staff_cannot_tell_from_messages_whether_a_flat_asked_for_a_code(server: &Server) {
     let open = with_phones(server, &[]);
     let community = &open.poll.community;
-    let look = || {
+    let staff_view = || {
         ["messages", "tasks"].map(|list| {
             open.poll.chair.get(&format!("/api/v1/communities/{community}/{list}")).ok(200)
         })
     };
-    let before = look();
+    let before = staff_view();
 
-    asks(&open, of_room(&open, "1-1-101")).ok(201);
+    request_code(&open, of_room(&open, "1-1-101")).ok(201);
     next_code(server, PHONE, 0);
     server.wait(63);
     let name = roll(6).lines().nth(1).unwrap().split(',').nth(4).unwrap().to_owned();
     let owner = json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": name });
     server.post(&format!("/api/v1/public/communities/{community}/owner/code"), &owner).ok(202);
     next_code(server, PHONE, 1);
-    assert_eq!(look(), before);
+    assert_eq!(staff_view(), before);
 
-    wait_for("both codes are sent", || count(server, "messages WHERE state = 'sending'") == 0);
+    wait_for("both codes are sent", || count_rows(server, "messages WHERE state = 'sending'") == 0);
     alter(server, "UPDATE messages SET state = 'failed', because = 'undeliverable'");
-    assert_eq!(look(), before);
+    assert_eq!(staff_view(), before);
 }
 
 stories!(
     staff_cannot_tell_from_messages_whether_a_flat_asked_for_a_code,
-    a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart,
+    a_shared_phone_gets_one_reminder_and_identical_messages_a_minute_apart,
     a_landline_does_not_block_notifications_to_mobile_numbers,
-    a_number_that_cannot_be_read_harms_nobody_else,
-    two_who_share_a_phone_get_their_codes_in_turn
+    a_corrupted_phone_number_does_not_affect_other_voters,
+    codes_for_a_shared_phone_are_spaced_apart
 );

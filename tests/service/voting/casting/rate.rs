@@ -1,7 +1,9 @@
-//! How many ballots a second, with the reference ballot (9 candidates of whom at most 5, and three
-//! matters: 19 ciphertexts). By hand, optimised, on a machine that does nothing else; bounded, and
-//! on the loopback only: docs/reference/performance.md says how. The service is the program itself
-//! with everything on; the load runs beside it on the same cores.
+//! Measures casting throughput with the reference ballot, which has 19 ciphertexts: up to 5 of 9
+//! candidates, plus three proposals.
+//!
+//! Run it manually in release mode on an idle machine, as described in
+//! docs/reference/performance.md. It sends a fixed number of ballots over loopback to the real
+//! binary, which shares its cores with the load generator.
 
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
@@ -21,30 +23,31 @@ use crate::voting::opening::Announced;
 
 const DAY: u32 = 24 * 3600;
 const CANDIDATES: u32 = 9;
-/// Ballots that are made, then cast, then forgotten: tokens live ten minutes.
-const AT_A_TIME: usize = 1000;
+/// Ballots are prepared and cast in batches, because tokens expire after ten minutes.
+const BATCH_SIZE: usize = 1000;
 
-/// It logs what it logs where it is run.
-pub(super) const MEASURED: [&str; 2] = ["--log", "info"];
+/// Arguments that select the production log level.
+pub(super) const BENCHMARK_ARGS: [&str; 2] = ["--log", "info"];
 
-/// A number from the environment.
-pub(super) fn asked(variable: &str, otherwise: u32) -> u32 {
+/// Reads a number from an environment variable, with a default.
+pub(super) fn env_number(variable: &str, otherwise: u32) -> u32 {
     std::env::var(variable).map_or(otherwise, |text| text.parse().expect("a number"))
 }
 
-/// Connections that cast at the same time.
+/// Returns the number of concurrent connections.
 fn connections() -> usize {
-    usize::try_from(asked("CAST_AT_ONCE", 64)).unwrap()
+    usize::try_from(env_number("CAST_AT_ONCE", 64)).unwrap()
 }
 
-/// The poll of the reference ballot, announced: nine owners stand, on paper.
-fn announced(server: &Server, voters: u32) -> Announced<'_> {
+/// Announces a poll with the reference ballot. Its nine candidates are nominated on paper.
+fn announce_reference_poll(server: &Server, voters: u32) -> Announced<'_> {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
     let version =
         chair.takes(&community, roll(voters).as_bytes())["id"].as_str().unwrap().to_owned();
+
     let polls = format!("/api/v1/communities/{community}/polls");
     let matter =
         |title: &str| json!({ "type": "matter", "subject": "property_company", "title": title });
@@ -62,12 +65,14 @@ fn announced(server: &Server, voters: u32) -> Announced<'_> {
     let poll = chair.post(&polls, &about).ok(201)["id"].as_str().unwrap().to_owned();
     let path = format!("{polls}/{poll}");
     let mut poll = Announced { chair, community, poll, path, waited: 0 };
+
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.step("open-nomination", &json!({ "override_reason": "量速度" }));
     for voter in 0..CANDIDATES {
-        nominated(&poll.path, &members, voter);
+        nominate_and_accept(&poll.path, &members, voter);
     }
-    // By strokes, and where those do not tell, as they are proposed.
+
+    // Sort by stroke count, keeping the proposed order for ties.
     let proposed = poll.chair.get(&format!("{}/candidates", poll.path)).ok(200);
     let groups = proposed["groups"].as_array().unwrap().iter();
     let order: Vec<Value> = groups
@@ -78,6 +83,7 @@ fn announced(server: &Server, voters: u32) -> Announced<'_> {
         "publish-candidates",
         &json!({ "rule": "strokes", "order": order, "reason": "笔画相同的，按报名先后" }),
     );
+
     poll.wait(server, 13 * DAY);
     let then = |days: u32| {
         (server.now() + jiff::SignedDuration::from_hours(24 * i64::from(days))).to_string()
@@ -86,8 +92,8 @@ fn announced(server: &Server, voters: u32) -> Announced<'_> {
     poll
 }
 
-/// Somebody stands, and is accepted.
-fn nominated(poll: &str, members: &[Person<'_>; 2], voter: u32) {
+/// Nominates an owner and accepts the nomination.
+fn nominate_and_accept(poll: &str, members: &[Person<'_>; 2], voter: u32) {
     let unit = json!({
         "building": (1 + voter % 2).to_string(),
         "stair": "1",
@@ -102,7 +108,8 @@ fn nominated(poll: &str, members: &[Person<'_>; 2], voter: u32) {
     let [one, two] = members;
     let made = one.post(&format!("{poll}/nominations"), &entry).ok(201);
     let own = format!("{poll}/nominations/{}", made["id"].as_str().unwrap());
-    let does = |person: &Person<'_>, what: &str, body: &Value| {
+
+    let post_action = |person: &Person<'_>, what: &str, body: &Value| {
         let etag = person.request("POST", &format!("{own}/look")).send().etag();
         person
             .request("POST", &format!("{own}/{what}"))
@@ -111,16 +118,16 @@ fn nominated(poll: &str, members: &[Person<'_>; 2], voter: u32) {
             .send()
             .ok(200);
     };
-    does(two, "identify", &json!({}));
+    post_action(two, "identify", &json!({}));
     for person in members {
-        does(person, "reviews", &json!({ "verdict": "accept" }));
+        post_action(person, "reviews", &json!({ "verdict": "accept" }));
     }
 }
 
-/// What a page sends. Written beforehand: a phone does not do that on the service's cores.
-pub(super) struct Ready(String);
+/// An HTTP request, built in advance because real clients do not use the server's CPU.
+pub(super) struct RawRequest(String);
 
-impl Ready {
+impl RawRequest {
     pub(super) fn post(path: &str, token: Option<&str>, body: &str) -> Self {
         let authorization =
             token.map_or(String::new(), |token| format!("Authorization: Bearer {token}\r\n"));
@@ -131,7 +138,7 @@ impl Ready {
     }
 }
 
-/// A connection that stays, as a browser's does.
+/// A keep-alive connection, like a browser's.
 pub(super) struct Connection {
     stream: TcpStream,
 }
@@ -143,19 +150,21 @@ impl Connection {
         Self { stream }
     }
 
-    /// The answer has to be 201.
-    pub(super) fn send(&mut self, ready: &Ready) {
+    /// Sends the request and asserts that the status is 201.
+    pub(super) fn send(&mut self, ready: &RawRequest) {
         self.stream.write_all(ready.0.as_bytes()).unwrap();
+
         let mut answer = Vec::new();
-        let mut some = [0; 4096];
+        let mut buffer = [0; 4096];
         let end = loop {
-            let read = self.stream.read(&mut some).unwrap();
+            let read = self.stream.read(&mut buffer).unwrap();
             assert!(read > 0, "the service hung up");
-            answer.extend_from_slice(&some[..read]);
+            answer.extend_from_slice(&buffer[..read]);
             if let Some(at) = answer.windows(4).position(|four| four == b"\r\n\r\n") {
                 break at + 4;
             }
         };
+
         let head = String::from_utf8(answer[..end].to_vec()).unwrap().to_lowercase();
         let length = head.lines().find_map(|line| line.strip_prefix("content-length: ")).unwrap();
         let mut rest =
@@ -167,7 +176,12 @@ impl Connection {
 }
 
 /// A voter's ballot, with the token of a session that the teller has witnessed.
-pub(super) fn ready(open: &Open<'_>, teller: &Person<'_>, voter: &Voter, hinted: bool) -> Ready {
+pub(super) fn ballot_request(
+    open: &Open<'_>,
+    teller: &Person<'_>,
+    voter: &Voter,
+    hinted: bool,
+) -> RawRequest {
     let questions = &open.election.parameters().questions;
     let chosen =
         |answers: usize| Selection::Answers((0..answers).map(|answer| answer % 2 == 0).collect());
@@ -176,56 +190,63 @@ pub(super) fn ready(open: &Open<'_>, teller: &Person<'_>, voter: &Voter, hinted:
         if question.max > 1 { chosen(question.answers.len()) } else { one(question.answers.len()) }
     };
     let selections: Vec<Selection> = questions.iter().map(answer).collect();
+
     let point = voter.credential.decode().unwrap();
     let sealed =
         Sealer::new(&open.election).seal(&point, &selections, Seed::random(&mut rng())).unwrap();
     let ballot =
         String::from_utf8(to_canonical(&sealed.sign(&voter.secret, &mut rng()).unwrap()).unwrap())
             .unwrap();
+
     let hints = hinted.then(|| open.hints(&ballot));
-    Ready::post(
+    RawRequest::post(
         &open.path("ballots"),
         Some(&open.token(teller, voter)),
         &json!({ "ballot": ballot, "hints": hints }).to_string(),
     )
 }
 
-/// Does something for each, on so many threads that each have something of their own.
-pub(super) fn at_once<T: Sync, O>(
+/// Runs `work` on every item in parallel. Each thread gets its own state from `init`.
+pub(super) fn for_each_parallel<T: Sync, O>(
     threads: usize,
     all: &[T],
-    own: impl Fn() -> O + Sync,
+    init: impl Fn() -> O + Sync,
     work: impl Fn(&mut O, usize, &T) + Sync,
 ) {
     let next = AtomicUsize::new(0);
     std::thread::scope(|scope| {
         for _ in 0..threads {
             scope.spawn(|| {
-                let mut own = own();
+                let mut state = init();
                 loop {
                     let at = next.fetch_add(1, Ordering::SeqCst);
                     let Some(one) = all.get(at) else { return };
-                    work(&mut own, at, one);
+                    work(&mut state, at, one);
                 }
             });
         }
     });
 }
 
-fn made(open: &Open<'_>, teller: &Person<'_>, voters: &[Voter], hinted: bool) -> Vec<Ready> {
+fn prepare_ballots(
+    open: &Open<'_>,
+    teller: &Person<'_>,
+    voters: &[Voter],
+    hinted: bool,
+) -> Vec<RawRequest> {
     let made = std::sync::Mutex::new(Vec::new());
     let make = |(): &mut (), _, voter: &Voter| {
-        let ready = ready(open, teller, voter, hinted);
+        let ready = ballot_request(open, teller, voter, hinted);
         made.lock().unwrap().push(ready);
     };
-    at_once(4, voters, || (), make);
+    for_each_parallel(4, voters, || (), make);
     made.into_inner().unwrap()
 }
 
-/// As many a second as go in.
-fn casts(open: &Open<'_>, ready: &[Ready]) -> u64 {
+/// Casts as fast as possible and returns the rate in ballots per second.
+fn measure_throughput(open: &Open<'_>, ready: &[RawRequest]) -> u64 {
     let begun = Instant::now();
-    at_once(
+    for_each_parallel(
         connections(),
         ready,
         || Connection::to(open.server),
@@ -235,68 +256,66 @@ fn casts(open: &Open<'_>, ready: &[Ready]) -> u64 {
     u64::try_from(ready.len()).unwrap() * 1000 / millis
 }
 
-/// So many a second; within which time 99 of 100 were answered, from the moment on at which they
-/// should have been sent.
-fn casts_at(open: &Open<'_>, ready: &[Ready], rate: u64) -> Duration {
+/// Casts at a fixed rate and returns the p99 latency, measured from each scheduled send time.
+fn measure_p99_latency(open: &Open<'_>, ready: &[RawRequest], rate: u64) -> Duration {
     let begun = Instant::now();
-    let late = std::sync::Mutex::new(Vec::new());
-    let work = |connection: &mut Connection, at: usize, one: &Ready| {
+    let latencies = std::sync::Mutex::new(Vec::new());
+    let work = |connection: &mut Connection, at: usize, one: &RawRequest| {
         let due =
             begun + Duration::from_micros(u64::try_from(at).unwrap() * 1_000_000 / rate.max(1));
         std::thread::sleep(due.saturating_duration_since(Instant::now()));
         connection.send(one);
-        late.lock().unwrap().push(due.elapsed());
+        latencies.lock().unwrap().push(due.elapsed());
     };
-    at_once(connections(), ready, || Connection::to(open.server), work);
-    let mut late = late.into_inner().unwrap();
-    late.sort_unstable();
-    late[late.len() * 99 / 100]
+    for_each_parallel(connections(), ready, || Connection::to(open.server), work);
+
+    let mut latencies = latencies.into_inner().unwrap();
+    latencies.sort_unstable();
+    latencies[latencies.len() * 99 / 100]
 }
 
 fn casts_per_second(server: &Server, engine: &str) {
-    let voters = asked("CAST_VOTERS", 600);
-    let hinted = asked("CAST_COMPACT", 0) == 0;
-    let way = if hinted { "hinted" } else { "compact" };
-    let open = Open::of(server, announced(server, voters));
+    let voters = env_number("CAST_VOTERS", 600);
+    let hinted = env_number("CAST_COMPACT", 0) == 0;
+    let mode = if hinted { "hinted" } else { "compact" };
+    let open = Open::of(server, announce_reference_poll(server, voters));
     let teller = open.poll.appoints("teller");
     println!(
         "{engine}: until the poll was open the service used {} MiB at the most",
         server.memory()
     );
+
     // The last sixth is cast at half the rate.
     let (full, half) = open.voters.split_at(open.voters.len() * 5 / 6);
     let mut cast = 0;
     let mut rate = 1;
-    for some in full.chunks(AT_A_TIME) {
+    for batch in full.chunks(BATCH_SIZE) {
         let teller = server.signs_in(&teller.login, PASSWORD);
-        let ready = made(&open, &teller, some, hinted);
-        rate = casts(&open, &ready);
-        cast += some.len();
-        println!("{engine}, {way}, up to ballot {cast}: {rate} casts/s");
+        let ready = prepare_ballots(&open, &teller, batch, hinted);
+        rate = measure_throughput(&open, &ready);
+        cast += batch.len();
+        println!("{engine}, {mode}, up to ballot {cast}: {rate} casts/s");
     }
+
     let teller = server.signs_in(&teller.login, PASSWORD);
-    let some = &half[..half.len().min(AT_A_TIME)];
-    let ready = made(&open, &teller, some, hinted);
-    let within = casts_at(&open, &ready, rate / 2);
-    println!(
-        "{engine}, {way}, at {} casts/s: 99 of 100 within {} ms",
-        rate / 2,
-        within.as_millis()
-    );
-    println!("{engine}, {way}: since then the service used {} MiB at the most", server.memory());
+    let batch = &half[..half.len().min(BATCH_SIZE)];
+    let ready = prepare_ballots(&open, &teller, batch, hinted);
+    let p99 = measure_p99_latency(&open, &ready, rate / 2);
+    println!("{engine}, {mode}, at {} casts/s: 99 of 100 within {} ms", rate / 2, p99.as_millis());
+    println!("{engine}, {mode}: since then the service used {} MiB at the most", server.memory());
 }
 
 #[test]
 #[ignore = "measures; by hand"]
 fn casts_per_second_sqlite() {
-    casts_per_second(&Server::of_the_program_with(None, &MEASURED), "SQLite");
+    casts_per_second(&Server::of_the_program_with(None, &BENCHMARK_ARGS), "SQLite");
 }
 
 #[test]
 #[ignore = "measures; by hand"]
 fn casts_per_second_postgres() {
     casts_per_second(
-        &Server::of_the_program_with(Some(Database::durable()), &MEASURED),
+        &Server::of_the_program_with(Some(Database::durable()), &BENCHMARK_ARGS),
         "PostgreSQL",
     );
 }

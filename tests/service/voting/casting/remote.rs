@@ -1,10 +1,10 @@
-//! Owners who are far away: a slip by message, a code, the credential; and whoever has only a part
-//! of that.
+//! Tests of remote voting, in which an owner exchanges an SMS slip and a code for their credential.
+//! They also cover attackers who have only some of the required secrets.
 
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use super::organiser::{of_room, puts_own_phone};
+use super::organiser::{of_room, register_staff_phone};
 use super::world::{ORIGIN, Open, Page, Voter, last_four, roll};
 use crate::base::privacy::{has_code, nowhere};
 use crate::owners::claims::{of, submit};
@@ -15,10 +15,10 @@ use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::wait_for_some;
 use crate::voting::opening::Announced;
 
-/// The owner of 1-1-101, whose phone the frozen list has.
+/// The phone number of the owner of 1-1-101 on the frozen roll.
 pub(super) const PHONE: &str = "13804310000";
 
-/// By day, because slips wait for the morning. The chair has signed in again.
+/// Advances to noon, because slips are not sent at night, and signs the chair in again.
 pub(crate) fn by_day<'s>(server: &'s Server, chair: &Person<'s>) -> Person<'s> {
     server.wait_until(12);
     server.signs_in(&chair.login, PASSWORD)
@@ -28,30 +28,30 @@ pub(crate) fn sends(chair: &Person<'_>, poll: &str, number: i64) -> Answer {
     chair.request("POST", &format!("{poll}/voters/{number}/slip/send")).send()
 }
 
-/// What came to a phone of a kind, from the first on.
+/// Returns the texts sent to a phone with the given template, oldest first.
 pub(crate) fn came(server: &Server, phone: &str, template: &str) -> Vec<String> {
-    let kept = server.get("/api/test-outbox").ok(200);
-    let to = kept
+    let outbox = server.get("/api/test-outbox").ok(200);
+    let to = outbox
         .as_array()
         .unwrap()
         .iter()
-        .filter(|own| own["phone"] == phone && own["template"] == template);
-    to.map(|own| own["text"].as_str().unwrap().to_owned()).collect()
+        .filter(|message| message["phone"] == phone && message["template"] == template);
+    to.map(|message| message["text"].as_str().unwrap().to_owned()).collect()
 }
 
-/// What comes to the phone after those before.
+/// Waits for the next message to [`PHONE`], skipping the first `before`.
 #[track_caller]
-pub(super) fn next(server: &Server, template: &str, before: usize) -> String {
+pub(super) fn next_message(server: &Server, template: &str, before: usize) -> String {
     wait_for_some(template, || came(server, PHONE, template).get(before).cloned())
 }
 
-/// The serial in the message that comes after those before.
+/// Returns the serial of the next SMS slip, skipping the first `before`.
 #[track_caller]
-pub(super) fn serial(server: &Server, before: usize) -> String {
-    serial_in(&next(server, "slip_sent", before))
+pub(super) fn next_serial(server: &Server, before: usize) -> String {
+    serial_in(&next_message(server, "slip_sent", before))
 }
 
-/// The serial in a message: there is nothing else in it but the fixed address.
+/// Extracts the serial from an SMS slip, asserting that its URL contains no secret.
 #[track_caller]
 pub(crate) fn serial_in(text: &str) -> String {
     assert!(text.contains(" vote.example.cn/r ") && !text.contains('#'), "{text}");
@@ -62,7 +62,7 @@ pub(crate) fn asks(server: &Server, serial: &str) -> Answer {
     server.post("/api/v1/public/sent-slips/code", &json!({ "serial": serial }))
 }
 
-pub(crate) fn releases(
+pub(crate) fn release_credential(
     server: &Server,
     serial: &str,
     challenge: &str,
@@ -74,17 +74,17 @@ pub(crate) fn releases(
     server.post("/api/v1/public/sent-slips/release", &body)
 }
 
-/// Asks for a code: the challenge, and the code that came.
+/// Requests a code and returns the challenge and the code received.
 #[track_caller]
-pub(super) fn code(server: &Server, serial: &str) -> (String, String) {
+pub(super) fn obtain_code(server: &Server, serial: &str) -> (String, String) {
     let before = codes(server, PHONE).len();
     let sent = asks(server, serial).ok(201);
     assert_eq!(sent["phone"], "138****0000");
     (sent["challenge"].as_str().unwrap().to_owned(), next_code(server, PHONE, before))
 }
 
-/// Begins a session with what was released.
-pub(crate) fn begins(open: &Open<'_>, voter: &Voter, release: &Value) -> Page {
+/// Starts a voting session with a release token.
+pub(crate) fn start_released_session(open: &Open<'_>, voter: &Voter, release: &Value) -> Page {
     let nonce = open.nonce();
     let body = json!({ "credential": voter.credential.to_string(), "serial": voter.serial, "nonce": nonce,
         "proof": open.proof(voter, &nonce, ORIGIN), "release": release });
@@ -93,14 +93,14 @@ pub(crate) fn begins(open: &Open<'_>, voter: &Voter, release: &Value) -> Page {
     Page { session: text("session"), pairing: text("pairing") }
 }
 
-/// Another one than this, of the same form.
-fn other(typed: &str) -> String {
+/// Changes the last character, keeping the format valid.
+fn with_typo(typed: &str) -> String {
     let last = if typed.ends_with('0') { '1' } else { '0' };
     format!("{}{last}", &typed[..typed.len() - 1])
 }
 
-/// A problem without what differs at every request.
-fn said(answer: &Answer) -> (u16, Vec<(String, String)>, Value) {
+/// Returns an error response without the parts that vary between requests.
+fn normalized_error(answer: &Answer) -> (u16, Vec<(String, String)>, Value) {
     let mut problem: Value = serde_json::from_str(&answer.text).unwrap();
     problem["instance"] = Value::Null;
     let fixed = |name: &str| !matches!(name, "date" | "yepiao-request" | "yepiao-test-clock");
@@ -109,8 +109,8 @@ fn said(answer: &Answer) -> (u16, Vec<(String, String)>, Value) {
     (answer.status, headers.filter(|(name, _)| fixed(name)).collect(), problem)
 }
 
-/// How many rows the database has, as whoever owns it would count.
-pub(super) fn count(server: &Server, rows: &str) -> i64 {
+/// Counts rows directly in the database.
+pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
     use diesel::{Connection as _, QueryableByName, RunQueryDsl as _};
     #[derive(QueryableByName)]
     struct Count {
@@ -127,14 +127,13 @@ pub(super) fn count(server: &Server, rows: &str) -> i64 {
     found.count
 }
 
-/// Private credentials and phones that are kept.
-pub(super) fn kept(server: &Server) -> i64 {
-    count(server, "poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL")
+/// Counts the voters whose private credential or phone number is still stored.
+pub(super) fn count_stored_secrets(server: &Server) -> i64 {
+    count_rows(server, "poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL")
 }
 
-/// A roll on which two owners have no ID number: a row of the file that the chair took in spite of
-/// that, and a claim that the chair confirmed without one. The community's chair, the community and
-/// the version.
+/// Creates a roll with two owners who have no ID number, one imported and one registered. Returns
+/// the chair, the community and the roll version.
 fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -152,6 +151,7 @@ fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
         &json!({ "line": 4, "action": "confirm", "code": "id_missing" }),
     );
     act(&format!("{import}/take"), &decided.etag(), &json!({}));
+
     submit(server, &community, &of("2栋1单元301", "业主丁", "13804310009"));
     let claims = format!("/api/v1/communities/{community}/claims");
     let claim =
@@ -171,16 +171,18 @@ fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
     (chair, community, version)
 }
 
-fn an_owner_far_away_votes_with_a_slip_by_message(server: &Server) {
+fn a_remote_owner_can_vote_with_an_sms_slip(server: &Server) {
     let open = Open::new(server, 4);
     let voter = of_room(&open, "1-1-101");
     let chair = by_day(server, &open.poll.chair);
+
     let sent = sends(&chair, &open.poll.path, voter.number);
     let queued = sent.ok(202);
     assert_eq!((&queued["template"], &queued["recipient"]), (&json!("slip_sent"), &Value::Null));
-    let serial = serial(server, 0);
+    let serial = next_serial(server, 0);
     assert!(!sent.text.contains(&serial) && !sent.text.contains(PHONE), "{}", sent.text);
-    // The printed slip is void, and what was sent is not printed.
+
+    // The printed slip is now void, and the SMS slip cannot be printed.
     open.begin(voter).problem(410, "slip_void");
     let print = |body: &Value| chair.post(&format!("{}/slips/print", open.poll.path), body);
     print(&json!({ "number": voter.number })).problem(409, "slip_sent");
@@ -190,36 +192,43 @@ fn an_owner_far_away_votes_with_a_slip_by_message(server: &Server) {
         .problem(409, "slip_sent");
     assert_eq!(print(&json!({})).ok(200)["slips"].as_array().unwrap().len(), 3);
 
-    // Typed as people type.
+    // The serial is accepted in lower case and with spaces.
     let typed = serial.to_lowercase().replace('-', " ");
-    let (challenge, code) = code(server, &typed);
+    let (challenge, code) = obtain_code(server, &typed);
     let four = last_four(0);
-    releases(server, &typed, &challenge, &other(&code), &four).problem(422, "code_wrong");
-    releases(server, &typed, &challenge, &code, &other(&four)).problem(422, "last_four_wrong");
-    let released = releases(server, &typed, &challenge, &code, &four.to_lowercase());
+    release_credential(server, &typed, &challenge, &with_typo(&code), &four)
+        .problem(422, "code_wrong");
+    release_credential(server, &typed, &challenge, &code, &with_typo(&four))
+        .problem(422, "last_four_wrong");
+    let released = release_credential(server, &typed, &challenge, &code, &four.to_lowercase());
     let body = released.ok(200);
     assert_eq!(
         (&body["poll"], released.header("cache-control")),
         (&json!(open.poll.poll), Some("no-store"))
     );
+
     let text = |name: &str| body[name].as_str().unwrap().to_owned();
-    let far =
+    let remote_voter =
         Voter::with(&format!("#{}.{serial}", text("credential")), voter.number, &open.poll.poll);
-    assert_eq!(far.credential, voter.credential, "the credential stays");
-    // One code is enough, and the level is what it was.
-    let page = begins(&open, &far, &body["release"]);
-    let token = open.renew(&far, &page).ok(200);
+    assert_eq!(remote_voter.credential, voter.credential, "the credential stays");
+
+    // No second code is needed, and the ID method is recorded as SMS.
+    let page = start_released_session(&open, &remote_voter, &body["release"]);
+    let token = open.renew(&remote_voter, &page).ok(200);
     assert_eq!(token["level"], "sms");
-    let receipt =
-        open.cast(token["access_token"].as_str().unwrap(), &open.ballot(&far, 0, 1), None).ok(201);
+    let receipt = open
+        .cast(token["access_token"].as_str().unwrap(), &open.ballot(&remote_voter, 0, 1), None)
+        .ok(201);
     open.keeps(&open.promise(&receipt));
     assert_eq!(codes(server, PHONE).len(), 1);
-    // Code and release are good once; without a release a session waits for a code, as ever.
-    releases(server, &serial, &challenge, &code, &four).problem(410, "code_worthless");
+
+    // The code and release token are single-use. Without a valid token, a session needs a new code.
+    release_credential(server, &serial, &challenge, &code, &four).problem(410, "code_worthless");
     for release in [body["release"].clone(), json!("nothing of the kind")] {
-        let page = begins(&open, &far, &release);
-        open.renew(&far, &page).problem(403, "not_recognised");
+        let page = start_released_session(&open, &remote_voter, &release);
+        open.renew(&remote_voter, &page).problem(403, "not_recognised");
     }
+
     let audit =
         chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
     assert!(
@@ -242,26 +251,27 @@ fn an_owner_far_away_votes_with_a_slip_by_message(server: &Server) {
 fn a_printed_slips_serial_gets_the_same_response_as_an_unknown_one(server: &Server) {
     let open = Open::new(server, 4);
     let voter = of_room(&open, "1-1-101");
-    let nobody = said(&asks(server, "0000-0000"));
-    assert_eq!((nobody.0, &nobody.2["code"]), (403, &json!("slip_not_sent")));
+    let unknown_response = normalized_error(&asks(server, "0000-0000"));
+    assert_eq!((unknown_response.0, &unknown_response.2["code"]), (403, &json!("slip_not_sent")));
     for serial in [voter.serial.as_str(), "0000-0001", ""] {
-        assert_eq!(said(&asks(server, serial)), nobody, "{serial}");
+        assert_eq!(normalized_error(&asks(server, serial)), unknown_response, "{serial}");
         assert_eq!(
-            said(&releases(server, serial, "x", "123456", &last_four(0))),
-            nobody,
+            normalized_error(&release_credential(server, serial, "x", "123456", &last_four(0))),
+            unknown_response,
             "{serial}"
         );
     }
-    // Not even if the voter has been sent one.
+
+    // The response stays the same after the voter is sent an SMS slip.
     let chair = by_day(server, &open.poll.chair);
     sends(&chair, &open.poll.path, voter.number).ok(202);
-    let first = serial(server, 0);
-    assert_eq!(said(&asks(server, &voter.serial)), nobody);
+    let first = next_serial(server, 0);
+    assert_eq!(normalized_error(&asks(server, &voter.serial)), unknown_response);
     assert!(codes(server, PHONE).is_empty());
-    // One that was sent and replaced is said to be void, by another that is sent and by one that is
-    // printed.
+
+    // An SMS slip is reported as void once it is replaced, whether by SMS or in print.
     sends(&chair, &open.poll.path, voter.number).ok(202);
-    let second = serial(server, 1);
+    let second = next_serial(server, 1);
     asks(server, &first).problem(410, "slip_void");
     chair
         .post(
@@ -273,27 +283,32 @@ fn a_printed_slips_serial_gets_the_same_response_as_an_unknown_one(server: &Serv
     let printed = chair
         .post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number }))
         .ok(200);
-    assert_eq!(said(&asks(server, printed["slips"][0]["serial"].as_str().unwrap())), nobody);
+    assert_eq!(
+        normalized_error(&asks(server, printed["slips"][0]["serial"].as_str().unwrap())),
+        unknown_response
+    );
     assert!(codes(server, PHONE).is_empty(), "nobody was sent a code");
 }
 
-fn a_slip_is_sent_to_the_phone_of_the_frozen_list_and_to_no_other(server: &Server) {
+fn an_sms_slip_goes_only_to_the_number_on_the_frozen_roll(server: &Server) {
     let open = Open::new(server, 4);
     let with = of_room(&open, "1-1-101");
     let without = of_room(&open, "2-1-101");
-    puts_own_phone(&open, "1栋1单元101", "业主甲");
-    puts_own_phone(&open, "2栋1单元101", "业主乙");
+    register_staff_phone(&open, "1栋1单元101", "业主甲");
+    register_staff_phone(&open, "2栋1单元101", "业主乙");
     let chair = by_day(server, &open.poll.chair);
+
     sends(&chair, &open.poll.path, without.number).problem(409, "slip_needs_phone");
-    // What was refused has voided nothing.
+    // The rejected request did not void the printed slip.
     open.begin(without).ok(201);
+
     sends(&chair, &open.poll.path, with.number).ok(202);
-    let serial = serial(server, 0);
-    code(server, &serial);
-    let kept = server.get("/api/test-outbox").ok(200);
+    let serial = next_serial(server, 0);
+    obtain_code(server, &serial);
+    let outbox = server.get("/api/test-outbox").ok(200);
     assert!(
-        kept.as_array().unwrap().iter().all(|message| message["phone"] != "13900009999"),
-        "{kept}"
+        outbox.as_array().unwrap().iter().all(|message| message["phone"] != "13900009999"),
+        "{outbox}"
     );
     sends(&chair, &open.poll.path, 99).problem(404, "not_found");
 }
@@ -308,6 +323,7 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
         [(of_room(&open, "2-1-201"), "13804310008"), (of_room(&open, "2-1-301"), "13804310009")];
     let chair = by_day(server, &open.poll.chair);
     let teller = chair.brings(&open.poll.community, "teller");
+
     for (voter, phone) in without {
         let refused =
             sends(&chair, &open.poll.path, voter.number).problem(409, "slip_needs_id_number");
@@ -319,8 +335,8 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
             "{title}"
         );
         assert!(came(server, phone, "slip_sent").is_empty());
-        // What was refused has voided nothing: the slip that was printed is good, and another one
-        // can be printed.
+
+        // After the rejected request, the printed slip still works and can be replaced.
         open.begin(voter).ok(201);
         chair
             .post(
@@ -339,50 +355,56 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
         let token = open.token(&teller, &posted);
         open.cast(&token, &open.ballot(&posted, 0, 1), None).ok(201);
     }
+
     let audit =
         chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).text;
     assert!(!audit.contains("\"slips.sent\""), "{audit}");
-    // Who has a number on the same roll is sent one.
+
+    // An owner on the same roll who has an ID number can get an SMS slip.
     sends(&chair, &open.poll.path, with.number).ok(202);
-    serial(server, 0);
+    next_serial(server, 0);
 }
 
-fn guessing_ends_soon(server: &Server) {
+fn guesses_at_the_code_and_id_digits_are_limited(server: &Server) {
     let open = Open::new(server, 4);
     let voter = of_room(&open, "1-1-101");
     let chair = by_day(server, &open.poll.chair);
     sends(&chair, &open.poll.path, voter.number).ok(202);
-    let serial = serial(server, 0);
+    let serial = next_serial(server, 0);
     let four = last_four(0);
-    let (challenge, first) = code(server, &serial);
+    let (challenge, first) = obtain_code(server, &serial);
     asks(server, &serial).problem(429, "code_too_soon");
-    // Whoever has the serial and no challenge uses nobody's attempts up.
+
+    // Someone who knows the serial but not the challenge cannot use up the owner's attempts.
     for _ in 0..6 {
-        releases(server, &serial, "x", &first, &four).problem(410, "code_worthless");
+        release_credential(server, &serial, "x", &first, &four).problem(410, "code_worthless");
     }
     for _ in 0..5 {
-        releases(server, &serial, &challenge, &other(&first), &four).problem(422, "code_wrong");
+        release_credential(server, &serial, &challenge, &with_typo(&first), &four)
+            .problem(422, "code_wrong");
     }
-    releases(server, &serial, &challenge, &first, &four).problem(410, "code_worthless");
-    // Whoever reads the codes as well guesses four characters ten times a day.
+    release_credential(server, &serial, &challenge, &first, &four).problem(410, "code_worthless");
+
+    // Someone who can also read the codes gets ten guesses a day at the ID number's ending.
     for _ in 0..2 {
         server.wait(61);
-        let (challenge, code) = code(server, &serial);
+        let (challenge, code) = obtain_code(server, &serial);
         for _ in 0..5 {
-            releases(server, &serial, &challenge, &code, &other(&four))
+            release_credential(server, &serial, &challenge, &code, &with_typo(&four))
                 .problem(422, "last_four_wrong");
         }
     }
     server.wait(61);
-    let (challenge, code) = code(server, &serial);
-    releases(server, &serial, &challenge, &code, &four).problem(429, "locked");
-    // A day later it can be tried again.
+    let (challenge, code) = obtain_code(server, &serial);
+    release_credential(server, &serial, &challenge, &code, &four).problem(429, "locked");
+
+    // The lock expires after a day.
     server.wait(25 * 3600);
-    let (challenge, code) = self::code(server, &serial);
-    releases(server, &serial, &challenge, &code, &four).ok(200);
+    let (challenge, code) = obtain_code(server, &serial);
+    release_credential(server, &serial, &challenge, &code, &four).ok(200);
 }
 
-fn a_release_ends_with_its_slip_and_after_ten_minutes(server: &Server) {
+fn a_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced(server: &Server) {
     let open = Open::new(server, 4);
     let voter = of_room(&open, "1-1-101");
     let chair = by_day(server, &open.poll.chair);
@@ -390,61 +412,73 @@ fn a_release_ends_with_its_slip_and_after_ten_minutes(server: &Server) {
         // The phone gets one code a minute.
         server.wait(63);
         sends(&server.signs_in(&chair.login, PASSWORD), &open.poll.path, voter.number).ok(202);
-        let serial = serial(server, before);
-        let (challenge, code) = code(server, &serial);
-        let body =
-            releases(server, &serial, &challenge, &code, &format!("\u{202d}{}", last_four(0)))
-                .ok(200);
+        let serial = next_serial(server, before);
+        let (challenge, code) = obtain_code(server, &serial);
+        let body = release_credential(
+            server,
+            &serial,
+            &challenge,
+            &code,
+            &format!("\u{202d}{}", last_four(0)),
+        )
+        .ok(200);
         let link = format!("#{}.{serial}", body["credential"].as_str().unwrap());
         (Voter::with(&link, voter.number, &open.poll.poll), body["release"].clone())
     };
-    let (far, release) = released(0);
+
+    let (remote_voter, release) = released(0);
     server.wait(601);
-    let page = begins(&open, &far, &release);
-    open.renew(&far, &page).problem(403, "not_recognised");
-    // A release of one slip is none of the next, nor of the one before.
+    let page = start_released_session(&open, &remote_voter, &release);
+    open.renew(&remote_voter, &page).problem(403, "not_recognised");
+
+    // A release token is only valid for the slip it was issued for.
     let (_, release) = released(1);
     let (next, _) = released(2);
-    let page = begins(&open, &next, &release);
+    let page = start_released_session(&open, &next, &release);
     open.renew(&next, &page).problem(403, "not_recognised");
-    open.begin(&far).problem(410, "slip_void");
+    open.begin(&remote_voter).problem(410, "slip_void");
 }
 
-fn nothing_is_released_before_the_opening_nor_after_the_end(server: &Server) {
+fn credentials_are_not_released_before_opening_or_after_cancellation(server: &Server) {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let mut poll = Announced::asking(server, &roll(2), &items);
     sends(&poll.chair, &poll.path, 1).problem(409, "voters_not_frozen");
+
     let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
     poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
     poll.chair = by_day(server, &poll.chair);
     sends(&poll.chair, &poll.path, 1).ok(202);
-    let serial = serial(server, 0);
+    let serial = next_serial(server, 0);
     asks(server, &serial).problem(409, "not_open_yet");
-    assert_eq!(kept(server), 2);
+    assert_eq!(count_stored_secrets(server), 2);
+
     poll.step("cancel", &json!({ "reason": "重新准备" }));
-    assert_eq!(kept(server), 0, "as when the poll is final");
+    assert_eq!(count_stored_secrets(server), 0, "as when the poll is final");
     asks(server, &serial).problem(409, "poll_cancelled");
-    releases(server, &serial, "x", "123456", &last_four(0)).problem(409, "poll_cancelled");
+    release_credential(server, &serial, "x", "123456", &last_four(0))
+        .problem(409, "poll_cancelled");
     sends(&poll.chair, &poll.path, 1).problem(409, "wrong_state");
     assert!(codes(server, PHONE).is_empty());
 }
 
-fn a_slip_that_was_sent_opens_nothing_after_the_end(server: &Server) {
+fn an_sms_slip_is_rejected_after_voting_ends(server: &Server) {
     let mut open = Open::new(server, 4);
     let number = of_room(&open, "1-1-101").number;
     let chair = by_day(server, &open.poll.chair);
     sends(&chair, &open.poll.path, number).ok(202);
-    let serial = serial(server, 0);
-    let (challenge, code) = code(server, &serial);
+    let serial = next_serial(server, 0);
+    let (challenge, code) = obtain_code(server, &serial);
+
     open.poll.wait(server, 11 * 24 * 3600);
     open.poll.comes_to("closed");
     asks(server, &serial).problem(409, "voting_ended");
-    releases(server, &serial, &challenge, &code, &last_four(0)).problem(409, "voting_ended");
+    release_credential(server, &serial, &challenge, &code, &last_four(0))
+        .problem(409, "voting_ended");
     sends(&open.poll.chair, &open.poll.path, number).problem(409, "wrong_state");
 }
 
-fn where_an_authority_makes_the_credentials_it_sends_the_slips(server: &Server) {
+fn sms_slips_are_unavailable_with_an_external_credential_authority(server: &Server) {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(2), &items);
@@ -454,28 +488,30 @@ fn where_an_authority_makes_the_credentials_it_sends_the_slips(server: &Server) 
 }
 
 stories!(
-    an_owner_far_away_votes_with_a_slip_by_message,
+    a_remote_owner_can_vote_with_an_sms_slip,
     a_printed_slips_serial_gets_the_same_response_as_an_unknown_one,
-    a_slip_is_sent_to_the_phone_of_the_frozen_list_and_to_no_other,
+    an_sms_slip_goes_only_to_the_number_on_the_frozen_roll,
     an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper,
-    guessing_ends_soon,
-    a_release_ends_with_its_slip_and_after_ten_minutes,
-    nothing_is_released_before_the_opening_nor_after_the_end,
-    a_slip_that_was_sent_opens_nothing_after_the_end,
-    where_an_authority_makes_the_credentials_it_sends_the_slips
+    guesses_at_the_code_and_id_digits_are_limited,
+    a_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced,
+    credentials_are_not_released_before_opening_or_after_cancellation,
+    an_sms_slip_is_rejected_after_voting_ends,
+    sms_slips_are_unavailable_with_an_external_credential_authority
 );
 
 #[test]
-fn an_address_guesses_serials_a_few_times_a_minute() {
+fn guessing_serials_is_rate_limited_by_ip_address() {
     let server = Server::with(None, Rates { address: 100_000, attempts: 5, account: 1000 });
     for _ in 0..3 {
         asks(&server, "0000-0000").problem(403, "slip_not_sent");
     }
     for _ in 0..2 {
-        releases(&server, "0000-0000", "x", "123456", "123X").problem(403, "slip_not_sent");
+        release_credential(&server, "0000-0000", "x", "123456", "123X")
+            .problem(403, "slip_not_sent");
     }
     asks(&server, "0000-0000").problem(429, "too_many_requests");
-    releases(&server, "0000-0000", "x", "123456", "123X").problem(429, "too_many_requests");
+    release_credential(&server, "0000-0000", "x", "123456", "123X")
+        .problem(429, "too_many_requests");
 }
 
 #[test]
@@ -485,10 +521,12 @@ fn no_sms_slip_data_leaks_into_logs_metrics_urls_or_the_database() {
     let voter = of_room(&open, "1-1-101");
     let chair = by_day(&server, &open.poll.chair);
     sends(&chair, &open.poll.path, voter.number).ok(202);
-    let serial = serial(&server, 0);
-    let (challenge, code) = code(&server, &serial);
-    let mut answers = vec![releases(&server, &serial, &challenge, &other(&code), &last_four(0))];
-    answers.push(releases(&server, &serial, &challenge, &code, "00000"));
+    let serial = next_serial(&server, 0);
+    let (challenge, code) = obtain_code(&server, &serial);
+
+    let mut answers =
+        vec![release_credential(&server, &serial, &challenge, &with_typo(&code), &last_four(0))];
+    answers.push(release_credential(&server, &serial, &challenge, &code, "00000"));
     let malformed = json!({
         "serial": [serial],
         "challenge": challenge,
@@ -497,13 +535,15 @@ fn no_sms_slip_data_leaks_into_logs_metrics_urls_or_the_database() {
     });
     answers.push(server.post("/api/v1/public/sent-slips/release", &malformed));
     assert!(answers.iter().all(|answer| answer.status >= 400));
-    let body = releases(&server, &serial, &challenge, &code, &last_four(0)).ok(200);
+
+    let body = release_credential(&server, &serial, &challenge, &code, &last_four(0)).ok(200);
     let text = |name: &str| body[name].as_str().unwrap().to_owned();
-    let far =
+    let remote_voter =
         Voter::with(&format!("#{}.{serial}", text("credential")), voter.number, &open.poll.poll);
-    begins(&open, &far, &body["release"]);
+    start_released_session(&open, &remote_voter, &body["release"]);
     answers.push(server.get("/metrics"));
     answers.push(chair.get(&format!("/api/v1/communities/{}/messages", open.poll.community)));
+
     let plain = serial.replace('-', "");
     let credential = text("credential");
     let release = text("release");
@@ -515,6 +555,7 @@ fn no_sms_slip_data_leaks_into_logs_metrics_urls_or_the_database() {
         ("challenge", challenge.as_str()),
         ("phone", PHONE),
     ];
+
     for answer in &answers {
         nowhere("an answer", &answer.text, &secrets);
     }

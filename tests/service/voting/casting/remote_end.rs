@@ -1,10 +1,11 @@
-//! Slips by message that end: replaced, voided, and forgotten with the poll.
+//! Tests of replacing, voiding and erasing SMS slips.
 
 use serde_json::{Value, json};
 
 use super::organiser::of_room;
 use super::remote::{
-    PHONE, asks, begins, by_day, came, code, count, kept, next, releases, sends, serial,
+    PHONE, asks, by_day, came, count_rows, count_stored_secrets, next_message, next_serial,
+    obtain_code, release_credential, sends, start_released_session,
 };
 use super::world::{Open, Voter, last_four, roll};
 use crate::owners::messages::reports;
@@ -15,20 +16,20 @@ use crate::voting::opening::Announced;
 
 const DAY: u32 = 24 * 3600;
 
-/// The chair, who signs in again, when the clocks show this hour.
-fn at<'s>(server: &'s Server, chair: &Person<'s>, hour: i64) -> Person<'s> {
+/// Advances the clock to the given hour and signs the chair in again.
+fn sign_in_at_hour<'s>(server: &'s Server, chair: &Person<'s>, hour: i64) -> Person<'s> {
     server.wait_until(hour);
     server.signs_in(&chair.login, PASSWORD)
 }
 
 /// Gives a voter a printed slip.
-fn prints_another(open: &Open<'_>, chair: &Person<'_>, number: i64) {
+fn replace_with_printed_slip(open: &Open<'_>, chair: &Person<'_>, number: i64) {
     chair
         .post(&format!("{}/voters/{number}/slip", open.poll.path), &json!({ "because": "other" }))
         .ok(204);
 }
 
-fn voids(open: &Open<'_>, chair: &Person<'_>, number: i64) {
+fn void_slip(open: &Open<'_>, chair: &Person<'_>, number: i64) {
     chair
         .post(
             &format!("{}/voters/{number}/slip/void", open.poll.path),
@@ -37,8 +38,8 @@ fn voids(open: &Open<'_>, chair: &Person<'_>, number: i64) {
         .ok(204);
 }
 
-/// Messages of a kind, as the staff sees them, from the first on.
-fn listed(open: &Open<'_>, chair: &Person<'_>, template: &str) -> Vec<Value> {
+/// Returns the messages of one template as shown to staff, oldest first.
+fn list_messages(open: &Open<'_>, chair: &Person<'_>, template: &str) -> Vec<Value> {
     let list = chair
         .get(&format!("/api/v1/communities/{}/messages?limit=200", open.poll.community))
         .ok(200);
@@ -51,30 +52,31 @@ fn listed(open: &Open<'_>, chair: &Person<'_>, template: &str) -> Vec<Value> {
         .collect()
 }
 
-/// What stands in the database about slips that were sent and whoever votes with them.
-fn traces(server: &Server) -> [i64; 4] {
+/// Counts the stored release tokens, sessions, codes and SMS slips that still hold personal data.
+fn count_sensitive_rows(server: &Server) -> [i64; 4] {
     let waiting =
         "messages WHERE kind = 'slip_sent' AND (phone IS NOT NULL OR parameters IS NOT NULL)";
-    ["releases", "cast_sessions", "codes", waiting].map(|rows| count(server, rows))
+    ["releases", "cast_sessions", "codes", waiting].map(|rows| count_rows(server, rows))
 }
 
 fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
     let open = Open::new(server, 4);
-    let far = of_room(&open, "1-1-101").number;
-    let near = of_room(&open, "1-1-102").number;
+    let remote_voter = of_room(&open, "1-1-101").number;
+    let local_voter = of_room(&open, "1-1-102").number;
     let chair = by_day(server, &open.poll.chair);
-    // A printed slip that is replaced is nothing to be told of, and where another one is sent that
-    // is the news.
-    prints_another(&open, &chair, near);
-    prints_another(&open, &chair, far);
-    sends(&chair, &open.poll.path, far).ok(202);
-    serial(server, 0);
-    sends(&chair, &open.poll.path, far).ok(202);
-    let second = serial(server, 1);
+
+    // No cancellation is sent when a printed slip is replaced, or when a new SMS slip follows.
+    replace_with_printed_slip(&open, &chair, local_voter);
+    replace_with_printed_slip(&open, &chair, remote_voter);
+    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    next_serial(server, 0);
+    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    let second = next_serial(server, 1);
     assert!(came(server, PHONE, "slip_voided").is_empty());
-    // In its place one is printed.
-    prints_another(&open, &chair, far);
-    let text = next(server, "slip_voided", 0);
+
+    // Replacing an SMS slip with a printed one notifies the owner.
+    replace_with_printed_slip(&open, &chair, remote_voter);
+    let text = next_message(server, "slip_voided", 0);
     assert!(
         text.contains(&second)
             && text.contains("已作废")
@@ -84,14 +86,19 @@ fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
     );
     assert!(text.encode_utf16().count() <= 70 && !text.contains("http"), "one message: {text}");
     asks(server, &second).problem(410, "slip_void");
-    // Or none.
-    sends(&chair, &open.poll.path, far).ok(202);
-    let third = serial(server, 2);
-    voids(&open, &chair, far);
-    assert!(next(server, "slip_voided", 1).contains(&third));
-    // The second was told of already.
+
+    // Voiding an SMS slip without a replacement also notifies the owner.
+    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    let third = next_serial(server, 2);
+    void_slip(&open, &chair, remote_voter);
+    assert!(next_message(server, "slip_voided", 1).contains(&third));
+
+    // The notification about the second slip is not repeated.
     assert_eq!(
-        (came(server, PHONE, "slip_voided").len(), listed(&open, &chair, "slip_voided").len()),
+        (
+            came(server, PHONE, "slip_voided").len(),
+            list_messages(&open, &chair, "slip_voided").len()
+        ),
         (2, 2)
     );
     let audit =
@@ -101,31 +108,33 @@ fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
 
 fn voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip(server: &Server) {
     let open = Open::new(server, 4);
-    let far = of_room(&open, "1-1-101").number;
-    // Sent in the night and voided in the night: nobody ever heard of it.
-    let chair = at(server, &open.poll.chair, 22);
-    assert_eq!(sends(&chair, &open.poll.path, far).ok(202)["state"], "waiting");
-    prints_another(&open, &chair, far);
-    let chair = by_day(server, &chair);
-    sends(&chair, &open.poll.path, far).ok(202);
-    let first = serial(server, 0);
-    assert_eq!(asks(server, &first).status, 201, "the one that came is the one that is good");
-    assert_eq!(listed(&open, &chair, "slip_sent")[0]["because"], "expired");
+    let remote_voter = of_room(&open, "1-1-101").number;
 
-    // Sent by day; in the night another one is sent and then one is printed: the one that came is
-    // the one to be told of.
-    let chair = at(server, &chair, 23);
-    sends(&chair, &open.poll.path, far).ok(202);
-    prints_another(&open, &chair, far);
-    let waiting = listed(&open, &chair, "slip_voided");
+    // A slip that is queued and voided in the same night never reaches the owner.
+    let chair = sign_in_at_hour(server, &open.poll.chair, 22);
+    assert_eq!(sends(&chair, &open.poll.path, remote_voter).ok(202)["state"], "waiting");
+    replace_with_printed_slip(&open, &chair, remote_voter);
+    let chair = by_day(server, &chair);
+    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    let first = next_serial(server, 0);
+    assert_eq!(asks(server, &first).status, 201, "the one that came is the one that is good");
+    assert_eq!(list_messages(&open, &chair, "slip_sent")[0]["because"], "expired");
+
+    // At night, a second slip is queued and then replaced in print. The cancellation must name the
+    // slip that the owner actually received.
+    let chair = sign_in_at_hour(server, &chair, 23);
+    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    replace_with_printed_slip(&open, &chair, remote_voter);
+    let waiting = list_messages(&open, &chair, "slip_voided");
     assert_eq!((waiting.len(), &waiting[0]["state"]), (1, &json!("waiting")));
     assert!(
         waiting[0]["at"].as_str().unwrap().ends_with("T00:00:00Z"),
         "eight in the morning in China: {}",
         waiting[0]
     );
+
     by_day(server, &chair);
-    assert!(next(server, "slip_voided", 0).contains(&first));
+    assert!(next_message(server, "slip_voided", 0).contains(&first));
     assert_eq!(
         (came(server, PHONE, "slip_sent").len(), came(server, PHONE, "slip_voided").len()),
         (1, 1)
@@ -134,68 +143,76 @@ fn voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip
 
 fn a_slip_whose_message_failed_is_marked_as_not_sent(server: &Server) {
     let open = Open::new(server, 4);
-    let far = of_room(&open, "1-1-101").number;
+    let remote_voter = of_room(&open, "1-1-101").number;
     let chair = by_day(server, &open.poll.chair);
     let deliveries =
         |rest: &str| chair.get(&format!("{}/slips/deliveries{rest}", open.poll.path)).ok(200);
     let state = || {
         let rows = deliveries("/list");
-        rows["items"].as_array().unwrap().iter().find(|row| row["number"] == far).unwrap()["state"]
+        rows["items"].as_array().unwrap().iter().find(|row| row["number"] == remote_voter).unwrap()
+            ["state"]
             .clone()
     };
     let stair = || {
         let stairs = deliveries("")["stairs"].clone();
         [&stairs[0]["sent"], &stairs[0]["not_sent"]].map(|count| count.as_u64().unwrap())
     };
-    sends(&chair, &open.poll.path, far).ok(202);
-    let first = serial(server, 0);
+
+    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    let first = next_serial(server, 0);
     assert_eq!((state(), stair()), (json!("sent"), [1, 0]));
-    let second = sends(&chair, &open.poll.path, far).ok(202)["id"].as_str().unwrap().to_owned();
-    serial(server, 1);
-    // The carrier has it, and then says that it did not arrive.
+
+    let second =
+        sends(&chair, &open.poll.path, remote_voter).ok(202)["id"].as_str().unwrap().to_owned();
+    next_serial(server, 1);
+    // The carrier accepts the message and then reports that delivery failed.
     wait_for("the report is accepted", || {
         reports(server, &second, "failed").ok(204);
         state() == "not_sent"
     });
     assert_eq!((state(), stair()), (json!("not_sent"), [0, 1]));
-    // What the voter has is the first one.
-    prints_another(&open, &chair, far);
-    assert!(next(server, "slip_voided", 0).contains(&first));
+
+    // The cancellation names the first slip, which is the one the voter received.
+    replace_with_printed_slip(&open, &chair, remote_voter);
+    assert!(next_message(server, "slip_voided", 0).contains(&first));
     assert_eq!((state(), stair()), (json!("waiting"), [0, 0]));
 }
 
-fn a_slip_that_would_come_after_the_end_is_not_sent_and_the_one_before_stays_good(server: &Server) {
+fn an_sms_slip_that_would_arrive_too_late_is_refused_and_the_old_slip_stays_valid(server: &Server) {
     let begun = server.now();
     server.wait_until(23);
     let waited = u32::try_from(server.now().as_second() - begun.as_second()).unwrap();
-    // The voting ends about eleven at night.
+    // Voting ends at about 23:00.
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::by(server, &server.operator(), waited, &roll(2), &items, &[]);
     let mut open = Open::of(server, poll);
     let voter = of_room(&open, "1-1-101").number;
+
     open.poll.wait(server, 9 * DAY);
-    let chair = at(server, &open.poll.chair, 22);
+    let chair = sign_in_at_hour(server, &open.poll.chair, 22);
     let refused = sends(&chair, &open.poll.path, voter).problem(409, "slip_too_late");
     assert!(refused["title"].as_str().unwrap().contains("已经截止"), "{refused}");
     let voter = open.voters.iter().find(|own| own.number == voter).unwrap();
     open.begin(voter).ok(201);
 }
 
-fn a_poll_that_is_called_off_sends_no_slip_in_the_morning(server: &Server) {
+fn cancelling_a_poll_drops_its_queued_sms_slips(server: &Server) {
     let open = Open::new(server, 4);
-    let far = of_room(&open, "1-1-101").number;
-    let chair = at(server, &open.poll.chair, 22);
-    sends(&chair, &open.poll.path, far).ok(202);
+    let remote_voter = of_room(&open, "1-1-101").number;
+    let chair = sign_in_at_hour(server, &open.poll.chair, 22);
+    sends(&chair, &open.poll.path, remote_voter).ok(202);
+
     let etag = chair.get(&open.poll.path).etag();
     let cancel =
         chair.request("POST", &format!("{}/cancel", open.poll.path)).header("If-Match", &etag);
     cancel.json(&json!({ "reason": "名册有误" })).send().ok(200);
+
     let chair = by_day(server, &chair);
     wait_for_round(&[server], &[Job::Sms]);
     assert!(came(server, PHONE, "slip_sent").is_empty());
-    assert_eq!(listed(&open, &chair, "slip_sent")[0]["because"], "expired");
-    assert_eq!((kept(server), traces(server)), (0, [0; 4]));
+    assert_eq!(list_messages(&open, &chair, "slip_sent")[0]["because"], "expired");
+    assert_eq!((count_stored_secrets(server), count_sensitive_rows(server)), (0, [0; 4]));
 }
 
 fn voting_secrets_are_erased_once_the_poll_is_final(server: &Server) {
@@ -203,25 +220,28 @@ fn voting_secrets_are_erased_once_the_poll_is_final(server: &Server) {
     let number = of_room(&open, "1-1-101").number;
     let chair = by_day(server, &open.poll.chair);
     sends(&chair, &open.poll.path, number).ok(202);
-    let serial = serial(server, 0);
-    let (challenge, typed) = code(server, &serial);
-    let released = releases(server, &serial, &challenge, &typed, &last_four(0)).ok(200);
+    let serial = next_serial(server, 0);
+    let (challenge, typed) = obtain_code(server, &serial);
+    let released = release_credential(server, &serial, &challenge, &typed, &last_four(0)).ok(200);
     let link = format!("#{}.{serial}", released["credential"].as_str().unwrap());
-    let far = Voter::with(&link, number, &open.poll.poll);
-    let page = begins(&open, &far, &released["release"]);
-    let token = open.renew(&far, &page).ok(200)["access_token"].as_str().unwrap().to_owned();
-    open.cast(&token, &open.ballot(&far, 0, 1), None).ok(201);
-    // Another release that nobody uses.
+    let remote_voter = Voter::with(&link, number, &open.poll.poll);
+    let page = start_released_session(&open, &remote_voter, &released["release"]);
+    let token =
+        open.renew(&remote_voter, &page).ok(200)["access_token"].as_str().unwrap().to_owned();
+    open.cast(&token, &open.ballot(&remote_voter, 0, 1), None).ok(201);
+
+    // Create a second release token and leave it unused.
     server.wait(61);
-    let (challenge, typed) = code(server, &serial);
-    releases(server, &serial, &challenge, &typed, &last_four(0)).ok(200);
-    assert_eq!((kept(server), traces(server)), (4, [1, 1, 2, 0]));
-    // Slips as they were printed, with their credentials, kept for whoever asks again.
+    let (challenge, typed) = obtain_code(server, &serial);
+    release_credential(server, &serial, &challenge, &typed, &last_four(0)).ok(200);
+    assert_eq!((count_stored_secrets(server), count_sensitive_rows(server)), (4, [1, 1, 2, 0]));
+
+    // The idempotency cache stores this response, which includes credentials.
     let again = chair
         .request("POST", &format!("{}/slips/print", open.poll.path))
         .header("Idempotency-Key", "once");
     again.json(&json!({})).send().ok(200);
-    let answers = || count(server, "answers");
+    let answers = || count_rows(server, "answers");
     assert!(answers() > 0);
 
     open.ends(None);
@@ -234,15 +254,19 @@ fn voting_secrets_are_erased_once_the_poll_is_final(server: &Server) {
         .request("POST", &format!("{}/make-final", open.poll.path))
         .header("If-Match", &etag);
     end.json(&json!({ "override_reason": "公示期满，街道确认" })).send().ok(200);
-    assert_eq!((kept(server), traces(server), answers()), (0, [0; 4], 0));
+    assert_eq!(
+        (count_stored_secrets(server), count_sensitive_rows(server), answers()),
+        (0, [0; 4], 0)
+    );
 
-    // Whoever still has the message is told what there is to know; nobody else is told anything.
-    let told = asks(server, &serial).problem(409, "voting_ended");
-    assert_eq!(told["title"], "投票已经截止");
-    releases(server, &serial, &challenge, &typed, &last_four(0)).problem(409, "voting_ended");
+    // A valid serial reveals that voting has ended. An unknown one reveals nothing.
+    let problem = asks(server, &serial).problem(409, "voting_ended");
+    assert_eq!(problem["title"], "投票已经截止");
+    release_credential(server, &serial, &challenge, &typed, &last_four(0))
+        .problem(409, "voting_ended");
     asks(server, "0000-0000").problem(403, "slip_not_sent");
     sends(&open.poll.chair, &open.poll.path, number).problem(409, "wrong_state");
-    prints_nothing(&open, number);
+    assert_printing_refused(&open, number);
     open.step("file").ok(200);
     asks(server, &serial).problem(409, "voting_ended");
 }
@@ -251,12 +275,12 @@ stories!(
     the_recipient_of_an_sms_slip_is_notified_when_it_is_voided,
     voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip,
     a_slip_whose_message_failed_is_marked_as_not_sent,
-    a_slip_that_would_come_after_the_end_is_not_sent_and_the_one_before_stays_good,
-    a_poll_that_is_called_off_sends_no_slip_in_the_morning,
+    an_sms_slip_that_would_arrive_too_late_is_refused_and_the_old_slip_stays_valid,
+    cancelling_a_poll_drops_its_queued_sms_slips,
     voting_secrets_are_erased_once_the_poll_is_final
 );
 
-fn prints_nothing(open: &Open<'_>, number: i64) {
+fn assert_printing_refused(open: &Open<'_>, number: i64) {
     let print = format!("{}/slips/print", open.poll.path);
     open.poll.chair.post(&print, &json!({ "number": number })).problem(409, "wrong_state");
     let code = format!("{}/voters/{number}/slip/code", open.poll.path);

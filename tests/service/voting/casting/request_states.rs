@@ -1,8 +1,8 @@
-//! What an owner, the canvasser and the chair see of a request for a slip or for paper.
+//! Tests of how a request for a slip or paper ballot appears to the owner, canvasser and chair.
 
 use serde_json::{Value, json};
 
-use super::deliveries::assigns;
+use super::deliveries::assign_buildings;
 use super::organiser::of_room;
 use super::remote::{PHONE, by_day, sends};
 use super::world::{Open, is_told_of, roll};
@@ -12,7 +12,7 @@ use crate::support::server::{Answer, Person, Server};
 use crate::upkeep::tasks::find_task;
 use crate::voting::opening::{Announced, DAY};
 
-/// Not on the roll.
+/// A phone number that is not on the roll.
 const NEW_PHONE: &str = "13900002468";
 
 fn flat() -> Value {
@@ -27,7 +27,7 @@ fn ask(open: &Open<'_>, way: &str, phone: Option<&str>) -> Answer {
     open.server.post(&own_path(&open.poll), &json!({ "unit": flat(), "way": way, "phone": phone }))
 }
 
-fn follow(open: &Open<'_>, created: &Value) -> Value {
+fn read_by_ticket(open: &Open<'_>, created: &Value) -> Value {
     let request = open.server.request("GET", &own_path(&open.poll));
     request.header("Yepiao-Secret", created["ticket"].as_str().unwrap()).send().ok(200)
 }
@@ -87,19 +87,20 @@ fn replace_slip(open: &Open<'_>) {
     open.poll.chair.post(&path, &json!({ "because": "lost" })).ok(204);
 }
 
-fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
+fn a_replacement_slip_can_be_tracked_from_request_to_delivery(server: &Server) {
     let mut open = Open::new(server, 4);
     open.poll.chair = by_day(server, &open.poll.chair);
     let canvasser = open.poll.appoints("canvasser");
     let neighbour = open.poll.appoints("canvasser");
-    assigns(&open, &neighbour, &json!(["2"]));
+    assign_buildings(&open, &neighbour, &json!(["2"]));
     visit(&open, &open.poll.chair, 1, "in_person");
 
     let created = ask(&open, "slip", None).ok(201);
     assert_eq!(created["request"]["canvasser"], Value::Null);
-    assigns(&open, &canvasser, &json!(["1号楼"]));
-    let request = follow(&open, &created);
+    assign_buildings(&open, &canvasser, &json!(["1号楼"]));
+    let request = read_by_ticket(&open, &created);
     assert_eq!((&request["state"], &request["canvasser"]), (&json!("waiting"), &json!("王小明")));
+
     let tomorrow = server
         .now()
         .to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8)))
@@ -115,6 +116,7 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
     assert_eq!(find_task(&tasks, "voter_requests")["due"], tomorrow.to_string());
     let at_door = |state| json!([{ "wants": "slip", "state": state, "away": false, "due": due }]);
     assert_eq!(find_door(&open, &canvasser)["requests"], at_door("waiting"));
+
     // A browser that has lost its ticket asks again.
     assert_eq!(ask(&open, "slip", None).ok(201)["request"], request);
     server
@@ -124,8 +126,9 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
         .problem(404, "not_found");
 
     replace_slip(&open);
-    assert_eq!(follow(&open, &created)["state"], "ready");
+    assert_eq!(read_by_ticket(&open, &created)["state"], "ready");
     assert_eq!(find_door(&open, &canvasser)["requests"], at_door("ready"));
+
     let find_delivery_day = |staff: &Person<'_>| {
         let tasks =
             staff.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
@@ -134,11 +137,11 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
     assert_eq!(find_delivery_day(&canvasser), tomorrow.to_string());
     visit(&open, &canvasser, 2, "in_person");
     assert_ne!(find_delivery_day(&canvasser), tomorrow.to_string());
-    let delivered = follow(&open, &created);
+    let delivered = read_by_ticket(&open, &created);
     assert_eq!((&delivered["state"], &delivered["due"]), (&json!("delivered"), &Value::Null));
     assert_eq!(find_door(&open, &canvasser)["requests"], Value::Null);
 
-    // 我家 has it on any phone, and the neighbour's has not.
+    // The request appears in the owner's My Home on any device, but not in a neighbour's.
     assert_eq!(list_own(&open, &flat(), "业主甲", PHONE), json!([delivered]));
     assert_eq!(
         list_own(
@@ -151,12 +154,14 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
     );
 }
 
-fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
+fn a_visit_fulfils_a_request_and_retracting_it_reopens_the_request(server: &Server) {
     let mut open = Open::new(server, 2);
     let slip = ask(&open, "slip", None).ok(201);
     let paper = ask(&open, "paper", None).ok(201);
-    let states =
-        |open: &Open<'_>| [&slip, &paper].map(|created| follow(open, created)["state"].take());
+    let states = |open: &Open<'_>| {
+        [&slip, &paper].map(|created| read_by_ticket(open, created)["state"].take())
+    };
+
     visit(&open, &open.poll.chair, 1, "in_person");
     assert_eq!(states(&open), ["delivered", "waiting"]);
     visit(&open, &open.poll.chair, 2, "wish_met");
@@ -164,9 +169,11 @@ fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
         (states(&open), list_pending(&open)),
         ([json!("delivered"), json!("closed")], json!([]))
     );
+
     take_back(&open, &open.poll.chair, 1);
     take_back(&open, &open.poll.chair, 2);
     assert_eq!(states(&open), ["waiting", "waiting"]);
+
     open.poll.wait(server, 30 * DAY);
     open.poll.comes_to("closed");
     assert_eq!(states(&open), ["expired", "expired"]);
@@ -182,6 +189,7 @@ fn a_last_hour_paper_request_is_due_at_closing_and_only_its_owner_sees_the_issue
     );
     open.poll
         .wait(server, u32::try_from(end.as_second() - server.now().as_second() - 3600).unwrap());
+
     let created = ask(&open, "paper", None).ok(201);
     assert_eq!(parse(&created["request"]["due"]), end);
     let tasks =
@@ -198,10 +206,11 @@ fn a_last_hour_paper_request_is_due_at_closing_and_only_its_owner_sees_the_issue
     let papers =
         json!({ "voters": [{ "number": of_room(&open, "1-1-101").number }], "handed": true });
     teller.post(&format!("{}/papers/issue", open.poll.path), &papers).ok(200);
+
     let mut own = list_own(&open, &flat(), "业主甲", PHONE)[0].take();
     assert_eq!((&own["state"], &own["voting_over"]), (&json!("delivered"), &json!(false)));
     assert!(parse(&own["issued_at"]) > parse(&own["since"]));
-    let by_ticket = follow(&open, &created);
+    let by_ticket = read_by_ticket(&open, &created);
     assert_eq!((&by_ticket["state"], &by_ticket["issued_at"]), (&json!("closed"), &Value::Null));
 
     open.poll.wait(server, DAY);
@@ -210,7 +219,7 @@ fn a_last_hour_paper_request_is_due_at_closing_and_only_its_owner_sees_the_issue
     assert_eq!(list_own(&open, &flat(), "业主甲", PHONE), json!([own]));
 }
 
-fn a_vote_changes_neither_the_state_of_a_request_nor_the_doors(server: &Server) {
+fn voting_changes_neither_a_request_nor_the_door_list(server: &Server) {
     let open = Open::new(server, 2);
     let voter = of_room(&open, "1-1-101");
     let witness = open.poll.appoints("teller");
@@ -221,15 +230,17 @@ fn a_vote_changes_neither_the_state_of_a_request_nor_the_doors(server: &Server) 
         )
         .ok(201);
     assert_eq!(list_pending(&open)[0]["with_slip"], true);
-    let look =
-        || (follow(&open, &created), find_door(&open, &open.poll.chair), list_pending(&open));
-    let before = look();
+
+    let snapshot = || {
+        (read_by_ticket(&open, &created), find_door(&open, &open.poll.chair), list_pending(&open))
+    };
+    let before = snapshot();
     assert_eq!(before.1["requests"][0]["wants"], "paper");
     open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201);
-    assert_eq!(look(), before);
+    assert_eq!(snapshot(), before);
 }
 
-fn an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final(server: &Server) {
+fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Server) {
     let mut open = Open::new(server, 2);
     open.poll.chair = by_day(server, &open.poll.chair);
     for (way, phone) in [
@@ -244,15 +255,17 @@ fn an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final(s
             "{way} {phone:?}"
         );
     }
+
     let by_post = ask(&open, "post", Some("139 0000 2468")).ok(201);
-    // Whoever asks later for the same flat replaces neither the number nor the way.
+    // A later request for the same flat does not overwrite the phone number or method.
     ask(&open, "proxy", Some("+1 415-555-0100")).ok(201);
-    assert_eq!(follow(&open, &by_post), by_post["request"]);
+    assert_eq!(read_by_ticket(&open, &by_post), by_post["request"]);
     let pending = list_pending(&open)[0].take();
     assert_eq!(pending["ways"], json!(["post", "proxy"]));
     let callbacks =
         json!([{ "way": "post", "phone": NEW_PHONE }, { "way": "proxy", "phone": "+14155550100" }]);
     assert_eq!(act_on(&open, &pending, "look").ok(200)["callbacks"], callbacks);
+
     let log = open
         .poll
         .chair
@@ -262,20 +275,21 @@ fn an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final(s
         ask(&open, "post", Some(&format!("1390000000{last}"))).ok(201);
     }
     ask(&open, "post", Some("13900000009")).problem(422, "field_invalid");
-    // A visit to the empty flat does not help.
+
+    // Visiting the empty flat does not fulfil the request.
     visit(&open, &open.poll.chair, 1, "wish_met");
     assert_eq!(find_door(&open, &open.poll.chair)["requests"][0]["away"], true);
 
     let by_sms = ask(&open, "sms", Some(PHONE)).ok(201);
     sends(&open.poll.chair, &open.poll.path, of_room(&open, "1-1-101").number).ok(202);
-    assert_eq!(follow(&open, &by_sms)["state"], "sent");
+    assert_eq!(read_by_ticket(&open, &by_sms)["state"], "sent");
     assert!(!server.stolen().unwrap_or_default().contains(NEW_PHONE));
 
     open.poll.step("cancel", &json!({ "reason": "改期" }));
     assert_eq!(act_on(&open, &pending, "look").ok(200)["callbacks"], json!([]));
 }
 
-fn only_what_a_poll_allows_is_offered(server: &Server) {
+fn only_request_methods_that_the_poll_allows_are_offered(server: &Server) {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(2), &items);
@@ -286,6 +300,7 @@ fn only_what_a_poll_allows_is_offered(server: &Server) {
     assert_eq!(read_offer(), [false, false]);
     poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "authority" })).ok(201);
     assert_eq!(read_offer(), [true, false]);
+
     let ask = |way| {
         server.post(&own_path(&poll), &json!({ "unit": flat(), "way": way, "phone": NEW_PHONE }))
     };
@@ -294,16 +309,16 @@ fn only_what_a_poll_allows_is_offered(server: &Server) {
 }
 
 stories!(
-    a_lost_slip_is_followed_from_the_request_to_the_door,
-    a_visit_meets_a_request_until_it_is_taken_back,
+    a_replacement_slip_can_be_tracked_from_request_to_delivery,
+    a_visit_fulfils_a_request_and_retracting_it_reopens_the_request,
     a_last_hour_paper_request_is_due_at_closing_and_only_its_owner_sees_the_issue_time,
-    a_vote_changes_neither_the_state_of_a_request_nor_the_doors,
-    an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final,
-    only_what_a_poll_allows_is_offered
+    voting_changes_neither_a_request_nor_the_door_list,
+    an_absent_owners_callback_number_is_retained_until_the_poll_ends,
+    only_request_methods_that_the_poll_allows_are_offered
 );
 
 #[test]
-fn the_answer_to_a_request_is_told_by_sms() {
+fn the_owner_is_notified_by_sms_when_a_request_is_handled() {
     let server = Server::of_the_program_with(None, &["--sms-templates", "4"]);
     let mut open = Open::new(&server, 2);
     open.poll.chair = by_day(&server, &open.poll.chair);
@@ -311,9 +326,11 @@ fn the_answer_to_a_request_is_told_by_sms() {
         server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["slip_by_sms"],
         true
     );
+
     ask(&open, "post", Some(NEW_PHONE)).ok(201);
     act_on(&open, &list_pending(&open)[0], "done").ok(204);
     is_told_of(&server, NEW_PHONE, "request_answered");
+
     ask(&open, "slip", None).ok(201);
     replace_slip(&open);
     is_told_of(&server, PHONE, "request_answered");

@@ -1,4 +1,4 @@
-//! Owners who ask for a paper ballot or a new slip, and the staff who see it.
+//! Tests of owners' requests for a paper ballot or a replacement slip.
 
 use serde_json::{Value, json};
 use yepiao::api::Rates;
@@ -9,32 +9,32 @@ use crate::support::server::{Answer, Person, Server, secret};
 use crate::voting::opening::Announced;
 use crate::voting::paper::Desk;
 
-fn by_address(open: &Open<'_>, (building, room): (&str, &str), wants: &str) -> Answer {
+fn request_by_address(open: &Open<'_>, building: &str, room: &str, wants: &str) -> Answer {
     open.server.post(
         &open.path("voter-requests"),
         &json!({ "building": building, "stair": "1", "room": room, "wants": wants }),
     )
 }
 
-fn with_slip(open: &Open<'_>, voter: usize, wants: &str) -> Answer {
+fn request_with_slip(open: &Open<'_>, voter: usize, wants: &str) -> Answer {
     let session = open.page(&open.voters[voter]).session;
     open.server
         .post(&open.path("cast-sessions/request"), &json!({ "session": session, "wants": wants }))
 }
 
-fn listed(poll: &Announced<'_>, person: &Person<'_>) -> Vec<Value> {
+fn list_requests(poll: &Announced<'_>, person: &Person<'_>) -> Vec<Value> {
     person.get(&format!("{}/voter-requests", poll.path)).ok(200)["items"]
         .as_array()
         .unwrap()
         .clone()
 }
 
-/// What the chair sees, sorted: `1-101 paper`.
-fn waiting(poll: &Announced<'_>) -> Vec<String> {
+/// Returns the chair's pending requests as sorted lines such as `1-101 paper`.
+fn pending_requests(poll: &Announced<'_>) -> Vec<String> {
     let line = |item: &Value| {
         format!("{}-{} {}", item["building"], item["room"], item["wants"]).replace('"', "")
     };
-    let mut lines: Vec<String> = listed(poll, &poll.chair).iter().map(line).collect();
+    let mut lines: Vec<String> = list_requests(poll, &poll.chair).iter().map(line).collect();
     lines.sort();
     lines
 }
@@ -49,7 +49,7 @@ fn task(person: &Person<'_>) -> Option<Value> {
         .cloned()
 }
 
-fn votes(open: &Open<'_>, witness: &Person<'_>, voter: usize) {
+fn cast_vote(open: &Open<'_>, witness: &Person<'_>, voter: usize) {
     let voter = &open.voters[voter];
     open.cast(&open.token(witness, voter), &open.ballot(voter, 0, 1), None).ok(201);
 }
@@ -57,27 +57,30 @@ fn votes(open: &Open<'_>, witness: &Person<'_>, voter: usize) {
 fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
     let mut open = Open::new(server, 4);
     assert_eq!(task(&open.poll.chair), None);
-    by_address(&open, ("1号楼", "１０１"), "paper").ok(204);
-    let first = listed(&open.poll, &open.poll.chair).remove(0);
+    request_by_address(&open, "1号楼", "１０１", "paper").ok(204);
+    let first = list_requests(&open.poll, &open.poll.chair).remove(0);
     assert_eq!((&first["name"], &first["with_slip"]), (&json!("业**"), &json!(false)));
+
     open.poll.wait(server, 3600);
-    with_slip(&open, 0, "paper").ok(204);
-    by_address(&open, ("1", "101"), "paper").ok(204);
-    let again = listed(&open.poll, &open.poll.chair).remove(0);
+    request_with_slip(&open, 0, "paper").ok(204);
+    request_by_address(&open, "1", "101", "paper").ok(204);
+    let again = list_requests(&open.poll, &open.poll.chair).remove(0);
     assert_eq!(
         (&again["id"], &again["since"], &again["with_slip"]),
         (&first["id"], &first["since"], &json!(true))
     );
-    by_address(&open, ("2", "101"), "slip").ok(204);
-    by_address(&open, ("2", "999"), "slip").problem(422, "home_unknown");
-    by_address(&open, ("2", "101"), "pencil").problem(400, "bad_body");
+
+    request_by_address(&open, "2", "101", "slip").ok(204);
+    request_by_address(&open, "2", "999", "slip").problem(422, "home_unknown");
+    request_by_address(&open, "2", "101", "pencil").problem(400, "bad_body");
     let stranger = json!({ "session": "nobody has this", "wants": "paper" });
     server.post(&open.path("cast-sessions/request"), &stranger).problem(401, "cast_session_ended");
-    assert_eq!(waiting(&open.poll), ["1-101 paper", "2-101 slip"]);
+    assert_eq!(pending_requests(&open.poll), ["1-101 paper", "2-101 slip"]);
     assert_eq!(
         task(&open.poll.chair),
         Some(json!({ "kind": "voter_requests", "count": 2, "oldest": first["since"] }))
     );
+
     let requested: Vec<Value> = open
         .voters
         .iter()
@@ -85,7 +88,7 @@ fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
         .collect();
     assert_eq!(requested, [true, false, false, false]);
 
-    // A canvasser has to do with the own buildings only.
+    // Canvassers only handle requests from their own buildings.
     let invitations = format!("/api/v1/communities/{}/invitations", open.poll.community);
     let link = open
         .poll
@@ -93,8 +96,9 @@ fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
         .post(&invitations, &json!({ "role": "canvasser", "buildings": ["2"] }))
         .ok(201);
     let canvasser = server.accepts(&secret(link["link"].as_str().unwrap()));
-    let own = listed(&open.poll, &canvasser);
+    let own = list_requests(&open.poll, &canvasser);
     assert_eq!((own.len(), &task(&canvasser).unwrap()["count"]), (1, &json!(1)));
+
     let done = |request: &Value| {
         canvasser
             .request(
@@ -109,11 +113,13 @@ fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
     };
     done(&first).problem(403, "other_building");
     done(&own[0]).ok(204);
-    assert_eq!(waiting(&open.poll), ["1-101 paper"]);
-    // A late second tap does not end the next request of that home.
-    by_address(&open, ("2", "101"), "slip").ok(204);
+    assert_eq!(pending_requests(&open.poll), ["1-101 paper"]);
+
+    // A delayed duplicate tap does not close the flat's next request.
+    request_by_address(&open, "2", "101", "slip").ok(204);
     done(&own[0]).ok(204);
-    assert_eq!(waiting(&open.poll), ["1-101 paper", "2-101 slip"]);
+    assert_eq!(pending_requests(&open.poll), ["1-101 paper", "2-101 slip"]);
+
     let log = open
         .poll
         .chair
@@ -131,24 +137,28 @@ fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
 
     open.poll.wait(server, 30 * 24 * 3600);
     open.poll.comes_to("closed");
-    by_address(&open, ("1", "102"), "paper").problem(409, "requests_closed");
-    assert_eq!((waiting(&open.poll).len(), task(&open.poll.chair)), (0, None));
+    request_by_address(&open, "1", "102", "paper").problem(409, "requests_closed");
+    assert_eq!((pending_requests(&open.poll).len(), task(&open.poll.chair)), (0, None));
 }
 
-fn a_request_ends_when_it_is_met(server: &Server) {
+fn a_request_closes_when_it_is_fulfilled(server: &Server) {
     let desk = Desk::new(server, 4, &[], 3);
     let open = &desk.open;
     for (voter, wants) in [(0, "paper"), (0, "slip"), (1, "paper"), (2, "paper")] {
-        with_slip(open, voter, wants).ok(204);
+        request_with_slip(open, voter, wants).ok(204);
     }
-    let count = || waiting(&open.poll).len();
+    let count = || pending_requests(&open.poll).len();
     assert_eq!(count(), 4);
+
     let replace = format!("{}/voters/{}/slip", open.poll.path, open.voters[0].number);
     open.poll.chair.post(&replace, &json!({ "because": "lost" })).ok(204);
-    assert!(count() == 3 && waiting(&open.poll).iter().all(|line| line.ends_with("paper")));
+    assert!(
+        count() == 3 && pending_requests(&open.poll).iter().all(|line| line.ends_with("paper"))
+    );
     desk.gives(0);
     assert_eq!(count(), 2);
-    // A paper that is only set aside has still to be brought.
+
+    // The request stays open until the issued ballot is delivered.
     let issued = desk
         .does(
             0,
@@ -159,22 +169,23 @@ fn a_request_ends_when_it_is_met(server: &Server) {
     assert_eq!(count(), 2);
     desk.does(0, "hand-over", &json!({ "serial": issued["papers"][0]["serial"] })).ok(200);
     assert_eq!(count(), 1);
-    votes(open, &desk.tellers[1], 2);
+
+    cast_vote(open, &desk.tellers[1], 2);
     assert_eq!(count(), 1, "a request that left the list would show the vote");
 }
 
-fn requests_by_address_do_not_tell_who_has_voted(server: &Server) {
+fn requests_by_address_do_not_reveal_who_has_voted(server: &Server) {
     let open = Open::new(server, 2);
     let witness = open.poll.appoints("teller");
-    votes(&open, &witness, 0);
+    cast_vote(&open, &witness, 0);
     for building in ["1", "2"] {
-        assert_eq!(by_address(&open, (building, "101"), "paper").ok(204), Value::Null);
+        assert_eq!(request_by_address(&open, building, "101", "paper").ok(204), Value::Null);
     }
-    votes(&open, &witness, 1);
-    assert_eq!(waiting(&open.poll), ["1-101 paper", "2-101 paper"]);
+    cast_vote(&open, &witness, 1);
+    assert_eq!(pending_requests(&open.poll), ["1-101 paper", "2-101 paper"]);
 }
 
-fn an_owner_asks_from_the_second_flat_as_soon_as_there_are_slips(server: &Server) {
+fn an_owner_can_request_a_slip_for_any_of_their_flats_once_slips_exist(server: &Server) {
     let file = format!("{}3,1,301,50.00,业主甲,{},\n", roll(2), number(0));
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
@@ -183,6 +194,7 @@ fn an_owner_asks_from_the_second_flat_as_soon_as_there_are_slips(server: &Server
         let body = json!({ "building": building, "stair": "1", "room": room, "wants": "slip" });
         server.post(&format!("/api/v1/public/polls/{}/voter-requests", poll.poll), &body)
     };
+
     ask("3", "301").problem(409, "requests_closed");
     poll.chair
         .post(
@@ -192,18 +204,18 @@ fn an_owner_asks_from_the_second_flat_as_soon_as_there_are_slips(server: &Server
         .ok(201);
     ask("3", "301").ok(204);
     ask("1", "101").ok(204);
-    assert_eq!(waiting(&poll), ["1-101 slip"]);
+    assert_eq!(pending_requests(&poll), ["1-101 slip"]);
 }
 
 stories!(
     a_request_reaches_the_staff_once_and_voids_nothing,
-    a_request_ends_when_it_is_met,
-    requests_by_address_do_not_tell_who_has_voted,
-    an_owner_asks_from_the_second_flat_as_soon_as_there_are_slips
+    a_request_closes_when_it_is_fulfilled,
+    requests_by_address_do_not_reveal_who_has_voted,
+    an_owner_can_request_a_slip_for_any_of_their_flats_once_slips_exist
 );
 
 #[test]
-fn requests_by_address_are_limited() {
+fn requests_by_address_are_rate_limited() {
     let server = Server::with(None, Rates { address: 1000, attempts: 2, account: 1000 });
     let body = json!({ "building": "1", "room": "101", "wants": "slip" });
     let ask =

@@ -1,5 +1,4 @@
-//! A copy that is put in the place of the database gives no place in the log away a second time,
-//! and what it lacks is said.
+//! Tests that a restored database never reuses a log index and that any lost entries are reported.
 
 use serde_json::json;
 use yepiao::election::record::RecordStage;
@@ -23,6 +22,7 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
             std::fs::write(&file, server.get(&open.path("log/checkpoint")).text).unwrap();
             file
         };
+
         let oldest = checkpoint("oldest.txt");
         open.cast(&casts[0].0, &casts[0].1, None).ok(201);
         let early = checkpoint("early.txt");
@@ -36,12 +36,15 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
         let heads = [oldest, early, checkpoint("late.txt")];
         (path, open.poll.waited, casts, copy, heads, receipt, open.poll.chair.login.clone())
     };
+
     let [secrets, receipt_file] =
         ["secrets.toml", "receipt.txt"].map(|name| server.folder().join(name));
     std::fs::write(&receipt_file, &receipt).unwrap();
     let [oldest, early, late, receipt_file] =
         [&oldest, &early, &late, &receipt_file].map(|file| file.to_str().unwrap());
-    let cast = |server: &Server, (token, ballot): &(String, String)| {
+
+    let cast = |server: &Server, voter: usize| {
+        let (token, ballot) = &casts[voter];
         let request = server
             .request("POST", &format!("{path}/ballots"))
             .header("Authorization", &format!("Bearer {token}"));
@@ -54,10 +57,11 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
         program(&[command, &service, &["--test-clock", "--test-clock-from", &now], more].concat())
     };
     let resume = |server: &Server, more: &[&str]| run(server, &["admin", "resume"], more);
-    let hand_in = |server: &Server| {
+    let submit_receipt = |server: &Server| {
         server.post(&format!("{path}/lost-receipts"), &json!({ "receipt": receipt }))
     };
-    // The file of the backup itself, without `yepiao restore`.
+
+    // Serves the backup file directly, without running `yepiao restore`.
     let serve_copy = |server: Server, name: &str| {
         let file = server.folder().join(name);
         std::fs::copy(&copy, &file).unwrap();
@@ -70,15 +74,16 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
             secrets.to_str().unwrap(),
         ]);
         assert!(doctor.out.contains("BAD   copies and standbys"), "{}", doctor.out);
+
         let server = server.serving(&database);
         server.wait(waited);
-        // The place of the second ballot is promised already.
-        cast(&server, &casts[2]).problem(503, "restored");
+        // Casting is paused, because the second ballot's log index is already on a receipt.
+        cast(&server, 2).problem(503, "restored");
         server.get(&format!("{path}/log/checkpoint")).problem(503, "restored");
         server
     };
 
-    // Nobody has anything newer than the backup: it goes on, and everybody is told.
+    // With no evidence newer than the backup, the poll resumes and the restore is made public.
     let server = serve_copy(server, "first.db");
     let tasks = || {
         let work = server.signs_in(&chair, PASSWORD).get("/api/v1/work").ok(200).to_string();
@@ -86,14 +91,15 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     };
     assert_eq!(tasks(), [true, true]);
     assert_eq!(resume(&server, &[]).code, Some(1), "a log waits for its checkpoint");
-    let said = resume(&server, &[oldest, early]).ok();
+    let output = resume(&server, &[oldest, early]).ok();
     for words in
         ["is older than the backup", "no newer than the backup", "slips:", "roles:", "objections:"]
     {
-        assert!(said.contains(words), "{words}: {said}");
+        assert!(output.contains(words), "{words}: {output}");
     }
     assert_eq!(tasks(), [true, false]);
-    // The first numbers may have been given to objections that are lost.
+
+    // Numbering skips ahead, because lost objections may have used the next numbers.
     let objection = json!({
         "about": "roll",
         "name": "张三",
@@ -105,28 +111,29 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
         server.post(&format!("{path}/objections"), &objection).ok(201)["number"].as_u64().unwrap()
             > 1000
     );
+
     let restorations = server.get(&path).ok(200)["restorations"].clone();
     assert!(
         restorations[0]["entries"] == 2 && restorations[0]["resumed_at"].is_string(),
         "{restorations}"
     );
-    cast(&server, &casts[2]).ok(201);
-    cast(&server, &casts[0]).ok(201);
-    assert_eq!(hand_in(&server).ok(201), json!({ "index": 3, "has_vote": false }));
+    cast(&server, 2).ok(201);
+    cast(&server, 0).ok(201);
+    assert_eq!(submit_receipt(&server).ok(201), json!({ "index": 3, "has_vote": false }));
 
-    // A proof of the loss is not forgotten for an older checkpoint, in whichever order they come.
+    // An older checkpoint does not cancel a proof of loss, whichever is supplied first.
     let server = serve_copy(server, "second.db");
     let poll = path.rsplit('/').next().unwrap();
     for shown in [&[early, late][..], &[early], &["--without-checkpoint", poll]] {
         assert!(resume(&server, shown).impossible().contains("is missing 1 entries"), "{shown:?}");
     }
-    cast(&server, &casts[2]).problem(503, "restored");
+    cast(&server, 2).problem(503, "restored");
     resume(&server, &["--accept-loss", early]).ok();
     assert_eq!(server.get(&path).ok(200)["losses"][0]["entries"], 1);
 
-    // A receipt is such a proof, from its owner or from the operator.
+    // A receipt also proves a loss, whether the owner or the operator submits it.
     let server = serve_copy(server, "third.db");
-    assert_eq!(hand_in(&server).ok(202), json!({ "has_vote": false }));
+    assert_eq!(submit_receipt(&server).ok(202), json!({ "has_vote": false }));
     assert_eq!(server.get(&path).ok(200)["lost_receipts"], 1);
     for shown in [early, receipt_file] {
         assert!(resume(&server, &[shown]).impossible().contains("is missing 1 entries"));
@@ -136,10 +143,10 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
             .ok()
             .contains("either counts the remaining ballots")
     );
-    assert_eq!(hand_in(&server).ok(201)["index"], 2);
+    assert_eq!(submit_receipt(&server).ok(201)["index"], 2);
     assert_eq!(server.get(&path).ok(200)["lost_receipts"], 1);
 
-    // Nothing recognises a copy without the mark, as `cp` makes it.
+    // A plain file copy has no backup marker, so it cannot be detected.
     let unmarked = server.folder().join("unmarked.db");
     let mut bytes = std::fs::read(&copy).unwrap();
     // The user version (https://www.sqlite.org/fileformat.html#the_database_header).
@@ -147,12 +154,12 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     std::fs::write(&unmarked, bytes).unwrap();
     let server = server.serving(&format!("sqlite:{}", unmarked.display()));
     server.wait(waited);
-    cast(&server, &casts[2]).ok(201);
-    assert_eq!(hand_in(&server).ok(201), json!({ "index": 3, "has_vote": false }));
+    cast(&server, 2).ok(201);
+    assert_eq!(submit_receipt(&server).ok(201), json!({ "index": 3, "has_vote": false }));
     assert_eq!(server.get(&path).ok(200)["lost_receipts"], 1);
 }
 
-/// Two polls, of which one got a ballot after the copy was made.
+/// Only one of the two polls receives ballots after the backup.
 #[test]
 fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently() {
     let server = Server::of_the_program(None);
@@ -170,6 +177,7 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
             .iter()
             .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
             .collect();
+
         open.cast(&casts[0].0, &casts[0].1, None).ok(201);
         save("other.txt", &other.path("log/checkpoint"));
         program(&["backup", "--database", server.database(), copy.to_str().unwrap()]).ok();
@@ -180,18 +188,24 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
         std::fs::write(file("after-checkpoint.txt"), unseen["receipt"].as_str().unwrap()).unwrap();
         (other.path("log/checkpoint"), open.put_away(), casts)
     };
+
     let [other_head, late, receipt, record] =
         ["other.txt", "late.txt", "receipt.txt", "record.zip"].map(file);
     let [first, second] = ["receipt.txt", "after-checkpoint.txt"]
         .map(|name| std::fs::read_to_string(file(name)).unwrap());
+
     let restored = format!("sqlite:{}", file("restored.db").display());
-    let said = program(&["restore", "--database", &restored, copy.to_str().unwrap()]).ok();
-    assert!(said.contains("yepiao admin resume") && said.contains("may have been lost"), "{said}");
+    let output = program(&["restore", "--database", &restored, copy.to_str().unwrap()]).ok();
+    assert!(
+        output.contains("yepiao admin resume") && output.contains("may have been lost"),
+        "{output}"
+    );
     let server = server.serving(&restored);
     let mut open = open.on(&server, 0);
+
     let secrets = server.folder().join("secrets.toml");
     let resume = |more: &[&str]| {
-        // At the time of the service: nobody votes after an entry of next year.
+        // Use the service's clock, because a log entry dated in the future would block voting.
         let now = server.now().to_string();
         let arguments = [
             "admin",
@@ -204,46 +218,52 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
         let clock = ["--test-clock", "--test-clock-from", &now];
         program(&[&arguments[..], &clock, more].concat())
     };
+
     server.get(&other).problem(503, "restored");
-    let said = resume(&[other_head.to_str().unwrap()]);
-    assert!(said.code == Some(1) && said.out.contains(&open.poll.poll), "{said:?}");
+    let output = resume(&[other_head.to_str().unwrap()]);
+    assert!(output.code == Some(1) && output.out.contains(&open.poll.poll), "{output:?}");
     assert_eq!(server.get(&other).status, 200, "it does not wait for the other one");
     open.cast(&casts[2].0, &casts[2].1, None).problem(503, "restored");
 
-    let said = resume(&[late.to_str().unwrap()]).impossible();
-    assert!(said.contains("is missing 1 entries") && said.contains("--accept-loss"), "{said}");
+    let output = resume(&[late.to_str().unwrap()]).impossible();
+    assert!(
+        output.contains("is missing 1 entries") && output.contains("--accept-loss"),
+        "{output}"
+    );
     open.cast(&casts[2].0, &casts[2].1, None).problem(503, "restored");
-    let said = resume(&["--accept-loss", late.to_str().unwrap()]).ok();
-    assert!(said.contains("resumed without 1 entries"), "{said}");
+    let output = resume(&["--accept-loss", late.to_str().unwrap()]).ok();
+    assert!(output.contains("resumed without 1 entries"), "{output}");
     let losses = server.get(open.path("").trim_end_matches('/')).ok(200)["losses"].clone();
     assert_eq!((&losses[0]["entries"], &losses[0]["index"]), (&json!(1), &json!(2)), "{losses}");
 
-    // Whoever was lost votes again, with the very same ballot; the log says for ever that there was
-    // another entry.
+    // The affected voter resubmits the same ballot. The log keeps a permanent record of the loss.
     for (token, ballot) in &casts[1..3] {
         open.cast(token, ballot, None).ok(201);
     }
-    let hand_in = |text: &str| {
+
+    let submit_receipt = |text: &str| {
         server.request("POST", &open.path("lost-receipts")).json(&json!({ "receipt": text })).send()
     };
-    assert_eq!(hand_in(&first).ok(201), json!({ "index": 5, "has_vote": true }));
+    assert_eq!(submit_receipt(&first).ok(201), json!({ "index": 5, "has_vote": true }));
     for text in [second.clone(), format!("\u{feff}{}", second.trim().replace('\n', "\r\n"))] {
-        assert_eq!(hand_in(&text).ok(201), json!({ "index": 6, "has_vote": false }));
+        assert_eq!(submit_receipt(&text).ok(201), json!({ "index": 6, "has_vote": false }));
     }
-    hand_in(&second.replace("\n3\n", "\n4\n")).problem(422, "receipt_false");
+    submit_receipt(&second.replace("\n3\n", "\n4\n")).problem(422, "receipt_false");
     for (token, ballot) in [&casts[0], &casts[2]] {
-        hand_in(open.cast(token, ballot, None).ok(201)["receipt"].as_str().unwrap())
+        submit_receipt(open.cast(token, ballot, None).ok(201)["receipt"].as_str().unwrap())
             .problem(409, "receipt_not_lost");
     }
     assert_eq!(server.get(open.path("").trim_end_matches('/')).ok(200)["lost_receipts"], 2);
+
     open.ends(None);
     assert_eq!(open.record(RecordStage::Closed).losses.len(), 1);
     std::fs::write(&record, server.get(&open.path("record")).bytes).unwrap();
     let verify = |more: &[&str]| {
-        let said = program(&[&["verify", record.to_str().unwrap()], more].concat());
-        // As one line, however wide the terminal is.
-        (said.code, said.out.split_whitespace().collect::<Vec<_>>().join(" "))
+        let output = program(&[&["verify", record.to_str().unwrap()], more].concat());
+        // Ignore line wrapping, which depends on the terminal's width.
+        (output.code, output.out.split_whitespace().collect::<Vec<_>>().join(" "))
     };
+
     let (code, words) = verify(&[]);
     assert!(
         code == Some(0) && words.contains("lost 1 entries (originally 2 to 2; see entry 2)"),
@@ -253,6 +273,7 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
         words.contains("lost ballots: 2. Of those voters, still not counted: 1 (83.00 m²)"),
         "{words}"
     );
+
     let (code, words) =
         verify(&["--receipt", receipt.to_str().unwrap(), "--checkpoint", late.to_str().unwrap()]);
     assert!(

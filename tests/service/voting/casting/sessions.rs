@@ -1,4 +1,4 @@
-//! Who gets a session and who does not.
+//! Tests of the conditions for starting a voting session.
 
 use serde_json::{Value, json};
 
@@ -33,7 +33,7 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     let voter = &open.voters[0];
     let other = &open.voters[1];
 
-    // Nothing without the proof: another place, another nonce, an old one, one that was used.
+    // The proof is rejected for a wrong origin or credential, or an unknown or reused nonce.
     let nonce = open.nonce();
     begin_with(&open, voter, &nonce, "https://evil.example.cn", &voter.serial)
         .problem(403, "not_proven");
@@ -46,12 +46,11 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
             "proof": open.proof(voter, &open.nonce(), ORIGIN) });
     server.post(&open.path("cast-sessions"), &forged).problem(403, "not_proven");
 
-    // The serial of another slip, and one that is none.
+    // Another slip's serial and an unknown serial are both rejected.
     begin_with(&open, voter, &open.nonce(), ORIGIN, &other.serial).problem(403, "slip_unknown");
     begin_with(&open, voter, &open.nonce(), ORIGIN, "ABCDEFGH").problem(403, "slip_unknown");
 
-    // No token before the second factor; nobody but a witness gives it, and only to whoever shows
-    // the digits.
+    // A token requires the second factor, in which a witness enters the voter's pairing code.
     let page = open.page(voter);
     open.renew(voter, &page).problem(403, "not_recognised");
     let wrong = if page.pairing == "0000" { "0001" } else { "0000" };
@@ -59,7 +58,8 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     open.attest(&open.poll.chair, voter, &page.pairing).problem(403, "forbidden");
     open.attest(&teller, other, &page.pairing).problem(409, "nobody_waits");
     open.attest(&teller, voter, &page.pairing).ok(204);
-    // Whoever holds the slip sees whose it is, and that nothing counts yet.
+
+    // The slip's holder sees whose slip it is, and that no ballot has been cast.
     let begun = open.begin(voter).ok(201);
     assert_eq!(
         (&begun["voter"]["room"], &begun["voter"]["area"]),
@@ -71,10 +71,12 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
             && begun.get("counts").is_none()
             && begun.get("hindrance").is_none()
     );
+
     let token = open.renew(voter, &page).ok(200);
     assert_eq!(token["level"], "witness");
-    // Another's proof does not renew it.
+    // Another voter's proof cannot renew the token.
     open.renew(other, &page).problem(401, "cast_session_ended");
+
     let audit = open
         .poll
         .chair
@@ -82,7 +84,7 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
         .text;
     assert!(audit.contains("voting.voter_attested") && !audit.contains(&voter.serial));
 
-    // A witness who is asked too often finds nothing out.
+    // After five wrong pairing codes, even the correct one is rejected.
     let page = open.page(other);
     let wrong = if page.pairing == "0000" { "0001" } else { "0000" };
     for _ in 0..5 {
@@ -90,21 +92,22 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     }
     open.attest(&teller, other, &page.pairing).problem(422, "code_wrong");
 
-    // There is no phone of this voter on the roll, and the rule set takes no digits.
-    let none = open.voters.iter().map(|voter| open.page(voter)).map(|page| {
+    // Voters without a phone number cannot get a code, and the rules do not allow ID digits.
+    let statuses = open.voters.iter().map(|voter| open.page(voter)).map(|page| {
         server.post(&open.path("cast-sessions/code"), &json!({ "session": page.session })).status
     });
-    assert_eq!(none.filter(|status| *status == 409).count(), 2, "two of four have none");
+    assert_eq!(statuses.filter(|status| *status == 409).count(), 2, "two of four have none");
     let digits = json!({ "session": page.session, "level": "digits", "typed": "1234" });
     server.post(&open.path("cast-sessions/confirm"), &digits).problem(409, "level_not_allowed");
 }
 
-fn whoever_works_for_the_property_company_confirms_nobody(server: &Server) {
+fn property_company_staff_cannot_confirm_voters(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
-    // Said where nothing forbids it; then the same person becomes a teller by a link that does not
-    // say so.
+
+    // The person is flagged as property staff when joining as an auditor, then becomes a teller
+    // through an invitation without the flag.
     let invitations = format!("/api/v1/communities/{}/invitations", open.poll.community);
     let link = open
         .poll
@@ -114,6 +117,7 @@ fn whoever_works_for_the_property_company_confirms_nobody(server: &Server) {
     let manager = server.accepts(&secret(link["link"].as_str().unwrap()));
     let link = open.poll.chair.invites(&open.poll.community, "teller");
     manager.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
+
     let page = open.page(voter);
     open.attest(&manager, voter, &page.pairing).problem(422, "conflict_of_interest");
     open.renew(voter, &page).problem(403, "not_recognised");
@@ -138,6 +142,7 @@ fn a_returning_voter_sees_which_ballot_counts_and_why_they_cannot_vote_again(ser
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
     let receipt = open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
+
     let again = open.begin(voter).ok(201);
     assert_eq!(again["counts"]["tracker"], receipt["tracker"], "{again}");
     assert_eq!(
@@ -146,6 +151,7 @@ fn a_returning_voter_sees_which_ballot_counts_and_why_they_cannot_vote_again(ser
         "{again}"
     );
     assert!(again["counts"]["at"].as_str().unwrap().ends_with('Z'));
+
     let other = open.begin(&open.voters[1]).ok(201);
     assert!(other.get("counts").is_none() && other.get("hindrance").is_none(), "{other}");
 }
@@ -155,18 +161,19 @@ fn an_owner_can_object_to_a_ballot_that_they_did_not_cast(server: &Server) {
     let teller = open.poll.appoints("teller");
     open.cast(&open.token(&teller, &open.voters[0]), &open.ballot(&open.voters[0], 0, 1), None)
         .ok(201);
+
     let phone = "13904317788";
-    let said = "我没有投过票，请核对";
+    let complaint = "我没有投过票，请核对";
     let denial = json!({
         "about": "ballot",
         "name": "王小明",
         "room": "1-1-101",
         "contact": phone,
-        "text": said
+        "text": complaint
     });
     let number = server.post(&open.path("objections"), &denial).ok(201)["number"].as_i64().unwrap();
-    // The staff sees what kind it is before looking at anybody's words; everybody sees that
-    // somebody said so.
+
+    // Staff and the public can see the objection's category without its text or contact details.
     let objections = format!("{}/objections", open.poll.path);
     let listed = open.poll.chair.get(&objections).ok(200)["items"][0].clone();
     assert_eq!(
@@ -176,11 +183,12 @@ fn an_owner_can_object_to_a_ballot_that_they_did_not_cast(server: &Server) {
     );
     let public = server.get(&open.path("objections"));
     assert_eq!(public.ok(200)["items"][0]["about"], "ballot");
-    assert!(!public.text.contains(phone) && !public.text.contains(said));
-    let looked =
+    assert!(!public.text.contains(phone) && !public.text.contains(complaint));
+    let details =
         open.poll.chair.request("POST", &format!("{objections}/{number}/look")).send().ok(200);
-    assert_eq!((&looked["contact"], &looked["text"]), (&json!(phone), &json!(said)));
-    // It concerns one ballot, and its answer says so.
+    assert_eq!((&details["contact"], &details["text"]), (&json!(phone), &json!(complaint)));
+
+    // The answer records that one ballot is disputed.
     let answer = json!({ "decision": "rejected", "summary": "某户是否投过", "answer": "本人短信确认后投出，已当面说明",
             "disputed": { "people": 1, "area_centi_m2": 8000 } });
     open.poll.chair.put(&format!("{objections}/{number}/answer"), "\"1\"", &answer).ok(200);
@@ -195,12 +203,14 @@ fn a_replaced_slip_is_reported_as_replaced(server: &Server) {
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
     let token = open.token(&teller, voter);
+
     let lost = format!("{}/voters/{}/slip", open.poll.path, voter.number);
     open.poll.chair.post(&lost, &json!({ "because": "lost" })).ok(204);
     open.begin(voter).problem(410, "slip_void");
-    // Nor does a token help that was given before.
+    // A token issued before the replacement is also rejected.
     open.cast(&token, &open.ballot(voter, 0, 1), None).problem(410, "slip_void");
-    // The new one does.
+
+    // The new slip works.
     let again = open
         .poll
         .chair
@@ -208,38 +218,43 @@ fn a_replaced_slip_is_reported_as_replaced(server: &Server) {
         .ok(200);
     begin_with(&open, voter, &open.nonce(), ORIGIN, again["slips"][0]["serial"].as_str().unwrap())
         .ok(201);
-    // Whoever has only read the old serial somewhere is told nothing.
+
+    // The old serial reveals nothing without the matching credential.
     begin_with(&open, &open.voters[1], &open.nonce(), ORIGIN, &voter.serial)
         .problem(403, "slip_unknown");
 }
 
-fn a_slip_that_was_voided_opens_nothing_until_there_is_another(server: &Server) {
+fn a_voided_slip_blocks_voting_until_it_is_replaced(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
     let token = open.token(&teller, voter);
-    let of_voter = |rest: &str| format!("{}/voters/{}/slip{rest}", open.poll.path, voter.number);
-    let code = open.poll.chair.request("POST", &of_voter("/code")).send();
+    let slip_path = |rest: &str| format!("{}/voters/{}/slip{rest}", open.poll.path, voter.number);
+    let code = open.poll.chair.request("POST", &slip_path("/code")).send();
     assert_eq!(
         (code.status, code.header("content-type"), code.header("cache-control")),
         (200, Some("image/png"), Some("no-store"))
     );
     assert_eq!(&code.bytes[..8], b"\x89PNG\r\n\x1a\n");
-    let void = || open.poll.chair.post(&of_voter("/void"), &json!({ "because": "misdelivered" }));
+
+    let void = || open.poll.chair.post(&slip_path("/void"), &json!({ "because": "misdelivered" }));
     void().ok(204);
     void().problem(410, "slip_void");
     open.begin(voter).problem(410, "slip_void");
     open.cast(&token, &open.ballot(voter, 0, 1), None).problem(410, "slip_void");
-    // It is not printed again, and the others are.
+
+    // The void slip can no longer be printed, but the others can.
     let print =
         |body: &Value| open.poll.chair.post(&format!("{}/slips/print", open.poll.path), body);
     print(&json!({ "number": voter.number })).problem(409, "no_slips");
-    open.poll.chair.request("POST", &of_voter("/code")).send().problem(409, "no_slips");
+    open.poll.chair.request("POST", &slip_path("/code")).send().problem(409, "no_slips");
     assert_eq!(print(&json!({})).ok(200)["slips"].as_array().unwrap().len(), 1);
-    open.poll.chair.post(&of_voter(""), &json!({ "because": "other" })).ok(204);
+
+    open.poll.chair.post(&slip_path(""), &json!({ "because": "other" })).ok(204);
     let again = print(&json!({ "number": voter.number })).ok(200);
     begin_with(&open, voter, &open.nonce(), ORIGIN, again["slips"][0]["serial"].as_str().unwrap())
         .ok(201);
+
     let audit = open
         .poll
         .chair
@@ -253,7 +268,7 @@ fn name_owner() -> Value {
     json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "业主甲" })
 }
 
-fn an_owners_pass_is_neither_a_session_nor_a_second_factor(server: &Server) {
+fn an_owner_token_is_neither_a_voting_session_nor_a_second_factor(server: &Server) {
     let open = Open::new(server, 2);
     let voter = of_room(&open, "1-1-101");
     let owner = name_owner();
@@ -271,6 +286,7 @@ fn an_owners_pass_is_neither_a_session_nor_a_second_factor(server: &Server) {
             .header("Yepiao-Secret", pass);
         request.header("Cookie", &browser.cookie.borrow()).json(&body).send()
     };
+
     for pass in [browser.sign_in(&owner["unit"], "业主甲", PHONE), browser.resume()] {
         server
             .post(&open.path("cast-sessions/code"), &json!({ "session": pass }))
@@ -280,7 +296,8 @@ fn an_owners_pass_is_neither_a_session_nor_a_second_factor(server: &Server) {
         open.cast(&pass, &open.ballot(voter, 0, 1), None).problem(401, "cast_session_ended");
         confirm(&pass, &json!(""), &json!(pass)).problem(410, "code_worthless");
     }
-    // Nor is the code for signing in, although it came to the same phone.
+
+    // A sign-in code is not a second factor either, although it goes to the same phone.
     let code_path = format!("/api/v1/public/communities/{}/owner/code", open.poll.community);
     let proof = with_code(server, &code_path, &owner, PHONE, json!({}));
     for challenge in [&proof["challenge"], &json!("")] {
@@ -300,10 +317,12 @@ fn an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn(server: &Server) {
         let raised = post("objections", &json!({ "about": about, "text": "我没投过" })).ok(201);
         format!("objections/{}/additions", raised["number"])
     });
+
     let withdrawal = json!({ "withdraws": true });
     post(&denial, &withdrawal).problem(409, "objection_stands");
     post(&denial, &json!({ "text": "家里人也没投过" })).ok(204);
     post(&other, &withdrawal).ok(204);
+
     let waiting =
         open.poll.chair.get(&format!("{}/objections?answered=false", open.poll.path)).ok(200);
     assert_eq!(
@@ -313,13 +332,13 @@ fn an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn(server: &Server) {
 }
 
 stories!(
-    an_owners_pass_is_neither_a_session_nor_a_second_factor,
+    an_owner_token_is_neither_a_voting_session_nor_a_second_factor,
     an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn,
     a_session_needs_the_credential_the_serial_and_a_witness,
-    whoever_works_for_the_property_company_confirms_nobody,
+    property_company_staff_cannot_confirm_voters,
     voters_cannot_be_confirmed_in_a_cancelled_poll,
     a_returning_voter_sees_which_ballot_counts_and_why_they_cannot_vote_again,
     an_owner_can_object_to_a_ballot_that_they_did_not_cast,
     a_replaced_slip_is_reported_as_replaced,
-    a_slip_that_was_voided_opens_nothing_until_there_is_another
+    a_voided_slip_blocks_voting_until_it_is_replaced
 );

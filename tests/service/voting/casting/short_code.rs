@@ -1,4 +1,4 @@
-//! Finding a ballot by the short form of its 查票码.
+//! Tests of finding a ballot by the short form of its tracker.
 
 use serde_json::json;
 use yepiao::crypto::hash::Digest;
@@ -7,7 +7,7 @@ use super::world::{Open, alter};
 use crate::stories;
 use crate::support::server::Server;
 
-/// The 12 characters of a tracker, without hyphens.
+/// Returns a tracker's 12-character short code, without hyphens.
 pub(super) fn short_code(tracker: &str) -> String {
     let bits = usize::from_str_radix(&Digest::from_base64(tracker).unwrap().to_string()[..15], 16)
         .unwrap();
@@ -17,7 +17,7 @@ pub(super) fn short_code(tracker: &str) -> String {
         .collect()
 }
 
-fn a_short_code_gives_the_trackers_that_begin_with_it(server: &Server) {
+fn a_short_code_finds_the_trackers_with_that_prefix(server: &Server) {
     let open = Open::new(server, 4);
     let witness = open.poll.appoints("teller");
     let find = |code: &str| server.get(&open.path(&format!("trackers/{code}")));
@@ -33,7 +33,7 @@ fn a_short_code_gives_the_trackers_that_begin_with_it(server: &Server) {
     assert_eq!(find("0000-0000-0000").ok(200)["trackers"], json!([]));
     find("0000-0000-000").problem(422, "field_invalid");
 
-    // Both ends of a code's range, and their neighbours outside.
+    // Test both ends of a code's range, and the values just outside it.
     let digests = [("0", "f"), ("1", "0"), ("1", "f"), ("2", "0")]
         .map(|(last, rest)| format!("{last:0>15}{}", rest.repeat(49)));
     for (place, digest) in digests.iter().enumerate() {
@@ -48,4 +48,4 @@ fn a_short_code_gives_the_trackers_that_begin_with_it(server: &Server) {
     assert_eq!(find("oooo-OOOO-000l").ok(200)["trackers"], json!(inside));
 }
 
-stories!(a_short_code_gives_the_trackers_that_begin_with_it);
+stories!(a_short_code_finds_the_trackers_with_that_prefix);

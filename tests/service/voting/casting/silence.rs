@@ -1,5 +1,5 @@
-//! A connection to PostgreSQL falls silent, an instance freezes while it holds a log, the database
-//! takes no changes.
+//! Tests of stalled PostgreSQL connections, instances that freeze while holding a log's lock, and a
+//! read-only database.
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener};
@@ -11,35 +11,35 @@ use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 use serde_json::json;
 
-use super::failover::{operate, until_served};
+use super::failover::{retry_while_busy, run_command};
 use super::world::Open;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server};
 
-/// Passes connections on to the cluster's socket. One that has fallen silent stays open at both
-/// ends.
+/// A proxy for the cluster's socket that can drop a connection's traffic without closing it.
 #[derive(Default)]
 struct Relay {
     opened: AtomicUsize,
-    /// The connections with a lower number are silent.
+    /// Traffic is dropped on connections numbered below this.
     silent_below: AtomicUsize,
-    /// Whether the next connection that carries one of these words falls silent after it.
+    /// For each of [`FREEZES`], whether to stall the next connection after it carries that pattern.
     freezes_at: [AtomicBool; 3],
 }
 
-/// The statement that stores a lone first ballot; the end of a `COPY`, after which the server waits
-/// for the next statement; and the beginning of one (NoData, CopyInResponse), after which it waits
-/// for rows. Each time the log is locked.
+/// Byte patterns that occur while the log is locked: the statement that stores a single first
+/// ballot, the end of a `COPY` (the server then awaits a statement), and the start of a `COPY`
+/// (NoData and CopyInResponse, after which it awaits rows).
 const FREEZES: [&[u8]; 3] = [b"WITH change_0", b"COPY 1\0", b"n\0\0\0\x04G"];
 
 impl Relay {
-    /// Returns the URL that leads through it. Its limits are short, so that the test need not wait.
+    /// Starts the proxy and returns its URL, with short timeouts to keep the test fast.
     fn start(database: &Database) -> Option<(Arc<Self>, String)> {
         let (name, folder) = database.url().strip_prefix("postgresql:///")?.split_once("?host=")?;
         let socket = format!("{}/.s.PGSQL.5432", folder.split('&').next()?);
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let limits = "connect_timeout=2&options=-c%20idle_in_transaction_session_timeout%3D3000";
         let url = format!("postgres://yepiao@{}/{name}?{limits}", listener.local_addr().unwrap());
+
         let relay = Arc::new(Self::default());
         let shared = relay.clone();
         std::thread::spawn(move || {
@@ -54,11 +54,11 @@ impl Relay {
                 let frozen = Arc::new(AtomicBool::new(false));
                 let frozen_too = frozen.clone();
                 std::thread::spawn(move || {
-                    up.carry(number, &frozen, &client, &server)
+                    up.forward(number, &frozen, &client, &server)
                         .then(|| server.shutdown(Shutdown::Both))
                 });
                 std::thread::spawn(move || {
-                    down.carry(number, &frozen_too, &server_too, &client_too)
+                    down.forward(number, &frozen_too, &server_too, &client_too)
                         .then(|| client_too.shutdown(Shutdown::Both))
                 });
             }
@@ -66,8 +66,8 @@ impl Relay {
         Some((relay, url))
     }
 
-    /// Returns whether the other end is to learn of the end.
-    fn carry(
+    /// Forwards bytes until the source closes, and returns whether to close the other end too.
+    fn forward(
         &self,
         number: usize,
         frozen: &AtomicBool,
@@ -98,12 +98,13 @@ impl Relay {
 
 #[test]
 #[ignore = "needs initdb; needs TEST_DATABASE_URL unset"]
-fn a_silent_connection_or_instance_stops_nobody_for_long() {
+fn casting_recovers_from_a_stalled_connection_or_frozen_instance() {
     let database = Database::migrated();
     let (relay, url) = Relay::start(&database)
         .expect("the relay needs the tests' own cluster: unset TEST_DATABASE_URL");
     let server = Server::of_the_program(Some(database));
     let direct = server.database().to_owned();
+
     let matter =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let revote = json!({ "key": "revote", "value": "once", "basis": "S", "source": "议事规则" });
@@ -117,17 +118,21 @@ fn a_silent_connection_or_instance_stops_nobody_for_long() {
     votes.extend([0, 1].map(|voter| {
         (open.token(&teller, &open.voters[voter]), open.ballot(&open.voters[voter], 1, 2))
     }));
+
     let open = open.put_away();
     let server = server.serving(&url);
     let open = open.on(&server, 0);
-    let cast =
-        |voter: usize| until_served(|| open.cast(&votes[voter].0, &votes[voter].1, None)).ok(201);
+    let cast = |voter: usize| {
+        retry_while_busy(|| open.cast(&votes[voter].0, &votes[voter].1, None)).ok(201)
+    };
     assert!(
-        operate(&server, &["doctor"]).ok().contains("NOTE  database: it is reached without TLS")
+        run_command(&server, &["doctor"])
+            .ok()
+            .contains("NOTE  database: it is reached without TLS")
     );
 
-    // To the server, a connection that says no more is an instance that froze, and the next one is
-    // another instance.
+    // To PostgreSQL, a stalled connection looks like a frozen instance, and the next connection
+    // looks like another instance.
     let cast_through_freeze = |freeze: usize, vote: usize| {
         relay.freezes_at[freeze].store(true, SeqCst);
         cast(vote);
@@ -135,17 +140,17 @@ fn a_silent_connection_or_instance_stops_nobody_for_long() {
     };
     cast_through_freeze(0, 0);
 
-    // All connections fall silent; new ones work.
+    // All existing connections stall, but new ones work.
     relay.silent_below.store(relay.opened.load(SeqCst), SeqCst);
     cast(1);
-    until_served(|| server.get("/health/ready")).ok(200);
+    retry_while_busy(|| server.get("/health/ready")).ok(200);
 
     // A ballot that replaces another is stored with `COPY`, as a batch is.
     cast_through_freeze(1, 3);
     cast_through_freeze(2, 4);
     assert_eq!(open.turnout(), 2);
 
-    // An answer that is slow, and comes, is waited for.
+    // A query that is merely slow is allowed to finish.
     let mut admin = PgConnection::establish(&direct).unwrap();
     let slow = "CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM \
         pg_sleep(4.5); RETURN NEW; END'; CREATE TRIGGER slow BEFORE INSERT ON ballots FOR EACH \
@@ -156,11 +161,11 @@ fn a_silent_connection_or_instance_stops_nobody_for_long() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_read_only_database_is_not_ready_and_is_used_again_when_it_takes_changes() {
+fn the_service_is_not_ready_until_a_read_only_database_becomes_writable() {
     let database = Database::migrated();
     let server = Server::of_the_program(Some(database));
     let login = server.operator().login;
-    let set = |value: &str| {
+    let set_read_only = |value: &str| {
         let alter = format!("ALTER DATABASE %I SET default_transaction_read_only = {value}");
         let mut admin = PgConnection::establish(server.database()).unwrap();
         admin.batch_execute("SET default_transaction_read_only = off").unwrap();
@@ -170,18 +175,20 @@ fn a_read_only_database_is_not_ready_and_is_used_again_when_it_takes_changes() {
             ))
             .unwrap();
     };
-    set("on");
+
+    set_read_only("on");
     server.postgres().goes_away();
     server.postgres().comes_back();
-    until_served(|| server.get("/api/v1/public/polls")).ok(200);
+    retry_while_busy(|| server.get("/api/v1/public/polls")).ok(200);
     server.get("/health/ready").problem(503, "busy");
     server.try_sign_in(&login, PASSWORD).problem(503, "busy");
-    let doctor = operate(&server, &["doctor"]);
+    let doctor = run_command(&server, &["doctor"]);
     assert!(
         doctor.code == Some(1) && doctor.out.contains("BAD   writing: the database is read-only"),
         "{doctor:?}"
     );
-    set("off");
-    until_served(|| server.get("/health/ready")).ok(200);
-    until_served(|| server.try_sign_in(&login, PASSWORD)).ok(201);
+
+    set_read_only("off");
+    retry_while_busy(|| server.get("/health/ready")).ok(200);
+    retry_while_busy(|| server.try_sign_in(&login, PASSWORD)).ok(201);
 }

@@ -1,5 +1,5 @@
-//! What a request costs in estates of 600, 6,000 and 60,000 flats. By hand, as `rate`:
-//! docs/reference/performance.md says how.
+//! Measures request costs in communities of 600, 6,000 and 60,000 flats. Run it manually, as
+//! described in docs/reference/performance.md.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -13,11 +13,11 @@ use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::opening::{Announced, later};
 
 const DAY: u32 = 24 * 3600;
-/// Requests of which the processor's time is taken together.
-const TIMES: u32 = 20;
+/// The number of requests over which CPU time is averaged.
+const SAMPLES: u32 = 20;
 
-/// A file with so many flats: 60 in a stair, 4 stairs in a building. Every fifth flat belongs to
-/// the owner of the one before.
+/// Builds a roll with 60 flats per stairwell and 4 stairwells per building. Every fifth flat has
+/// the same owner as the previous one.
 pub(crate) fn estate(flats: u32) -> String {
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for flat in 0..flats {
@@ -36,8 +36,8 @@ pub(crate) fn estate(flats: u32) -> String {
     file
 }
 
-/// The paths of the interface with GET that begin so, and whether each has a parameter.
-pub(super) fn paths(beginning: &str, parameter: Option<&str>) -> Vec<String> {
+/// Returns the API's GET paths with the given prefix, optionally only those that take `parameter`.
+pub(super) fn paths(prefix: &str, parameter: Option<&str>) -> Vec<String> {
     let document: Value = serde_norway::from_str(include_str!("../../../../openapi.yaml")).unwrap();
     let fits = |(path, item): &(&String, &Value)| {
         let named = |name: &str| {
@@ -45,7 +45,7 @@ pub(super) fn paths(beginning: &str, parameter: Option<&str>) -> Vec<String> {
                 .as_array()
                 .is_some_and(|all| all.iter().any(|one| one["name"] == name))
         };
-        path.starts_with(beginning) && !item["get"].is_null() && parameter.is_none_or(named)
+        path.starts_with(prefix) && !item["get"].is_null() && parameter.is_none_or(named)
     };
     document["paths"]
         .as_object()
@@ -56,7 +56,7 @@ pub(super) fn paths(beginning: &str, parameter: Option<&str>) -> Vec<String> {
         .collect()
 }
 
-/// What each request costs, by estate.
+/// The cost of each request, by community size.
 #[derive(Default)]
 struct Costs {
     sizes: Vec<u32>,
@@ -64,30 +64,29 @@ struct Costs {
 }
 
 impl Costs {
-    /// Takes the processor's time of a request that is answered with 200.
-    fn take(&mut self, server: &Server, stage: &str, path: &str, shown: &str) {
-        let asks = || server.get(path).status == 200;
-        // The first one may read what is kept then.
-        let cost = asks().then(|| {
+    /// Measures the CPU time of a request, if it returns 200.
+    fn measure(&mut self, server: &Server, stage: &str, path: &str, shown: &str) {
+        let succeeds = || server.get(path).status == 200;
+        // The first request warms the caches.
+        let cost = succeeds().then(|| {
             let before = server.processor();
-            assert!((0..TIMES).all(|_| asks()));
-            (server.processor() - before) / TIMES
+            assert!((0..SAMPLES).all(|_| succeeds()));
+            (server.processor() - before) / SAMPLES
         });
         let row = self.rows.entry(format!("{stage}: {shown}")).or_default();
         row.resize(self.sizes.len() - 1, None);
         row.push(cost);
     }
 
-    /// All public paths of a poll that answer.
-    fn take_all(&mut self, server: &Server, stage: &str, poll: &str) {
+    /// Measures every available public path of a poll.
+    fn measure_all(&mut self, server: &Server, stage: &str, poll: &str) {
         for path in paths("/api/v1/public/polls/{poll}", None) {
             let more = match path.rsplit('/').next().unwrap() {
                 "{file}" => &["opening.json", "election.json", "trustees.json"][..],
                 "inclusion" => &["?index=0&size=1"],
                 "consistency" => &["?old=1&size=1"],
                 "roll" | "participants" => &["", "?limit=1", "?room=3-2-501", "?cursor=WyIzMDAiXQ"],
-                // Files that are as large as the estate, and things that have an address of their
-                // own.
+                // Skip files that grow with the community, and paths that need another ID.
                 "record" | "people.bel" | "area.bel" | "{photo}" | "{tracker}" => &[],
                 _ => &[""],
             };
@@ -97,13 +96,13 @@ impl Costs {
                     path.strip_prefix("/api/v1/public/polls/{poll}").unwrap().replace("{file}", "")
                 );
                 let asked = format!("{}{more}", path.replace("{poll}", poll).replace("{file}", ""));
-                self.take(server, stage, &asked, &shown);
+                self.measure(server, stage, &asked, &shown);
             }
         }
     }
 
-    /// Prints what was answered in every estate, the dearest growth first. None may cost more than
-    /// twice as much.
+    /// Prints the requests that succeeded at every size, steepest growth first. Fails if any cost
+    /// more than doubles.
     fn print(&self, engine: &str) {
         let mut rows: Vec<(u128, String)> = Vec::new();
         for (name, costs) in &self.rows {
@@ -113,6 +112,7 @@ impl Costs {
                 rows.push((growth, format!("{costs:?} µs | {name}")));
             }
         }
+
         rows.sort_by(|one, other| other.cmp(one));
         println!("{engine}, flats: {:?}", self.sizes);
         for (growth, row) in &rows {
@@ -122,16 +122,16 @@ impl Costs {
     }
 }
 
-/// The numbers in a variable, or these.
-pub(super) fn asked(variable: &str, otherwise: &[u32]) -> Vec<u32> {
+/// Reads comma-separated numbers from an environment variable, with a default.
+pub(super) fn env_numbers(variable: &str, otherwise: &[u32]) -> Vec<u32> {
     let read = |text: String| {
         text.split(',').map(|number| number.parse().expect("numbers with commas")).collect()
     };
     std::env::var(variable).map_or(otherwise.to_vec(), read)
 }
 
-/// Two thirds of the voters have voted, as far as turnout and participants are concerned.
-fn let_vote(server: &Server, poll: &str) {
+/// Marks two thirds of the voters as having voted, without casting ballots.
+fn simulate_turnout(server: &Server, poll: &str) {
     let path = server.database().strip_prefix("sqlite:").expect("SQLite");
     let mut connection = SqliteConnection::establish(path).unwrap();
     let votes = format!(
@@ -142,8 +142,8 @@ fn let_vote(server: &Server, poll: &str) {
     connection.batch_execute(&votes).unwrap();
 }
 
-/// A poll from its published roll to its published result.
-fn whole_poll(costs: &mut Costs, flats: u32) {
+/// Measures a poll at each stage from the published roll to the published result.
+fn measure_poll(costs: &mut Costs, flats: u32) {
     let server = Server::of_the_program_with(None, &["--log", "warn"]);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -152,6 +152,7 @@ fn whole_poll(costs: &mut Costs, flats: u32) {
     let version =
         chair.takes(&community, estate(flats).as_bytes())["id"].as_str().unwrap().to_owned();
     eprintln!("{flats} flats: on the roll after {:.1?}", begun.elapsed());
+
     let polls = format!("/api/v1/communities/{community}/polls");
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
@@ -162,7 +163,8 @@ fn whole_poll(costs: &mut Costs, flats: u32) {
     let path = format!("{polls}/{poll}");
     let mut poll = Announced { chair, community, poll, path, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version }));
-    costs.take_all(&server, "roll published", &poll.poll);
+    costs.measure_all(&server, "roll published", &poll.poll);
+
     poll.wait(&server, 13 * DAY);
     poll.step(
         "announce",
@@ -171,26 +173,28 @@ fn whole_poll(costs: &mut Costs, flats: u32) {
     let mut open = Open::of(&server, poll);
     let teller = open.poll.appoints("teller");
     open.votes(&teller, 0, 0, 1);
-    let_vote(&server, &open.poll.poll);
-    costs.take_all(&server, "voting", &open.poll.poll);
+    simulate_turnout(&server, &open.poll.poll);
+    costs.measure_all(&server, "voting", &open.poll.poll);
+
     let id = open.poll.poll.clone();
     let path = server.database().strip_prefix("sqlite:").unwrap().to_owned();
-    // The count goes by the log, which has one ballot.
+    // Remove the simulated turnout, because the count uses the log, which has only one ballot.
     let only = format!(
         "PRAGMA busy_timeout = 10000; DELETE FROM participation WHERE poll_id = '{id}' AND ballots = 1 AND credential <> '{}'",
         open.voters[0].credential
     );
     SqliteConnection::establish(&path).unwrap().batch_execute(&only).unwrap();
+
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);
-    let_vote(&server, &id);
-    costs.take_all(&server, "result published", &id);
+    simulate_turnout(&server, &id);
+    costs.measure_all(&server, "result published", &id);
     eprintln!("{flats} flats: done after {:.1?}", begun.elapsed());
 }
 
-/// How long somebody at the desk waits for an answer.
-fn waits(person: &Person<'_>, path: &str) -> Duration {
+/// Returns the longest response time of five requests.
+fn slowest_response(person: &Person<'_>, path: &str) -> Duration {
     let mut took = (0..5).map(|_| {
         let begun = Instant::now();
         person.get(path).ok(200);
@@ -204,21 +208,21 @@ fn waits(person: &Person<'_>, path: &str) -> Duration {
 #[ignore = "measures; by hand"]
 fn public_requests_by_size_of_the_estate() {
     let mut costs = Costs::default();
-    for flats in asked("FLATS", &[600, 6_000, 60_000]) {
+    for flats in env_numbers("FLATS", &[600, 6_000, 60_000]) {
         costs.sizes.push(flats);
-        whole_poll(&mut costs, flats);
+        measure_poll(&mut costs, flats);
     }
     costs.print("SQLite");
 }
 
-/// The desk of an estate whose people vote, and of somebody who looks after several.
+/// Measures the staff console's lists during voting, and the overview of several communities.
 #[test]
 #[ignore = "measures; by hand"]
 fn lists_of_the_desk() {
     let server = Server::of_the_program_with(None, &["--log", "warn"]);
-    let flats = asked("FLATS", &[6_000])[0];
+    let flats = env_numbers("FLATS", &[6_000])[0];
     let operator = server.operator();
-    let communities = asked("COMMUNITIES", &[20])[0];
+    let communities = env_numbers("COMMUNITIES", &[20])[0];
     let mut people = Vec::new();
     for at in 0..communities {
         let community = operator.founds(&format!("小区{at}"));
@@ -226,8 +230,8 @@ fn lists_of_the_desk() {
         let begun = Instant::now();
         let import = chair.uploads(&community, estate(flats).as_bytes());
         let uploaded = begun.elapsed();
-        let looked = waits(&chair, &import);
-        let listed = waits(&chair, &format!("{import}/rows?state=waiting&limit=50"));
+        let looked = slowest_response(&chair, &import);
+        let listed = slowest_response(&chair, &format!("{import}/rows?state=waiting&limit=50"));
         if at == 0 {
             println!("upload {uploaded:.2?}, import {looked:.2?}, its rows {listed:.2?}");
         }
@@ -239,6 +243,7 @@ fn lists_of_the_desk() {
             .ok(201);
         people.push((community, chair));
     }
+
     let (community, chair) = people.swap_remove(0);
     let version = chair.get(&format!(
         "/api/v1/communities/{community}/roll/versions"
@@ -258,6 +263,7 @@ fn lists_of_the_desk() {
     for _ in 0..flats.div_ceil(500) {
         teller.post(&format!("{}/papers", open.poll.path), &json!({ "count": 500 })).ok(201);
     }
+
     let mut asked: Vec<String> = paths("/api/v1/communities/{community}", Some("count"));
     asked.extend(
         ["/slips/deliveries/list", "/slips/deliveries", "/turnout", "/road"]
@@ -273,19 +279,20 @@ fn lists_of_the_desk() {
             let answered =
                 [&chair, &teller].into_iter().find(|person| person.get(&path).status == 200);
             if let Some(person) = answered {
-                println!("{:.2?}: {path}", waits(person, &path));
+                println!("{:.2?}: {path}", slowest_response(person, &path));
             }
         }
     }
+
     let card = format!("/api/v1/communities/{community}/roll/card?unit=3-2-501");
-    println!("{:.2?}: {card}", waits(&chair, &card));
+    println!("{:.2?}: {card}", slowest_response(&chair, &card));
     println!(
         "work of {communities} communities: {:.2?}",
-        waits(&server.signs_in(&operator.login, PASSWORD), "/api/v1/work")
+        slowest_response(&server.signs_in(&operator.login, PASSWORD), "/api/v1/work")
     );
 }
 
-/// A neighbour keeps writing while a large roll is uploaded and taken.
+/// Measures the latency of other writes while a large roll is imported.
 #[test]
 #[ignore = "measures; by hand"]
 fn others_wait_while_a_roll_is_taken() {
@@ -296,7 +303,8 @@ fn others_wait_while_a_roll_is_taken() {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
         let chair = operator.brings(&community, "chair");
-        let file = estate(asked("FLATS", &[60_000])[0]);
+        let file = estate(env_numbers("FLATS", &[60_000])[0]);
+
         let begun = Instant::now();
         let mut waits = Vec::new();
         std::thread::scope(|scope| {
@@ -308,6 +316,7 @@ fn others_wait_while_a_roll_is_taken() {
                 std::thread::sleep(Duration::from_millis(20));
             }
         });
+
         let longest = waits.iter().max().unwrap();
         println!(
             "{engine}: taken after {:.1?}; the longest of {} other writes took {longest:.2?}",

@@ -1,4 +1,4 @@
-//! Turnout by day and by stair, as the desk draws it.
+//! Tests of turnout by day and by stairwell, as charted in the staff console.
 
 use serde_json::{Value, json};
 
@@ -16,8 +16,8 @@ fn days(open: &Open<'_>, person: &Person<'_>) -> Vec<Value> {
         .clone()
 }
 
-/// The people of the last three days. The last day has to be the whole turnout.
-fn last_three(open: &Open<'_>) -> Vec<u64> {
+/// Returns the headcounts of the last three days, asserting that the last equals total turnout.
+fn last_three_days(open: &Open<'_>) -> Vec<u64> {
     let days = days(open, &open.poll.chair);
     assert_eq!(
         days.last().unwrap()["took_part"],
@@ -26,7 +26,7 @@ fn last_three(open: &Open<'_>) -> Vec<u64> {
     days[days.len() - 3..].iter().map(|day| day["took_part"]["people"].as_u64().unwrap()).collect()
 }
 
-fn votes(desk: &Desk<'_>, voter: usize, seed: u8) {
+fn vote_online(desk: &Desk<'_>, voter: usize, seed: u8) {
     let open = &desk.open;
     let voter = &desk.open.voters[voter];
     open.cast(&open.token(&desk.tellers[1], voter), &open.ballot(voter, 0, seed), None).ok(201);
@@ -44,23 +44,25 @@ fn each_voter_counts_from_the_day_of_the_first_vote_that_is_not_void(server: &Se
     let mut desk = Desk::new(server, 6, &[revote], 1);
     server.wait_until(23);
     sign_in_again(&mut desk);
-    votes(&desk, 0, 1);
-    votes(&desk, 1, 1);
-    // The next day in Beijing, the same one in UTC.
+    vote_online(&desk, 0, 1);
+    vote_online(&desk, 1, 1);
+
+    // It is now the next day in Beijing, but still the same day in UTC.
     server.wait(2 * 3600);
     sign_in_again(&mut desk);
-    votes(&desk, 0, 2);
+    vote_online(&desk, 0, 2);
     desk.votes(2);
+
     server.wait(DAY);
     sign_in_again(&mut desk);
     let open = &mut desk.open;
-    assert_eq!(last_three(open), [2, 3, 3]);
+    assert_eq!(last_three_days(open), [2, 3, 3]);
     let today = server.now().to_zoned(jiff::tz::offset(8).to_time_zone()).date();
     assert_eq!(days(open, &open.poll.chair).last().unwrap()["day"], today.to_string());
 
     let void = format!("{}/voters/{}/void-ballot", open.poll.path, open.voters[1].number);
     open.poll.chair.post(&void, &json!({ "reason": "本人说没有投过" })).ok(200);
-    assert_eq!(last_three(open), [1, 2, 2]);
+    assert_eq!(last_three_days(open), [1, 2, 2]);
 
     open.poll.wait(server, 30 * DAY);
     open.poll.comes_to("closed");
@@ -69,10 +71,10 @@ fn each_voter_counts_from_the_day_of_the_first_vote_that_is_not_void(server: &Se
     assert_eq!(days(open, &open.poll.chair), closed);
 }
 
-fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) {
+fn stairwell_turnout_names_canvassers_and_shows_them_only_their_buildings(server: &Server) {
     let desk = Desk::new(server, 4, &[], 1);
     let open = &desk.open;
-    (0..4).for_each(|voter| votes(&desk, voter, 1));
+    (0..4).for_each(|voter| vote_online(&desk, voter, 1));
     let invitations = format!("/api/v1/communities/{}/invitations", open.poll.community);
     let link = open
         .poll
@@ -80,6 +82,7 @@ fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) 
         .post(&invitations, &json!({ "role": "canvasser", "buildings": ["2号楼"] }))
         .ok(201);
     let canvasser = server.accepts(&secret(link["link"].as_str().unwrap()));
+
     let stairs =
         open.poll.chair.get(&format!("{}/turnout", open.poll.path)).ok(200)["stairs"].take();
     let name = canvasser.get("/api/v1/me").ok(200)["name"].take();
@@ -88,6 +91,7 @@ fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) 
         days(open, &canvasser).last().unwrap()["took_part"],
         stairs[1]["turnout"]["took_part"]
     );
+
     let saved = crate::base::lists::rows(&crate::base::lists::saves(
         &canvasser,
         &format!("{}/turnout", open.poll.path),
@@ -98,7 +102,7 @@ fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) 
         (2, "已投人数", "2", &voted)
     );
 
-    // The street office sees the whole estate's.
+    // The subdistrict office sees the turnout of the whole community.
     let row = crate::accounts::offices::read_first_row(
         server,
         &crate::accounts::offices::supervise(server, &open.poll.community),
@@ -118,5 +122,5 @@ fn a_stair_names_its_canvassers_who_count_only_their_buildings(server: &Server) 
 
 stories!(
     each_voter_counts_from_the_day_of_the_first_vote_that_is_not_void,
-    a_stair_names_its_canvassers_who_count_only_their_buildings
+    stairwell_turnout_names_canvassers_and_shows_them_only_their_buildings
 );

@@ -1,4 +1,4 @@
-//! A voter who uses `yepiao vote`, with a code by SMS.
+//! Tests of voting from the command line with `yepiao vote`.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
@@ -15,10 +15,11 @@ use crate::support::gateway::GatewayKey;
 use crate::support::server::Server;
 use crate::support::wait::wait_for_some;
 
-/// Messages of a kind that went to phones.
-fn sent(server: &Server, template: &str) -> Vec<Value> {
-    let kept = server.get("/api/test-outbox").ok(200);
-    kept.as_array()
+/// Returns the messages sent with the given template.
+fn sent_messages(server: &Server, template: &str) -> Vec<Value> {
+    let outbox = server.get("/api/test-outbox").ok(200);
+    outbox
+        .as_array()
         .unwrap()
         .iter()
         .filter(|message| message["template"] == template)
@@ -26,13 +27,15 @@ fn sent(server: &Server, template: &str) -> Vec<Value> {
         .collect()
 }
 
-/// Waits until there are so many.
+/// Waits until at least `count` messages have been sent.
 #[track_caller]
-fn comes(server: &Server, template: &str, count: usize) -> Vec<Value> {
-    wait_for_some(template, || Some(sent(server, template)).filter(|sent| sent.len() >= count))
+fn wait_for_messages(server: &Server, template: &str, count: usize) -> Vec<Value> {
+    wait_for_some(template, || {
+        Some(sent_messages(server, template)).filter(|sent| sent.len() >= count)
+    })
 }
 
-/// One run of the program: how it ended, and what it said.
+/// Runs `yepiao vote` and returns its exit code and output.
 fn vote(server: &Server, voter: &Voter, choices: &str, receipt: &Path) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["--lang", "en", "vote", "-", "--server", server.url(), "--receipt"]).arg(receipt);
@@ -43,22 +46,28 @@ fn vote(server: &Server, voter: &Voter, choices: &str, receipt: &Path) -> (Optio
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
+
     let mut input = child.stdin.take().unwrap();
-    // The link and the choices; the code when it has come.
+    // Enter the link and choices now, and the code once it arrives.
     input.write_all(format!("{}\n{choices}\n", voter.link).as_bytes()).unwrap();
-    let messages = comes(server, "code", 1);
+    let messages = wait_for_messages(server, "code", 1);
     let text = messages[0]["text"].as_str().unwrap().to_owned();
     let code = text.split(|c: char| !c.is_ascii_digit()).find(|digits| digits.len() == 6).unwrap();
-    // Whoever may have stopped already is asked below.
+    // The process may have exited already, which its exit code will show.
     let _ = input.write_all(format!("{code}\n").as_bytes());
     drop(input);
+
     let out = child.wait_with_output().unwrap();
-    let said = String::from_utf8([out.stdout, out.stderr].concat()).unwrap();
-    (out.status.code(), said)
+    let output = String::from_utf8([out.stdout, out.stderr].concat()).unwrap();
+    (out.status.code(), output)
 }
 
-/// `yepiao receipt`: how it ended, and what it said.
-fn checks(receipt: &Path, poll: &str, more: &[(&str, &Path)]) -> (Option<i32>, String) {
+/// Runs `yepiao receipt` and returns its exit code and output.
+fn run_receipt_command(
+    receipt: &Path,
+    poll: &str,
+    more: &[(&str, &Path)],
+) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["--lang", "en", "receipt"]).arg(receipt).args(["--poll", poll]);
     for (name, path) in more {
@@ -68,17 +77,18 @@ fn checks(receipt: &Path, poll: &str, more: &[(&str, &Path)]) -> (Option<i32>, S
     (out.status.code(), String::from_utf8([out.stdout, out.stderr].concat()).unwrap())
 }
 
-/// A receipt, the poll it is held against, more arguments; how it ends, and what is said.
+/// A receipt, a poll and extra arguments, followed by the expected exit code and message.
 type Case<'c> = (&'c Path, &'c str, &'c [(&'c str, &'c Path)], i32, &'c str);
 
-/// With the service and without it, with a head that somebody kept, and spoiled in every way.
-fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path) {
+/// Checks a receipt online, offline, against a saved checkpoint, and with corrupted inputs.
+fn assert_receipt_verification(server: &Server, open: &Open<'_>, receipt: &Path) {
     let folder = server.folder();
     let put = |name: &str, text: &str| {
         let path = folder.join(name);
         std::fs::write(&path, text).unwrap();
         path
     };
+
     let text = std::fs::read_to_string(receipt).unwrap();
     let head = server.get(&open.path("log/checkpoint")).text;
     let proof = server.get(&open.path("log/inclusion?index=1&size=2")).text;
@@ -91,20 +101,22 @@ fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path
     let page = format!("{}/p/{}", server.url(), open.poll.poll);
     let head = put("head", &head);
     let proof = put("proof", &proof);
+
     let spoiled = put("spoiled", &text.replacen("\n1\n", "\n0\n", 1));
     let foreign = put("foreign", &text.replace("\n\u{2014} ", "\n\u{2014} x"));
-    let lying = put(
+    let malformed_proof = put(
         "lying",
         &std::fs::read_to_string(&proof).unwrap().replacen("\"proof\":[\"", "\"proof\":[\"00", 1),
     );
     let mailed = put("mailed", &format!("\u{feff}{}\r\n", text.replace('\n', "\r\n")));
-    let kept: [(&str, &Path); 2] = [("--checkpoint", &head), ("--proof", &proof)];
+    let saved_args: [(&str, &Path); 2] = [("--checkpoint", &head), ("--proof", &proof)];
     let nothing = folder.join("nothing");
+
     let cases: &[Case<'_>] = &[
         (receipt, &page, &[], 0, "its ballot stands in the log"),
         (&mailed, &page, &[], 0, "its ballot stands in the log"),
-        (receipt, &page, &kept[..1], 0, "its ballot stands in the log"),
-        (receipt, fixed, &kept, 0, "its ballot stands in the log"),
+        (receipt, &page, &saved_args[..1], 0, "its ballot stands in the log"),
+        (receipt, fixed, &saved_args, 0, "its ballot stands in the log"),
         (receipt, fixed, &[], 0, "the log was not checked"),
         (&spoiled, fixed, &[], 1, "Verification failed"),
         (&spoiled, &page, &[], 1, "Verification failed"),
@@ -117,7 +129,13 @@ fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path
             1,
             "Verification failed",
         ),
-        (receipt, fixed, &[("--checkpoint", &head), ("--proof", &lying)], 2, "not a valid proof"),
+        (
+            receipt,
+            fixed,
+            &[("--checkpoint", &head), ("--proof", &malformed_proof)],
+            2,
+            "not a valid proof",
+        ),
         (receipt, fixed, &[("--checkpoint", &head), ("--proof", &head)], 2, "not a valid proof"),
         (receipt, fixed, &[("--proof", &proof)], 2, "--checkpoint"),
         (&nothing, fixed, &[], 2, "no such file"),
@@ -125,24 +143,27 @@ fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path
         (receipt, "http://127.0.0.1:9/p/oX3JHbEwRLoXJh1oX3JHbE", &[], 2, "does not answer"),
         (receipt, "https://vote.example.cn/", &[], 2, "not a poll's public URL"),
     ];
+
     for (file, poll, more, code, words) in cases {
-        let (ended, said) = checks(file, poll, more);
-        assert_eq!(ended, Some(*code), "{} {poll} {more:?}: {said}", file.display());
+        let (exit_code, output) = run_receipt_command(file, poll, more);
+        assert_eq!(exit_code, Some(*code), "{} {poll} {more:?}: {output}", file.display());
         assert!(
-            said.split_whitespace().collect::<Vec<_>>().join(" ").contains(words),
-            "{words}: {said}"
+            output.split_whitespace().collect::<Vec<_>>().join(" ").contains(words),
+            "{words}: {output}"
         );
     }
-    // A proof that is one, of something else.
+
+    // A well-formed but incorrect proof fails verification.
     let mut other: Value = serde_json::from_str(&std::fs::read_to_string(&proof).unwrap()).unwrap();
     other["proof"] = json!(["00".repeat(32)]);
     let other = put("other", &other.to_string());
-    let (ended, said) = checks(receipt, fixed, &[("--checkpoint", &head), ("--proof", &other)]);
-    assert_eq!(ended, Some(1), "{said}");
+    let (exit_code, output) =
+        run_receipt_command(receipt, fixed, &[("--checkpoint", &head), ("--proof", &other)]);
+    assert_eq!(exit_code, Some(1), "{output}");
 }
 
-/// Begins to vote for the second answer; what the program asks of people is read line by line.
-fn begins(server: &Server, voter: &Voter, more: &[&str]) -> (Child, BufReader<ChildStderr>) {
+/// Starts voting for the second answer, and returns the process and a reader for its prompts.
+fn start_vote(server: &Server, voter: &Voter, more: &[&str]) -> (Child, BufReader<ChildStderr>) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["--lang", "en", "vote", "-", "--server", server.url()]).args(more);
     let mut child = command
@@ -153,17 +174,17 @@ fn begins(server: &Server, voter: &Voter, more: &[&str]) -> (Child, BufReader<Ch
         .spawn()
         .unwrap();
     child.stdin.take().unwrap().write_all(format!("{}\n2\n", voter.link).as_bytes()).unwrap();
-    let said = BufReader::new(child.stderr.take().unwrap());
-    (child, said)
+    let output = BufReader::new(child.stderr.take().unwrap());
+    (child, output)
 }
 
-/// What stands behind these words in one of the next lines.
+/// Reads until a line contains `words`, and returns the rest of that line.
 #[track_caller]
-fn hears(said: &mut BufReader<ChildStderr>, words: &str) -> String {
+fn read_after(output: &mut BufReader<ChildStderr>, words: &str) -> String {
     let mut all = String::new();
     loop {
         let before = all.len();
-        assert!(said.read_line(&mut all).unwrap() > 0, "{words}: {all}");
+        assert!(output.read_line(&mut all).unwrap() > 0, "{words}: {all}");
         if let Some((_, rest)) = all[before..].split_once(words) {
             return rest.trim().to_owned();
         }
@@ -176,8 +197,9 @@ fn the_command_line_refers_a_voter_without_a_phone_to_the_staff() {
     let open = Open::new(&server, 2);
     let teller = open.poll.appoints("teller");
     let voter = of_room(&open, "2-1-101");
-    let (mut child, mut said) = begins(&server, voter, &[]);
-    let pairing = hears(&mut said, "show a staff member your ID and these digits: ");
+
+    let (mut child, mut output) = start_vote(&server, voter, &[]);
+    let pairing = read_after(&mut output, "show a staff member your ID and these digits: ");
     open.attest(&teller, voter, &pairing).ok(204);
     assert!(child.wait().unwrap().success());
     assert_eq!(open.checkpoint().size, 2);
@@ -188,8 +210,9 @@ fn a_command_line_voter_can_be_verified_by_a_real_name_service() {
     let server = Server::on_sqlite();
     let open = Open::new(&server, 2);
     let voter = of_room(&open, "1-1-101");
-    let (mut child, mut said) = begins(&server, voter, &["--official"]);
-    let reference = hears(&mut said, "https://id.example.cn/yepiao?reference=");
+
+    let (mut child, mut output) = start_vote(&server, voter, &["--official"]);
+    let reference = read_after(&mut output, "https://id.example.cn/yepiao?reference=");
     let seen = json!({
         "reference": reference,
         "name": format!("业主{}", name(0)),
@@ -204,10 +227,10 @@ fn a_command_line_voter_can_be_verified_by_a_real_name_service() {
 }
 
 #[test]
-fn a_voter_votes_from_the_command_line_and_is_told_by_message() {
+fn a_command_line_voter_gets_a_receipt_and_an_sms_confirmation() {
     let server = Server::on_sqlite();
     let open = Open::new(&server, 4);
-    // By day: a notice waits for the morning.
+    // Advance to noon, because notifications are not sent at night.
     server.wait_until(12);
     let printed = server.signs_in(&open.poll.chair.login, crate::support::server::PASSWORD);
     let printed = printed
@@ -216,41 +239,43 @@ fn a_voter_votes_from_the_command_line_and_is_told_by_message() {
     let number = printed["slips"][0]["number"].as_i64().unwrap();
     let voter = open.voters.iter().find(|voter| voter.number == number).unwrap();
     let receipt = server.folder().join("receipt.txt");
-    // The first answer is none, so it is asked again.
-    let (code, said) = vote(&server, voter, "7\n2", &receipt);
-    assert_eq!(code, Some(0), "{said}");
+
+    // The first choice is invalid, so the question is repeated.
+    let (code, output) = vote(&server, voter, "7\n2", &receipt);
+    assert_eq!(code, Some(0), "{output}");
     let credential = voter.link.split_once('#').unwrap().1.split_once('.').unwrap().0;
-    assert!(said.contains("matches the public log") && !said.contains(credential), "{said}");
-    let told = |label: &str| said.lines().find_map(|line| line.strip_prefix(label)).unwrap();
+    assert!(output.contains("matches the public log") && !output.contains(credential), "{output}");
+    let value_of = |label: &str| output.lines().find_map(|line| line.strip_prefix(label)).unwrap();
     assert_eq!(
-        told("short code: ").replace('-', ""),
-        super::short_code::short_code(told("tracker: "))
+        value_of("short code: ").replace('-', ""),
+        super::short_code::short_code(value_of("tracker: "))
     );
+
     let note = Note::parse(&std::fs::read(&receipt).unwrap()).unwrap();
     let promise =
         Receipt::open(&note, &open.opening.receipt_key().unwrap(), open.election.phi()).unwrap();
     open.keeps(&promise);
-    receipt_can_be_checked_alone(&server, &open, &receipt);
-    let received = comes(&server, "ballot_received", 1);
+    assert_receipt_verification(&server, &open, &receipt);
+
+    let received = wait_for_messages(&server, "ballot_received", 1);
     assert_eq!(received.len(), 1);
     assert!(received[0]["text"].as_str().unwrap().contains("已收到您的电子选票"), "{received:?}");
 }
 
-/// The address of a line to the server that breaks when the answer to the first ballot is on its
-/// way.
-fn breaking_line(server: &Server) -> String {
+/// Starts a proxy that drops the response to the first ballot, and returns its URL.
+fn start_lossy_proxy(server: &Server) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
-    let behind = server.url().strip_prefix("http://").unwrap().to_owned();
-    // Ends with the test's process.
+    let upstream = server.url().strip_prefix("http://").unwrap().to_owned();
+    // The thread runs until the test process exits.
     std::thread::spawn(move || {
         let mut broken = false;
         for stream in listener.incoming() {
             let mut stream = BufReader::new(stream.unwrap());
-            let request = message(&mut stream);
-            let mut service = TcpStream::connect(&behind).unwrap();
+            let request = read_http_message(&mut stream);
+            let mut service = TcpStream::connect(&upstream).unwrap();
             service.write_all(&request).unwrap();
-            let answer = message(&mut BufReader::new(service));
+            let answer = read_http_message(&mut BufReader::new(service));
             let is_ballot = request.starts_with(b"POST")
                 && String::from_utf8_lossy(&request).contains("/ballots HTTP/1.1");
             if is_ballot && !std::mem::replace(&mut broken, true) {
@@ -268,8 +293,8 @@ fn breaking_line(server: &Server) -> String {
     address
 }
 
-/// One request or answer, which is made the last one of its connection.
-fn message(stream: &mut BufReader<TcpStream>) -> Vec<u8> {
+/// Reads one HTTP request or response and adds `Connection: close` to it.
+fn read_http_message(stream: &mut BufReader<TcpStream>) -> Vec<u8> {
     let mut head = String::new();
     let mut length = None;
     loop {
@@ -277,18 +302,19 @@ fn message(stream: &mut BufReader<TcpStream>) -> Vec<u8> {
         if stream.read_line(&mut line).unwrap_or(0) == 0 {
             return Vec::new();
         }
-        let small = line.to_ascii_lowercase();
-        if let Some(value) = small.strip_prefix("content-length: ") {
+        let lowercase = line.to_ascii_lowercase();
+        if let Some(value) = lowercase.strip_prefix("content-length: ") {
             length = Some(value.trim().parse().unwrap());
         }
         if line == "\r\n" {
             head.push_str("connection: close\r\n\r\n");
             break;
         }
-        if !small.starts_with("connection: ") {
+        if !lowercase.starts_with("connection: ") {
             head.push_str(&line);
         }
     }
+
     let mut body = vec![0; length.unwrap_or(0)];
     stream.read_exact(&mut body).unwrap();
     if length.is_none() && head.starts_with("HTTP/") {
@@ -314,12 +340,13 @@ fn the_receipt_is_recovered_after_a_dropped_connection_or_a_killed_process() {
         let out = command.output().unwrap();
         (out.status.code(), String::from_utf8([out.stdout, out.stderr].concat()).unwrap())
     };
-    let (code, said) = run(&["--server", server.url(), "--lost-receipt"]);
-    assert!(code == Some(2) && said.contains("no ballot was cast"), "{said}");
+
+    let (code, output) = run(&["--server", server.url(), "--lost-receipt"]);
+    assert!(code == Some(2) && output.contains("no ballot was cast"), "{output}");
 
     let first = at("first");
-    let line = breaking_line(&server);
-    let (mut child, mut said) = {
+    let line = start_lossy_proxy(&server);
+    let (mut child, mut output) = {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
         command.args(["--lang", "en", "vote", "-", "--server", &line, "--receipt"]).arg(&first);
         let mut child = command
@@ -330,10 +357,11 @@ fn the_receipt_is_recovered_after_a_dropped_connection_or_a_killed_process() {
             .spawn()
             .unwrap();
         child.stdin.take().unwrap().write_all(format!("{}\n2\n", voter.link).as_bytes()).unwrap();
-        let said = BufReader::new(child.stderr.take().unwrap());
-        (child, said)
+        let output = BufReader::new(child.stderr.take().unwrap());
+        (child, output)
     };
-    let pairing = hears(&mut said, "show a staff member your ID and these digits: ");
+
+    let pairing = read_after(&mut output, "show a staff member your ID and these digits: ");
     open.attest(&teller, voter, &pairing).ok(204);
     assert!(child.wait().unwrap().success(), "the receipt was looked up");
     let receipt = std::fs::read(&first).unwrap();
@@ -342,25 +370,26 @@ fn the_receipt_is_recovered_after_a_dropped_connection_or_a_killed_process() {
         &Receipt::open(&note, &open.opening.receipt_key().unwrap(), open.election.phi()).unwrap(),
     );
 
-    // Killed before the receipt was written: the same command once more brings it, and casts
-    // nothing.
+    // If the process was killed before saving the receipt, rerunning it fetches the receipt without
+    // casting again.
     for (name, more) in [("second", None), ("third", Some("--lost-receipt"))] {
         let path = at(name);
         let more: Vec<&str> = ["--server", server.url(), "--receipt", path.to_str().unwrap()]
             .into_iter()
             .chain(more)
             .collect();
-        let (code, said) = run(&more);
+        let (code, output) = run(&more);
         assert!(
             code == Some(0)
-                && said.contains("no new ballot was cast")
-                && said.contains("matches the public log"),
-            "{said}"
+                && output.contains("no new ballot was cast")
+                && output.contains("matches the public log"),
+            "{output}"
         );
         assert_eq!(std::fs::read(&path).unwrap(), receipt);
     }
     assert_eq!(open.checkpoint().size, 2);
-    // A name that is taken is refused before anything is cast.
-    let (code, said) = run(&["--server", server.url(), "--receipt", first.to_str().unwrap()]);
-    assert!(code == Some(2) && said.contains("already there"), "{said}");
+
+    // An existing receipt file is rejected before anything is cast.
+    let (code, output) = run(&["--server", server.url(), "--receipt", first.to_str().unwrap()]);
+    assert!(code == Some(2) && output.contains("already there"), "{output}");
 }

@@ -1,4 +1,4 @@
-//! Voting in an old estate, whose roll has no ID numbers and does not know every owner.
+//! Tests of voting in an older community whose roll has no ID numbers and some unknown owners.
 
 use serde_json::{Value, json};
 
@@ -19,7 +19,7 @@ const ROLL: &[u8] = include_bytes!("../../../data/rolls/without-ids.xlsx");
 const VACANT: usize = 7;
 const RENTED: usize = 14;
 
-/// Announces a poll. `verdict` answers the question about 王建国.
+/// Announces a poll. `verdict` says whether the two owners called 王建国 are the same person.
 fn announce<'s>(server: &'s Server, verdict: Option<&str>) -> Announced<'s> {
     let operator = server.operator();
     let community = operator.founds("棉纺厂宿舍");

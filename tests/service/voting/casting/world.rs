@@ -1,4 +1,4 @@
-//! A poll that is open, and voters with their slips.
+//! Fixtures for an open poll and its voters.
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
@@ -24,11 +24,11 @@ use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::wait_for;
 use crate::voting::opening::{Announced, Program, make_key};
 
-/// Where the service says it is.
+/// The test service's public URL.
 pub(crate) const ORIGIN: &str = "https://vote.example.cn";
 const DAY: u32 = 24 * 3600;
 
-/// So many owners of one flat each, on 3 floors of 2 buildings.
+/// Builds a roll of owners with one flat each, split between two buildings.
 pub(crate) fn roll(voters: u32) -> String {
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for voter in 0..voters {
@@ -54,39 +54,39 @@ pub(super) fn name(voter: u32) -> String {
         .collect()
 }
 
-/// Every second one has told a phone.
+/// Returns a phone number for even-numbered voters, and an empty string for the rest.
 pub(super) fn phone(voter: u32) -> String {
     if voter.is_multiple_of(2) { format!("138043{:05}", 10_000 + voter) } else { String::new() }
 }
 
 /// An ID number with its check character (GB 11643), of a region that does not exist.
 pub(crate) fn number(voter: u32) -> String {
-    // The day of birth tells apart whom three digits cannot.
+    // The three-digit serial only covers 999 voters, so the birth date varies too.
     let day = voter / 999;
     let serial = voter % 999 + 1;
     let body = format!("9901041960{:02}{:02}{serial:03}", 1 + day / 28, 1 + day % 28);
     with_check_digit(&body)
 }
 
-/// What a voter knows of the own ID number.
+/// Returns the last four characters of the voter's ID number.
 pub(super) fn last_four(voter: u32) -> String {
     number(voter).split_off(14)
 }
 
-/// A poll that people vote in.
+/// A poll that is open for voting.
 pub(crate) struct Open<'s> {
     pub(crate) server: &'s Server,
     pub(crate) poll: Announced<'s>,
     pub(crate) election: Election,
     pub(crate) opening: Opening,
-    /// In the order of the slips.
+    /// The voters, in the order of their slips.
     pub(crate) voters: Vec<Voter>,
-    /// With their keys; two of three are needed.
+    /// The three trustees' clients, any two of which can decrypt.
     pub(crate) trustees: Vec<Program>,
 }
 
-/// An open poll apart from the server that it is on, which may stop meanwhile.
-pub(crate) struct PutAway {
+/// An open poll that is detached from its server, so that the server can be restarted.
+pub(crate) struct DetachedPoll {
     community: String,
     poll: String,
     path: String,
@@ -98,8 +98,8 @@ pub(crate) struct PutAway {
     trustees: Vec<Program>,
 }
 
-impl PutAway {
-    /// On a server that was just started: so much later, with the chair signed in.
+impl DetachedPoll {
+    /// Attaches the poll to a restarted server, `later` seconds on, and signs the chair in.
     pub(crate) fn on<'s>(self, server: &'s Server, later: u32) -> Open<'s> {
         let waited = self.waited + later;
         server.catch_up(waited);
@@ -126,7 +126,7 @@ pub(crate) struct Voter {
     pub(crate) link: String,
 }
 
-/// What a page has in its hands.
+/// The session state that the voting page holds.
 pub(crate) struct Page {
     pub(crate) session: String,
     pub(crate) pairing: String,
@@ -145,24 +145,25 @@ impl<'s> Open<'s> {
         )
     }
 
-    /// The same with other questions.
+    /// Opens a poll with the given agenda items.
     pub(crate) fn asking(server: &'s Server, voters: u32, items: &Value) -> Self {
         Self::ruled(server, voters, items, &[])
     }
 
-    /// The same under other rules.
+    /// Opens a poll with the given agenda items and rule changes.
     pub(crate) fn ruled(server: &'s Server, voters: u32, items: &Value, changes: &[Value]) -> Self {
         Self::of(server, Announced::ruled(server, &roll(voters), items, changes))
     }
 
-    /// The poll of another community of the same operator, when so many seconds have passed.
+    /// Opens a poll in a new community of an existing operator. The server's clock is already
+    /// `waited` seconds ahead.
     pub(crate) fn by(server: &'s Server, operator: &Person<'s>, waited: u32, voters: u32) -> Self {
         let items = json!([{
             "type": "matter",
             "subject": "property_company",
             "title": "是否选聘绿园物业"
         }]);
-        // It may fall into a year whose holidays are not known yet.
+        // The poll may run into a year whose holidays are not known yet.
         let years: Vec<i16> = (2020..2060).collect();
         let calendar = json!({
             "utc_offset_minutes": 480,
@@ -179,19 +180,19 @@ impl<'s> Open<'s> {
     }
 
     pub(crate) fn of(server: &'s Server, poll: Announced<'s>) -> Self {
-        Self::planned(server, poll, &json!({}))
+        Self::with_plan(server, poll, &json!({}))
     }
 
-    /// The same, with what the chair decides about the opening.
-    pub(crate) fn planned(server: &'s Server, poll: Announced<'s>, plan: &Value) -> Self {
+    /// Opens an announced poll with the given opening settings.
+    pub(crate) fn with_plan(server: &'s Server, poll: Announced<'s>, plan: &Value) -> Self {
         let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
         poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
         let trustees = make_key(server, &poll);
-        poll.prepares_by(plan);
+        poll.prepare_with(plan);
         Self::after(server, poll, trustees, 21 * DAY)
     }
 
-    /// Prints the slips of a prepared poll, which opens within so many seconds.
+    /// Prints a prepared poll's slips, advances the clock by `seconds` and waits for it to open.
     pub(crate) fn after(
         server: &'s Server,
         mut poll: Announced<'s>,
@@ -205,6 +206,7 @@ impl<'s> Open<'s> {
             .iter()
             .map(|slip| Voter::of(slip, &poll.poll))
             .collect();
+
         poll.wait(server, seconds);
         poll.comes_to("open");
         let election = Election::parse(poll.files(server, "election.json").as_bytes()).unwrap();
@@ -212,11 +214,11 @@ impl<'s> Open<'s> {
         Self { server, poll, election, opening, voters, trustees }
     }
 
-    /// Apart from its server.
-    pub(crate) fn put_away(self) -> PutAway {
+    /// Detaches the poll from its server.
+    pub(crate) fn put_away(self) -> DetachedPoll {
         let Announced { chair, community, poll, path, waited } = self.poll;
         let Self { election, opening, voters, trustees, .. } = self;
-        PutAway {
+        DetachedPoll {
             community,
             poll,
             path,
@@ -229,7 +231,7 @@ impl<'s> Open<'s> {
         }
     }
 
-    /// A path of what is public about the poll.
+    /// Returns a path under the poll's public API.
     pub(crate) fn path(&self, rest: &str) -> String {
         format!("/api/v1/public/polls/{}/{rest}", self.poll.poll)
     }
@@ -239,7 +241,7 @@ impl<'s> Open<'s> {
         made["nonce"].as_str().unwrap().to_owned()
     }
 
-    /// The proof that a page sends.
+    /// Builds the proof that the voter holds their credential.
     pub(crate) fn proof(&self, voter: &Voter, nonce: &str, weborigin: &str) -> Value {
         let possession = Possession {
             weborigin,
@@ -265,7 +267,7 @@ impl<'s> Open<'s> {
         Page { session: text("session"), pairing: text("pairing") }
     }
 
-    /// A member of the staff looks at the voter's document.
+    /// Confirms the voter's identity as a staff member who has checked their ID.
     pub(crate) fn attest(&self, staff: &Person<'_>, voter: &Voter, pairing: &str) -> Answer {
         staff.post(
             &format!("{}/attestations", self.poll.path),
@@ -273,7 +275,7 @@ impl<'s> Open<'s> {
         )
     }
 
-    /// A fresh proof for a token.
+    /// Requests a casting token with a fresh proof.
     pub(crate) fn renew(&self, voter: &Voter, page: &Page) -> Answer {
         let nonce = self.nonce();
         let body = json!({ "session": page.session, "credential": voter.credential.to_string(), "nonce": nonce,
@@ -281,20 +283,21 @@ impl<'s> Open<'s> {
         self.server.post(&self.path("cast-sessions/token"), &body)
     }
 
-    /// The whole way to a token, with a witness.
+    /// Starts a session, has the witness confirm it, and returns the casting token.
     pub(crate) fn token(&self, witness: &Person<'_>, voter: &Voter) -> String {
         let page = self.page(voter);
         self.attest(witness, voter, &page.pairing).ok(204);
         self.renew(voter, &page).ok(200)["access_token"].as_str().unwrap().to_owned()
     }
 
-    /// A ballot; another `seed`, another ballot.
+    /// Builds a signed ballot. Different seeds give different ciphertexts.
     pub(crate) fn ballot(&self, voter: &Voter, choice: usize, seed: u8) -> String {
         let select =
             |count: usize| Selection::Answers((0..count).map(|answer| answer == choice).collect());
         let questions = &self.election.parameters().questions;
         let selections: Vec<Selection> =
             questions.iter().map(|question| select(question.answers.len())).collect();
+
         let point = voter.credential.decode().unwrap();
         let sealed =
             Sealer::new(&self.election).seal(&point, &selections, Seed::new([seed; 32])).unwrap();
@@ -325,18 +328,18 @@ impl<'s> Open<'s> {
         self.cast_at(self.server, token, ballot, hints)
     }
 
-    /// What a receipt promises, if it is one.
+    /// Parses a receipt and verifies its signature.
     #[track_caller]
     pub(crate) fn promise(&self, receipt: &Value) -> Receipt {
         let note = Note::parse(receipt["receipt"].as_str().unwrap().as_bytes()).unwrap();
         Receipt::open(&note, &self.opening.receipt_key().unwrap(), self.election.phi()).unwrap()
     }
 
-    /// How many took part, as everybody is told. The totals are kept with every change, and have to
-    /// be what counting voter by voter gives.
+    /// Returns the public headcount, asserting that the running totals match a recount by
+    /// stairwell.
     #[track_caller]
     pub(crate) fn turnout(&self) -> u64 {
-        let told = self.server.get(&self.path("turnout")).ok(200)["turnout"].clone();
+        let public = self.server.get(&self.path("turnout")).ok(200)["turnout"].clone();
         let stairs = self.poll.chair.get(&format!("{}/turnout", self.poll.path)).ok(200);
         for (total, part) in [
             ("took_part", "people"),
@@ -346,12 +349,12 @@ impl<'s> Open<'s> {
         ] {
             let of_stair = |stair: &Value| stair["turnout"][total][part].as_u64().unwrap();
             let counted: u64 = stairs["stairs"].as_array().unwrap().iter().map(of_stair).sum();
-            assert_eq!(told[total][part], counted, "{total} {part}");
+            assert_eq!(public[total][part], counted, "{total} {part}");
         }
-        told["took_part"]["people"].as_u64().unwrap()
+        public["took_part"]["people"].as_u64().unwrap()
     }
 
-    /// The signed head of the log.
+    /// Fetches and verifies the log's current checkpoint.
     #[track_caller]
     pub(crate) fn checkpoint(&self) -> Checkpoint {
         let answer = self.server.get(&self.path("log/checkpoint"));
@@ -360,7 +363,7 @@ impl<'s> Open<'s> {
         Checkpoint::open(&note, &self.opening.log_key().unwrap(), &[]).unwrap().0
     }
 
-    /// Whether the log keeps a receipt's promise, by the service's own proof.
+    /// Asserts that the receipt's entry is in the log, using an inclusion proof.
     #[track_caller]
     pub(crate) fn keeps(&self, promise: &Receipt) {
         let checkpoint = self.checkpoint();
@@ -374,7 +377,7 @@ pub(crate) fn digests(list: &Value) -> Vec<Digest> {
     list.as_array().unwrap().iter().map(|text| text.as_str().unwrap().parse().unwrap()).collect()
 }
 
-/// Waits until a message of a kind goes to a phone.
+/// Waits until a message with the given template is sent to the phone.
 #[track_caller]
 pub(crate) fn is_told_of(server: &Server, phone: &str, template: &str) {
     wait_for(&format!("{template} for {phone}"), || {
@@ -387,7 +390,7 @@ pub(crate) fn is_told_of(server: &Server, phone: &str, template: &str) {
     });
 }
 
-/// Changes rows as a dying disk would.
+/// Runs SQL directly against the server's database.
 pub(crate) fn alter(server: &Server, sql: &str) {
     use diesel::connection::SimpleConnection as _;
     use diesel::{Connection as _, PgConnection};
@@ -397,7 +400,7 @@ pub(crate) fn alter(server: &Server, sql: &str) {
     }
 }
 
-/// Fresh each time.
+/// Returns a freshly seeded random number generator.
 pub(crate) fn rng() -> ChaCha20Rng {
     let mut seed = [0; 32];
     getrandom::fill(&mut seed).unwrap();
@@ -409,7 +412,7 @@ impl Voter {
         Self::with(slip["link"].as_str().unwrap(), slip["number"].as_i64().unwrap(), poll)
     }
 
-    /// Whose link this is.
+    /// Builds a voter from the link on their slip.
     pub(crate) fn with(link: &str, number: i64, poll: &str) -> Self {
         let (_, fragment) = link.split_once('#').unwrap();
         let (credential, serial) = fragment.split_once('.').unwrap();

@@ -1,4 +1,4 @@
-//! Who may stand when the roll changes during an election.
+//! Tests of candidate eligibility when the roll changes during an election.
 
 mod model;
 mod random_elections;

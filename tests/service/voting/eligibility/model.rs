@@ -1,5 +1,5 @@
-//! The truth about a small community, and what the law makes of it. It shares no code with the
-//! service, and identifies people by their position instead of by name or ID number.
+//! A reference model of a small community and the legal rules that apply to it. It shares no code
+//! with the service, and identifies people by index instead of by name or ID number.
 
 use std::collections::BTreeSet;
 

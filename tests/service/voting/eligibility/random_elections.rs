@@ -127,8 +127,8 @@ impl<'s> Run<'s> {
         nominee.asks(self.election.server, "POST", "/withdraw").send().ok(204);
     }
 
-    /// Every seller must be in doubt. An owner may be only if they have no ID number, and the chair
-    /// must then be able to match them.
+    /// Every nominee who has sold must be flagged. A current owner may be flagged only if they have
+    /// no ID number, and the chair must then be able to match them to the roll.
     fn check_doubts(&self) {
         let doubted = list_texts(&self.election.proposal()["doubts"], "nomination");
         for (&person, nominee) in &self.nominees {

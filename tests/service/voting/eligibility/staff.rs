@@ -1,4 +1,4 @@
-//! The staff's requests in these tests. Flats are in building 6, stairwell 2.
+//! Staff actions for the eligibility tests. All flats are in building 6, stairwell 2.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! After a final result: the filing's deadline, the adopted rules, and the term that they set.
+//! Tests of what follows a final result: the filing deadline and posting the adopted rules.
 
 use serde_json::{Value, json};
 
@@ -10,7 +10,7 @@ use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::casting::world::Open;
 use crate::voting::opening::{Announced, DAY};
 
-/// A final result, for which all three owners adopted both texts.
+/// Runs a poll to its final result, with all three owners adopting both sets of rules.
 fn adopt_rules(server: &Server) -> Announced<'_> {
     let calendar = json!({
         "utc_offset_minutes": 480,
@@ -43,7 +43,7 @@ fn adopt_rules(server: &Server) -> Announced<'_> {
     open.poll
 }
 
-fn record(server: &Server, poll: &Announced<'_>, event: &str) {
+fn record_filing_event(server: &Server, poll: &Announced<'_>, event: &str) {
     let dealing = json!({
         "event": event,
         "at": server.now().to_string(),
@@ -70,19 +70,21 @@ fn list_filing_tasks(list: &Value) -> Vec<String> {
 
 fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
     let mut poll = adopt_rules(server);
-    record(server, &poll, "handed_in");
+    record_filing_event(server, &poll, "handed_in");
     poll.wait(server, 40 * DAY);
     let read = || list_filing_tasks(&read_list(&poll.chair, &poll.community));
     assert_eq!(read(), ["record_answer optional"]);
-    // It is the office's turn, and both of its screens say so.
+
+    // Both of the subdistrict office's screens show that it must respond.
     let office = supervise(server, &poll.community);
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), ["record_answer soon"]);
     assert_eq!(
         list_filing_tasks(&read_list(&server.signs_in(&office.login, PASSWORD), &poll.community)),
         ["record_answer soon"]
     );
-    // Once the paper that it has asked for is there, it is its turn again.
-    record(server, &poll, "asked");
+
+    // The office must respond again once the document it requested has been uploaded.
+    record_filing_event(server, &poll, "asked");
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), [""; 0]);
     let request =
         poll.chair.get(&format!("{}/filing", poll.path)).ok(200)["dealings"][1]["id"].take();
@@ -92,10 +94,12 @@ fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
     upload.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201);
     assert_eq!(read(), ["record_answer optional"]);
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), ["record_answer soon"]);
-    record(server, &poll, "returned");
+
+    record_filing_event(server, &poll, "returned");
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), [""; 0]);
     assert_eq!(read(), ["correct_filing soon"]);
-    record(server, &poll, "accepted");
+
+    record_filing_event(server, &poll, "accepted");
     assert_eq!(read(), ["record_filing soon"]);
     poll.step("file", &json!({}));
     assert_eq!(
@@ -104,16 +108,17 @@ fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
     );
 }
 
-fn a_filing_that_was_refused_and_handed_in_again_too_late_is_late(server: &Server) {
+fn a_refused_filing_is_late_if_resubmitted_after_the_deadline(server: &Server) {
     let mut poll = adopt_rules(server);
-    record(server, &poll, "handed_in");
-    record(server, &poll, "refused");
+    record_filing_event(server, &poll, "handed_in");
+    record_filing_event(server, &poll, "refused");
     poll.wait(server, 40 * DAY);
     assert_eq!(
         list_filing_tasks(&read_list(&poll.chair, &poll.community)),
         ["report_decision overdue"]
     );
-    record(server, &poll, "handed_in");
+
+    record_filing_event(server, &poll, "handed_in");
     assert_eq!(poll.step("file", &json!({}))["late"][0]["period"], "filing");
 }
 
@@ -123,7 +128,8 @@ fn a_filing_dated_before_the_count_is_marked_and_completes_no_duty(server: &Serv
     let dealing = json!({ "event": "handed_in", "at": at, "office": "南湖街道", "text": "" });
     poll.chair.post(&format!("{}/filing/dealings", poll.path), &dealing).ok(204);
     find_task(&read_list(&poll.chair, &poll.community), "report_decision");
-    record(server, &poll, "handed_in");
+
+    record_filing_event(server, &poll, "handed_in");
     let dealings = poll.chair.get(&format!("{}/filing", poll.path)).ok(200)["dealings"].take();
     assert_eq!(
         (&dealings[0]["before_count"], &dealings[1]["before_count"]),
@@ -139,6 +145,7 @@ fn the_adopted_rules_are_ready_to_be_posted(server: &Server) {
     let mut entry = read();
     let text = "第一条 每届任期三年。\n\n管理规约\n第一条 爱护公物。";
     assert_eq!(entry, json!({ "title": "业主大会议事规则、管理规约", "text": text }));
+
     entry["kind"] = json!("rules");
     poll.chair.post(&board, &entry).ok(201);
     assert!(read().is_null());
@@ -165,7 +172,7 @@ fn the_checklist_leaves_out_rules_that_were_voted_down(server: &Server) {
 stories!(
     the_checklist_leaves_out_rules_that_were_voted_down,
     a_filing_that_was_handed_in_on_time_is_never_late,
-    a_filing_that_was_refused_and_handed_in_again_too_late_is_late,
+    a_refused_filing_is_late_if_resubmitted_after_the_deadline,
     a_filing_dated_before_the_count_is_marked_and_completes_no_duty,
     the_adopted_rules_are_ready_to_be_posted
 );

@@ -1,4 +1,4 @@
-//! `filing.zip`, the checklist, and the office's answer.
+//! Tests of `filing.zip`, the checklist and the subdistrict office's response.
 
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read as _};
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::weight::SquareMetres;
 
-use super::refused_at;
+use super::assert_invalid_field;
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::Server;
@@ -46,7 +46,7 @@ fn as_cells(weight: &Value) -> [Data; 2] {
         .map(|text| Data::Float(text.parse().unwrap()))
 }
 
-fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server: &Server) {
+fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Server) {
     let mut desk = Desk::new(server, 12, &[], 10);
     let on_paper: Vec<usize> = (0..10).collect();
     for voter in &on_paper {
@@ -58,17 +58,25 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
         &weight(7, desk.area(&on_paper[..7])),
         &weight(10, desk.area(&on_paper)),
     );
-    // Ten of the twelve were handed a paper ballot. That another one has voted must not show yet.
-    assert!(desk.open.poll.chair.get(&desk.at("road")).text.contains("\"2 户没有送达记录\""));
+
+    // Ten of twelve voters received a paper ballot. The warning must not reveal that an eleventh
+    // has voted online.
+    assert!(
+        desk.open.poll.chair.get(&desk.poll_path("road")).text.contains("\"2 户没有送达记录\"")
+    );
+
     desk.closes();
-    desk.tellers[0].request("PUT", &desk.at("papers/offline")).send().problem(409, "wrong_state");
+    desk.tellers[0]
+        .request("PUT", &desk.poll_path("papers/offline"))
+        .send()
+        .problem(409, "wrong_state");
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
-    let result = desk.counts(&counted);
+    let result = desk.count_and_decrypt(&counted);
 
     let chair = &desk.open.poll.chair;
-    let deals = |event: &str, text: &str| {
+    let record_event = |event: &str, text: &str| {
         chair.post(
-            &desk.at("filing/dealings"),
+            &desk.poll_path("filing/dealings"),
             &json!({
                 "event": event,
                 "at": server.now().to_string(),
@@ -77,9 +85,10 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
             }),
         )
     };
-    refused_at(&deals("returned", ""), "/text");
-    deals("asked", "../用房证明").ok(204);
-    let filing = chair.get(&desk.at("filing")).ok(200);
+    assert_invalid_field(&record_event("returned", ""), "/text");
+    record_event("asked", "../用房证明").ok(204);
+
+    let filing = chair.get(&desk.poll_path("filing")).ok(200);
     let keys = |list: &str| {
         filing[list]
             .as_array()
@@ -88,20 +97,24 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
             .map(|line| line["key"].as_str().unwrap())
             .collect::<Vec<_>>()
     };
-    let asked = filing["dealings"][0]["id"].as_str().unwrap();
-    assert_eq!(keys("checklist"), ["application", "minutes", "summary", "contract", asked]);
+    let request_id = filing["dealings"][0]["id"].as_str().unwrap();
+    assert_eq!(keys("checklist"), ["application", "minutes", "summary", "contract", request_id]);
     assert_eq!(keys("gaps"), ["not_final", "result_not_posted", "boxes"]);
     assert_eq!(keys("warnings"), ["notice_unwritten", "unreached"]);
     assert_eq!(filing["warnings"][1]["zh"], "1 户没有送达记录，也没有参加表决");
-    let late = chair
-        .post(&desk.at("slips/deliveries"), &json!({ "serial": "0000-0000", "how": "in_person" }));
+
+    let late = chair.post(
+        &desk.poll_path("slips/deliveries"),
+        &json!({ "serial": "0000-0000", "how": "in_person" }),
+    );
     assert!(!late.problem(409, "wrong_state")["title"].as_str().unwrap().contains("还不能"));
-    let register = chair.get(&desk.at("doors/register")).text;
+
+    let register = chair.get(&desk.poll_path("doors/register")).text;
     assert_eq!(
         (register.matches(">交给本人<br").count(), register.contains("纸质选票")),
         (10, false)
     );
-    // Like a slip that was handed over, each has its bearer and its recipient.
+    // As with slips, the register names who delivered and who received each ballot.
     assert_eq!(register.matches("<br>本人</td>").count(), 10);
     assert!(
         register.split(">交给本人<br>").skip(1).all(|rest| !rest
@@ -110,13 +123,21 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
             .1
             .starts_with("<td></td>"))
     );
-    desk.uploads(chair, "pledges").problem(404, "not_found");
-    assert_eq!(desk.uploads(chair, asked).ok(201), desk.uploads(chair, asked).ok(201));
+
+    desk.upload_document(chair, "pledges").problem(404, "not_found");
+    assert_eq!(
+        desk.upload_document(chair, request_id).ok(201),
+        desk.upload_document(chair, request_id).ok(201)
+    );
 
     let photo = crate::support::pictures::photo(60, 80);
-    chair.request("POST", &desk.at("documents/minutes")).raw("image/jpeg", &photo).send().ok(201);
+    chair
+        .request("POST", &desk.poll_path("documents/minutes"))
+        .raw("image/jpeg", &photo)
+        .send()
+        .ok(201);
 
-    let files = unzip(chair.get(&desk.at("filing/bundle")).bytes);
+    let files = unzip(chair.get(&desk.poll_path("filing/bundle")).bytes);
     let text = |name: &str| std::str::from_utf8(&files[name]).unwrap();
     for (name, bytes) in files.iter().filter(|(name, _)| *name != "SHA256SUMS") {
         assert!(text("SHA256SUMS").contains(&format!("{}  {name}\n", Digest::of(bytes))), "{name}");
@@ -138,11 +159,13 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
     );
     assert!(all.contains("用房证明：签字材料/05-1.pdf\n纸质选票计票单：计票/纸质票计票单.pdf"));
     assert!(
-        chair.get(&desk.at("sheets/covenant")).text.contains("没有通过这份文件")
+        chair.get(&desk.poll_path("sheets/covenant")).text.contains("没有通过这份文件")
             && !all.contains("<h1>管理规约")
     );
+
     let mut zip =
-        zip::ZipArchive::new(Cursor::new(chair.get(&desk.at("filing/bundle")).bytes)).unwrap();
+        zip::ZipArchive::new(Cursor::new(chair.get(&desk.poll_path("filing/bundle")).bytes))
+            .unwrap();
     let year = jiff::tz::offset(8).to_datetime(server.now()).year().unsigned_abs();
     assert!(
         (0..zip.len()).all(|at| zip
@@ -154,8 +177,9 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
             .abs_diff(year)
             <= 1)
     );
-    // 10 of the 11 came on paper, and the poster has only the sums.
-    let poster = chair.get(&desk.at("sheets/poster")).text;
+
+    // Ten of the eleven ballots were on paper, but the poster shows only combined totals.
+    let poster = chair.get(&desk.poll_path("sheets/poster")).text;
     let favour = &result["certified"]["items"][0]["options"][0]["both"]["people"];
     assert!(
         poster.contains("人数 11 / 12 人") && poster.contains(&format!("<b>同意</b> {favour} 人")),
@@ -178,9 +202,10 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
         );
     }
     assert_eq!(summary[1][3].to_string(), "91.66%");
+
     let details = read_rows(&files["04-表决明细表.xlsx"]);
     assert_eq!(details.iter().filter(|row| row[4].to_string().as_str() == "已参加").count(), 11);
-    // Neither a total of one channel nor the channel of a home: together they name choices.
+    // Per-channel totals and each flat's channel are omitted, because together they reveal choices.
     assert_eq!((summary[0].len(), details[0].len()), (6, 5));
     assert!(
         !text("03-表决结果汇总表.html").contains("纸质人数")
@@ -189,17 +214,21 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
     assert!(text("04-表决明细表.html").contains("可能推算出个别住户的选择"));
     let record = unzip(files["record.zip"].clone());
     assert!(String::from_utf8_lossy(&record["README.zh.txt"]).contains("可能推算出个别住户的选择"));
-    // The only ballot is its channel's total.
+
+    // There is only one electronic ballot, so that channel's total exposes it.
     assert_eq!(
-        chair.get(&desk.at("secrecy")).ok(200)["electronic"],
+        chair.get(&desk.poll_path("secrecy")).ok(200)["electronic"],
         json!({ "voters": 1, "few": true, "exposed": 1 })
     );
 
-    chair.request("DELETE", &desk.at(&format!("filing/dealings/{asked}"))).send().ok(204);
-    chair.get(&desk.at(&format!("documents/{asked}"))).problem(404, "not_found");
+    chair
+        .request("DELETE", &desk.poll_path(&format!("filing/dealings/{request_id}")))
+        .send()
+        .ok(204);
+    chair.get(&desk.poll_path(&format!("documents/{request_id}"))).problem(404, "not_found");
 }
 
-fn annexes_are_in_the_bundle_and_outside_the_record(server: &Server) {
+fn attachments_are_in_the_bundle_but_not_in_the_record(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
@@ -218,6 +247,7 @@ fn annexes_are_in_the_bundle_and_outside_the_record(server: &Server) {
         server,
         Announced::of(server, chair, community, &version, 0, &items, &[]),
     ));
+
     desk.does(0, "", &json!({ "count": 1 })).ok(201);
     let serial = desk.gives(0);
     assert!(desk.does(0, "forms", &json!({})).text.contains("附件的纸质件请向工作人员索取"));
@@ -225,9 +255,9 @@ fn annexes_are_in_the_bundle_and_outside_the_record(server: &Server) {
     let weight = weight(1, desk.area(&[0]));
     desk.closes();
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
-    desk.counts(&tally([0, 1, 0, 0], &weight, &weight));
+    desk.count_and_decrypt(&tally([0, 1, 0, 0], &weight, &weight));
 
-    let files = unzip(desk.open.poll.chair.get(&desk.at("filing/bundle")).bytes);
+    let files = unzip(desk.open.poll.chair.get(&desk.poll_path("filing/bundle")).bytes);
     for (name, annex) in ["附件/01.pdf", "附件/02.jpg"].into_iter().zip(&annexes) {
         assert_eq!(Digest::of(&files[name]).to_string(), annex["sha256"]);
     }
@@ -237,6 +267,7 @@ fn annexes_are_in_the_bundle_and_outside_the_record(server: &Server) {
         text("全部打印.html").contains("../合同：附件/01.pdf")
             && text("全部打印.html").contains("<img src=\"附件/02.jpg\"")
     );
+
     let record = unzip(files["record.zip"].clone());
     assert!(
         String::from_utf8_lossy(&record["package.json"])
@@ -246,6 +277,6 @@ fn annexes_are_in_the_bundle_and_outside_the_record(server: &Server) {
 }
 
 stories!(
-    annexes_are_in_the_bundle_and_outside_the_record,
-    the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing
+    attachments_are_in_the_bundle_but_not_in_the_record,
+    the_bundle_matches_the_certificate_and_lists_missing_documents
 );

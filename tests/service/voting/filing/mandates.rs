@@ -1,10 +1,10 @@
-//! Proxies, guardians and help.
+//! Tests of proxies, guardians and assisted voting.
 
 use serde_json::{Value, json};
 use yepiao::election::envelope::EnvelopeCounts;
 use yepiao::election::record::RecordStage;
 
-use super::{refused_at, with};
+use super::{assert_invalid_field, with_fields};
 use crate::base::privacy::nowhere;
 use crate::stories;
 use crate::support::election::with_check_digit;
@@ -17,33 +17,36 @@ use crate::voting::polls::{matter, rfc3339};
 const ID: &str = "990104196705178472";
 
 /// The ID number of somebody who is 16 or 17.
-fn child(server: &Server) -> String {
+fn minor_id_number(server: &Server) -> String {
     let digits =
         format!("990104{}1231001", server.now().to_zoned(jiff::tz::TimeZone::UTC).year() - 17);
     with_check_digit(&digits)
 }
 
 impl Desk<'_> {
-    /// A proxy for the first item, for so many seconds.
+    /// Builds a proxy authorisation for the first item that expires after `seconds`.
     fn proxy(&self, seconds: i64) -> Value {
         json!({ "kind": "proxy", "agent": "司马代理", "id_number": ID, "property_staff": false, "items": [0], "instructed": true,
             "until": rfc3339(self.server.now().as_millisecond() + seconds * 1000) })
     }
 
-    fn records(&self, voter: usize, mandate: &Value) -> Answer {
+    fn record_mandate(&self, voter: usize, mandate: &Value) -> Answer {
         self.tellers[0].post(
-            &self.at("mandates"),
-            &with(mandate, &json!({ "number": self.open.voters[voter].number })),
+            &self.poll_path("mandates"),
+            &with_fields(mandate, &json!({ "number": self.open.voters[voter].number })),
         )
     }
 
-    fn signs(&self, mandate: &Value) -> Value {
-        self.uploads(&self.tellers[0], mandate["folder"].as_str().unwrap()).ok(201)
+    fn upload_signed_form(&self, mandate: &Value) -> Value {
+        self.upload_document(&self.tellers[0], mandate["folder"].as_str().unwrap()).ok(201)
     }
 
-    fn withdraws(&self, mandate: &Value) -> Answer {
+    fn withdraw_mandate(&self, mandate: &Value) -> Answer {
         self.tellers[1]
-            .request("DELETE", &self.at(&format!("mandates/{}", mandate["id"].as_str().unwrap())))
+            .request(
+                "DELETE",
+                &self.poll_path(&format!("mandates/{}", mandate["id"].as_str().unwrap())),
+            )
             .send()
     }
 }
@@ -57,24 +60,31 @@ fn proxy_limits_exclusions_and_expiry_are_enforced(server: &Server) {
     );
     let proxy = desk.proxy(300);
     let poll = &desk.open.poll;
+
     for (field, value) in [
         ("id_number", json!("990104196705178473")),
         ("items", json!([])),
         ("items", json!([1])),
         ("until", json!(rfc3339(0))),
     ] {
-        refused_at(&desk.records(0, &with(&proxy, &json!({ field: value }))), &format!("/{field}"));
+        assert_invalid_field(
+            &desk.record_mandate(0, &with_fields(&proxy, &json!({ field: value }))),
+            &format!("/{field}"),
+        );
     }
+
     let guardian = json!({ "kind": "guardian", "agent": "司马代理" });
-    for (id_number, code) in [(number(0), "own_agent"), (child(server), "minor")] {
+    for (id_number, code) in [(number(0), "own_agent"), (minor_id_number(server), "minor")] {
         for mandate in [&proxy, &guardian] {
             let refused = desk
-                .records(0, &with(mandate, &json!({ "id_number": id_number })))
+                .record_mandate(0, &with_fields(mandate, &json!({ "id_number": id_number })))
                 .problem(422, "field_invalid");
             assert_eq!(refused["errors"][0]["code"], code);
         }
     }
-    desk.records(0, &with(&proxy, &json!({ "property_staff": true }))).problem(409, "proxy_banned");
+
+    desk.record_mandate(0, &with_fields(&proxy, &json!({ "property_staff": true })))
+        .problem(409, "proxy_banned");
     let invitation = json!({ "role": "member", "property_staff": true });
     let invited = poll
         .chair
@@ -82,27 +92,31 @@ fn proxy_limits_exclusions_and_expiry_are_enforced(server: &Server) {
         .ok(201);
     let manager =
         server.accepts(&secret(invited["link"].as_str().unwrap())).get("/api/v1/me").ok(200);
-    desk.records(0, &with(&proxy, &json!({ "agent": manager["name"] })))
+    desk.record_mandate(0, &with_fields(&proxy, &json!({ "agent": manager["name"] })))
         .problem(409, "proxy_banned");
 
-    let [first, second] = [0, 1].map(|voter| desk.records(voter, &proxy).ok(201));
-    desk.records(0, &proxy).problem(409, "mandate_exists");
-    let respelt =
-        with(&proxy, &json!({ "agent": "另一个名字", "id_number": "９９０１０４ 19670517 8472" }));
-    desk.records(2, &respelt).problem(409, "proxy_cap_reached");
-    desk.records(3, &json!({ "kind": "guardian", "agent": "司马代理", "id_number": ID })).ok(201);
-    desk.withdraws(&second).ok(204);
-    desk.records(2, &proxy).ok(201);
+    let [first, second] = [0, 1].map(|voter| desk.record_mandate(voter, &proxy).ok(201));
+    desk.record_mandate(0, &proxy).problem(409, "mandate_exists");
+    let respelt = with_fields(
+        &proxy,
+        &json!({ "agent": "另一个名字", "id_number": "９９０１０４ 19670517 8472" }),
+    );
+    desk.record_mandate(2, &respelt).problem(409, "proxy_cap_reached");
+    desk.record_mandate(3, &json!({ "kind": "guardian", "agent": "司马代理", "id_number": ID }))
+        .ok(201);
+    desk.withdraw_mandate(&second).ok(204);
+    desk.record_mandate(2, &proxy).ok(201);
 
     desk.takes(&desk.gives(1), "by_agent").problem(409, "mandate_missing");
     let serial = desk.gives(0);
     desk.takes(&serial, "sound").problem(409, "signer_unknown");
     desk.takes(&serial, "by_agent").problem(409, "mandate_scan_missing");
-    desk.signs(&first);
+    desk.upload_signed_form(&first);
     server.wait(300);
     desk.takes(&serial, "by_agent").problem(409, "mandate_missing");
     assert_eq!(desk.takes(&serial, "by_voter").ok(200)["fate"], "valid");
-    let listed = poll.chair.get(&desk.at("mandates"));
+
+    let listed = poll.chair.get(&desk.poll_path("mandates"));
     let states: Value = listed.ok(200)["items"]
         .as_array()
         .unwrap()
@@ -113,9 +127,10 @@ fn proxy_limits_exclusions_and_expiry_are_enforced(server: &Server) {
     for text in [Some(listed.text), server.stolen()].into_iter().flatten() {
         nowhere("list or database", &text, &[("name", "司马代理"), ("ID number", ID)]);
     }
+
     let auditor = poll.chair.brings(&poll.community, "auditor");
     auditor
-        .get(&desk.at(&format!("documents/{}", first["folder"].as_str().unwrap())))
+        .get(&desk.poll_path(&format!("documents/{}", first["folder"].as_str().unwrap())))
         .problem(403, "forbidden");
 }
 
@@ -123,33 +138,40 @@ fn the_record_distinguishes_each_kind_of_authorisation(server: &Server) {
     let mut desk = Desk::asking(server, 5, &json!([matter("选聘"), matter("续聘")]), &[], 3);
     let help =
         json!({ "kind": "help", "witnesses": ["见证甲", "见证乙"], "property_staff": false });
-    refused_at(
-        &desk.records(2, &with(&help, &json!({ "witnesses": ["见证甲", " 见证甲"] }))),
+    assert_invalid_field(
+        &desk
+            .record_mandate(2, &with_fields(&help, &json!({ "witnesses": ["见证甲", " 见证甲"] }))),
         "/witnesses",
     );
+
     let guardian = json!({ "kind": "guardian", "agent": "司马监护", "id_number": ID });
     for (voter, (mandate, envelope)) in
         [(&desk.proxy(3600), "by_agent"), (&guardian, "by_agent"), (&help, "sound")]
             .into_iter()
             .enumerate()
     {
-        let recorded = desk.records(voter, mandate).ok(201);
+        let recorded = desk.record_mandate(voter, mandate).ok(201);
         let scan = format!(
             "documents/{}/{}",
             recorded["folder"].as_str().unwrap(),
-            desk.signs(&recorded)["id"].as_str().unwrap()
+            desk.upload_signed_form(&recorded)["id"].as_str().unwrap()
         );
         assert_eq!(desk.takes(&desk.gives(voter), envelope).ok(200)["fate"], "valid");
-        desk.withdraws(&recorded).problem(409, "mandate_ended");
-        desk.tellers[0].request("DELETE", &desk.at(&scan)).send().problem(409, "documents_fixed");
+        desk.withdraw_mandate(&recorded).problem(409, "mandate_ended");
+        desk.tellers[0]
+            .request("DELETE", &desk.poll_path(&scan))
+            .send()
+            .problem(409, "documents_fixed");
     }
-    let unsigned = desk.records(4, &help).ok(201);
+
+    let unsigned = desk.record_mandate(4, &help).ok(201);
     desk.open.votes(&desk.tellers[0], 4, 0, 2);
-    desk.withdraws(&unsigned).ok(204);
-    let helped = desk.records(3, &help).ok(201);
-    desk.signs(&helped);
+    desk.withdraw_mandate(&unsigned).ok(204);
+
+    let helped = desk.record_mandate(3, &help).ok(201);
+    desk.upload_signed_form(&helped);
     desk.open.votes(&desk.tellers[0], 3, 0, 1);
-    desk.withdraws(&helped).problem(409, "mandate_ended");
+    desk.withdraw_mandate(&helped).problem(409, "mandate_ended");
 
     let [all, others, principal, assisted] =
         [(3, &[0, 1, 2][..]), (2, &[1, 2]), (1, &[0]), (1, &[3])]
@@ -157,10 +179,16 @@ fn the_record_distinguishes_each_kind_of_authorisation(server: &Server) {
     desk.closes();
     let mut counted = tally([0, 3, 0, 0], &all, &all);
     counted["questions"] = json!([counted["questions"][0], counted["questions"][0]]);
-    refused_at(&desk.does(0, "tally", &counted), "/questions/1/blank");
-    counted["questions"][1] =
-        with(&tally([0; 4], &others, &others)["questions"][0], &json!({ "blank": principal }));
-    assert_eq!(desk.counts(&counted)["certified"]["participation"]["assisted"], assisted);
+    assert_invalid_field(&desk.does(0, "tally", &counted), "/questions/1/blank");
+    counted["questions"][1] = with_fields(
+        &tally([0; 4], &others, &others)["questions"][0],
+        &json!({ "blank": principal }),
+    );
+    assert_eq!(
+        desk.count_and_decrypt(&counted)["certified"]["participation"]["assisted"],
+        assisted
+    );
+
     let notes = desk.open.record(RecordStage::Counted).envelopes;
     assert_eq!(
         EnvelopeCounts::of(&notes),

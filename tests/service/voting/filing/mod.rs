@@ -1,4 +1,4 @@
-//! From proxies and the envelope desk without a network to the bundle for the office.
+//! Tests of proxies, envelopes recorded offline, and the filing bundle.
 
 mod afterwards;
 mod box_photos;
@@ -13,13 +13,13 @@ use crate::support::server::{Answer, Person};
 use crate::voting::paper::Desk;
 
 impl Desk<'_> {
-    fn at(&self, rest: &str) -> String {
+    fn poll_path(&self, rest: &str) -> String {
         format!("{}/{rest}", self.open.poll.path)
     }
 
-    fn uploads(&self, person: &Person<'_>, folder: &str) -> Answer {
+    fn upload_document(&self, person: &Person<'_>, folder: &str) -> Answer {
         person
-            .request("POST", &self.at(&format!("documents/{folder}")))
+            .request("POST", &self.poll_path(&format!("documents/{folder}")))
             .raw("application/pdf", PAPER.as_bytes())
             .send()
     }
@@ -29,9 +29,9 @@ impl Desk<'_> {
             "seals_intact": true, "remark": "" })
     }
 
-    /// Both tellers enter these totals and seal the sheet, and the trustees open the sums. Returns
-    /// the verified result.
-    fn counts(&mut self, tally: &Value) -> Value {
+    /// Has both tellers enter and seal the tally and the trustees decrypt. Returns the verified
+    /// result.
+    fn count_and_decrypt(&mut self, tally: &Value) -> Value {
         for teller in 0..2 {
             self.does(teller, "tally", tally).ok(200);
         }
@@ -42,14 +42,14 @@ impl Desk<'_> {
     }
 }
 
-/// A body with some fields changed.
-fn with(body: &Value, changes: &Value) -> Value {
+/// Returns a copy of `body` with some fields replaced.
+fn with_fields(body: &Value, changes: &Value) -> Value {
     let mut body = body.clone();
     body.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
     body
 }
 
 #[track_caller]
-fn refused_at(answer: &Answer, pointer: &str) {
+fn assert_invalid_field(answer: &Answer, pointer: &str) {
     assert_eq!(answer.problem(422, "field_invalid")["errors"][0]["pointer"], pointer);
 }

@@ -1,10 +1,10 @@
-//! Envelopes that are recorded after the end of the voting: from sealed boxes, or because the
-//! network was down.
+//! Tests of envelopes recorded after voting ends, either from sealed boxes or after a network
+//! outage.
 
 use serde_json::json;
 use yepiao::election::record::RecordStage;
 
-use super::{refused_at, with};
+use super::{assert_invalid_field, with_fields};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::upkeep::tasks::{list_kinds, read_list};
@@ -12,25 +12,25 @@ use crate::voting::paper::{Desk, tally, weight};
 use crate::voting::polls::{rfc3339, time};
 
 impl Desk<'_> {
-    fn prepares(&self) -> Answer {
-        self.tellers[0].request("PUT", &self.at("papers/offline")).send()
+    fn enable_offline_entry(&self) -> Answer {
+        self.tellers[0].request("PUT", &self.poll_path("papers/offline")).send()
     }
 
-    /// Lets the voting end a minute ago. Returns the end.
-    fn has_just_ended(&mut self) -> i64 {
+    /// Advances the clock to one minute after the close, and returns the closing time.
+    fn advance_past_close(&mut self) -> i64 {
         let end = time(
             self.open.poll.chair.get(&self.open.poll.path).ok(200)["meeting"]["closes"]
                 .as_str()
                 .unwrap(),
         );
-        self.closes_in(
+        self.close_after(
             u32::try_from((end - self.server.now().as_millisecond()) / 1000 + 60).unwrap(),
         );
         end
     }
 
-    /// Hands a voter a paper as the desk does; its serial.
-    fn gives_for_box(&self, voter: usize) -> String {
+    /// Issues a paper ballot that may be returned through a ballot box, and returns its serial.
+    fn issue_for_box(&self, voter: usize) -> String {
         let issue = json!({
             "voters": [{ "number": self.open.voters[voter].number }],
             "handed": true,
@@ -39,7 +39,7 @@ impl Desk<'_> {
         self.does(0, "issue", &issue).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned()
     }
 
-    fn confirms(&self, teller: usize, name: &str, sealed: i64, envelopes: u32) -> Answer {
+    fn confirm_seal(&self, teller: usize, name: &str, sealed: i64, envelopes: u32) -> Answer {
         self.does(
             teller,
             "boxes/seals",
@@ -47,11 +47,11 @@ impl Desk<'_> {
         )
     }
 
-    fn takes_from(&self, teller: usize, name: &str, serial: &str) -> Answer {
+    fn receive_from_box(&self, teller: usize, name: &str, serial: &str) -> Answer {
         self.does(teller, "return", &json!({ "serial": serial, "envelope": "sound", "box": name }))
     }
 
-    fn enters(&self, teller: usize, serial: &str, at: i64) -> Answer {
+    fn enter_envelope(&self, teller: usize, serial: &str, at: i64) -> Answer {
         self.does(
             teller,
             "offline/entries",
@@ -60,60 +60,66 @@ impl Desk<'_> {
     }
 }
 
-fn an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time(server: &Server) {
+fn an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time(server: &Server) {
     let mut desk = Desk::new(server, 4, &[], 4);
     let early = server.now().as_millisecond();
     server.wait(120);
-    let [first, second, added] = [0, 1, 2].map(|voter| desk.gives_for_box(voter));
+    let [first, second, added] = [0, 1, 2].map(|voter| desk.issue_for_box(voter));
     let issued = desk
         .does(0, "issue", &json!({ "voters": [{ "number": desk.open.voters[3].number }] }))
         .ok(200);
-    let kept = issued["papers"][0]["serial"].as_str().unwrap();
+    let undelivered = issued["papers"][0]["serial"].as_str().unwrap();
     let all = weight(2, desk.area(&[0, 1]));
     let areas = [0, 1].map(|voter| desk.area(&[voter]));
     let one_off = weight(2, desk.area(&[0, 1]) + 72);
-    desk.confirms(0, "北门", early, 2).problem(409, "boxes_not_awaited");
-    let end = desk.has_just_ended();
+    desk.confirm_seal(0, "北门", early, 2).problem(409, "boxes_not_awaited");
+
+    let end = desk.advance_past_close();
     let tasks = |desk: &Desk<'_>| {
         desk.tellers[0].get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"]
             .to_string()
     };
     let entries_until = |desk: &Desk<'_>| {
-        desk.tellers[0].get(&desk.at("road")).ok(200)["counting"]["entries_until"].clone()
+        desk.tellers[0].get(&desk.poll_path("road")).ok(200)["counting"]["entries_until"].clone()
     };
     assert_eq!(time(entries_until(&desk).as_str().unwrap()), end + 48 * 3_600_000);
     desk.takes(&first, "sound").problem(409, "enter_by_two");
     for impossible in [0, end + 1] {
-        refused_at(&desk.confirms(0, "北门", impossible, 2), "/sealed_at");
+        assert_invalid_field(&desk.confirm_seal(0, "北门", impossible, 2), "/sealed_at");
     }
-    // Neither one teller twice nor two who differ confirm a box.
+
+    // A box is confirmed only when two different tellers enter the same figures.
     for (teller, envelopes) in [(0, 3), (0, 3), (1, 2)] {
-        desk.confirms(teller, "北门", end, envelopes).ok(204);
-        desk.takes_from(1, "北门", &first).problem(409, "box_unconfirmed");
+        desk.confirm_seal(teller, "北门", end, envelopes).ok(204);
+        desk.receive_from_box(1, "北门", &first).problem(409, "box_unconfirmed");
     }
-    desk.confirms(0, "北门", end, 2).ok(204);
-    desk.confirms(1, "北门", end, 3).problem(409, "box_confirmed");
+    desk.confirm_seal(0, "北门", end, 2).ok(204);
+    desk.confirm_seal(1, "北门", end, 3).problem(409, "box_confirmed");
+
     for teller in 0..2 {
-        desk.confirms(teller, "南门", early, 1).ok(204);
+        desk.confirm_seal(teller, "南门", early, 1).ok(204);
     }
-    desk.takes_from(1, "南门", &first).problem(409, "paper_after_seal");
-    desk.takes_from(0, "北门", &first).problem(403, "paper_same_hand");
-    desk.takes_from(1, "北门", kept).problem(409, "paper_not_handed_over");
-    // The second as it is copied from a chat.
+    desk.receive_from_box(1, "南门", &first).problem(409, "paper_after_seal");
+    desk.receive_from_box(0, "北门", &first).problem(403, "paper_same_hand");
+    desk.receive_from_box(1, "北门", undelivered).problem(409, "paper_not_handed_over");
+
+    // The second entry has invisible characters, as if pasted from a chat.
     for (name, serial) in [("北门", &first), ("北门\u{200b}", &format!("\u{202d}{second}\u{202c}"))]
     {
-        assert_eq!(desk.takes_from(1, name, serial).ok(200)["fate"], "valid");
+        assert_eq!(desk.receive_from_box(1, name, serial).ok(200)["fate"], "valid");
     }
-    desk.takes_from(1, "北门", &added).problem(409, "box_empty");
-    let north = desk.open.poll.chair.get(&desk.at("papers/boxes")).ok(200)["seals"][0].clone();
+    desk.receive_from_box(1, "北门", &added).problem(409, "box_empty");
+    let north =
+        desk.open.poll.chair.get(&desk.poll_path("papers/boxes")).ok(200)["seals"][0].clone();
     assert_eq!((&north["box"], &north["valid"]), (&json!("北门"), &json!(2)));
+
     assert!(tasks(&desk).contains("envelopes") && !tasks(&desk).contains("paper_count"));
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
     assert!(entries_until(&desk).is_null() && tasks(&desk).contains("paper_count"));
-    desk.takes_from(1, "南门", &added).problem(409, "boxes_not_awaited");
+    desk.receive_from_box(1, "南门", &added).problem(409, "boxes_not_awaited");
 
     assert_eq!(
-        desk.tellers[0].get(&desk.at("papers/areas")).ok(200)["areas"],
+        desk.tellers[0].get(&desk.poll_path("papers/areas")).ok(200)["areas"],
         json!([areas.iter().min(), areas.iter().max()])
     );
     let mistyped = desk
@@ -121,10 +127,11 @@ fn an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time(server: &Se
         .problem(422, "field_invalid");
     assert!(mistyped["errors"][0].to_string().contains("面积相差 0.72 ㎡"), "{mistyped}");
     assert_eq!(
-        desk.counts(&tally([0, 2, 0, 0], &all, &all))["certified"]["participation"]["paper"],
+        desk.count_and_decrypt(&tally([0, 2, 0, 0], &all, &all))["certified"]["participation"]["paper"],
         all
     );
-    let sheet = desk.tellers[0].get(&desk.at("sheets/boxes")).text;
+
+    let sheet = desk.tellers[0].get(&desk.poll_path("sheets/boxes")).text;
     assert!(sheet.contains("票箱“北门”") && sheet.contains("内有信封 2 个，计入 2 个"), "{sheet}");
     let notes = desk.open.record(RecordStage::Counted).envelopes;
     let sealing = notes[1].afterwards.as_ref().unwrap();
@@ -134,79 +141,89 @@ fn an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time(server: &Se
     );
 }
 
-fn the_count_waits_for_no_box_when_every_paper_is_back(server: &Server) {
+fn the_count_does_not_wait_for_boxes_once_all_ballots_are_returned(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
-    desk.takes(&desk.gives_for_box(0), "sound").ok(200);
-    desk.has_just_ended();
-    assert_eq!(desk.tellers[0].get(&desk.at("papers/boxes")).ok(200)["takes_entries"], false);
+    desk.takes(&desk.issue_for_box(0), "sound").ok(200);
+    desk.advance_past_close();
+    assert_eq!(
+        desk.tellers[0].get(&desk.poll_path("papers/boxes")).ok(200)["takes_entries"],
+        false
+    );
 }
 
-fn an_envelope_that_came_in_time_counts_when_two_enter_it_later(server: &Server) {
+fn a_timely_envelope_counts_when_two_tellers_enter_it_after_the_close(server: &Server) {
     let mut desk = Desk::new(server, 4, &[], 3);
     let [timely, late, mistyped] = [0, 1, 2].map(|voter| desk.gives(voter));
     let all = weight(1, desk.area(&[0]));
     let counted = tally([0, 1, 1, 0], &all, &all);
     desk.open.votes(&desk.tellers[0], 3, 0, 1);
-    desk.prepares().ok(204);
+    desk.enable_offline_entry().ok(204);
     desk.does(0, "boxes", &desk.box_opening()).problem(409, "wrong_state");
-    let end = desk.has_just_ended();
-    let void = desk.at(&format!("voters/{}/void-ballot", desk.open.voters[3].number));
+
+    let end = desk.advance_past_close();
+    let void = desk.poll_path(&format!("voters/{}/void-ballot", desk.open.voters[3].number));
     desk.open.poll.chair.post(&void, &json!({ "reason": "冒用" })).problem(409, "voting_ended");
     desk.takes(&timely, "sound").problem(409, "enter_by_two");
-    desk.enters(0, &timely, end - 1).problem(409, "offline_form_missing");
-    desk.uploads(&desk.tellers[0], "offline").ok(201);
+    desk.enter_envelope(0, &timely, end - 1).problem(409, "offline_form_missing");
+    desk.upload_document(&desk.tellers[0], "offline").ok(201);
     for impossible in [0, end + 86_400_000] {
-        refused_at(&desk.enters(0, &timely, impossible), "/received_at");
+        assert_invalid_field(&desk.enter_envelope(0, &timely, impossible), "/received_at");
     }
-    // One teller twice is not two.
+
+    // Two entries by the same teller do not count as confirmation.
     let states = [(0, 1), (0, 1), (1, 2), (1, 1)].map(|(teller, before)| {
-        desk.enters(teller, &timely, end - before).ok(200)["state"].clone()
+        desk.enter_envelope(teller, &timely, end - before).ok(200)["state"].clone()
     });
     assert_eq!(states, ["waiting", "waiting", "differing", "decided"]);
-    desk.enters(0, &timely, end - 1).problem(409, "paper_returned");
-    desk.enters(0, &late, end).ok(200);
-    assert_eq!(desk.enters(1, &late, end).ok(200)["received"]["because"], "late");
+    desk.enter_envelope(0, &timely, end - 1).problem(409, "paper_returned");
+    desk.enter_envelope(0, &late, end).ok(200);
+    assert_eq!(desk.enter_envelope(1, &late, end).ok(200)["received"]["because"], "late");
 
-    desk.enters(0, &mistyped, end - 1).ok(200);
+    desk.enter_envelope(0, &mistyped, end - 1).ok(200);
     desk.does(0, "tally", &counted).problem(409, "boxes_not_opened");
     desk.does(0, "boxes", &desk.box_opening()).problem(409, "entries_waiting");
     desk.does(1, "offline/discard", &json!({ "serial": mistyped })).ok(204);
-    refused_at(
-        &desk.does(0, "boxes", &with(&desk.box_opening(), &json!({ "seals_intact": false }))),
-        "/remark",
-    );
-    refused_at(
+    assert_invalid_field(
         &desk.does(
             0,
             "boxes",
-            &with(&desk.box_opening(), &json!({ "opened_at": rfc3339(end - 1) })),
+            &with_fields(&desk.box_opening(), &json!({ "seals_intact": false })),
+        ),
+        "/remark",
+    );
+    assert_invalid_field(
+        &desk.does(
+            0,
+            "boxes",
+            &with_fields(&desk.box_opening(), &json!({ "opened_at": rfc3339(end - 1) })),
         ),
         "/opened_at",
     );
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
-    desk.enters(0, &mistyped, end - 1).problem(409, "entries_ended");
+    desk.enter_envelope(0, &mistyped, end - 1).problem(409, "entries_ended");
 
-    assert_eq!(desk.counts(&counted)["certified"]["participation"]["paper"], all);
+    assert_eq!(desk.count_and_decrypt(&counted)["certified"]["participation"]["paper"], all);
     let notes = desk.open.record(RecordStage::Counted).envelopes;
     assert_eq!(notes[0].afterwards.as_ref().unwrap().received.cast_signed(), end - 1);
 }
 
-fn a_paper_that_never_left_the_office_is_not_entered_after_the_end(server: &Server) {
+fn an_undelivered_ballot_cannot_be_entered_after_the_close(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
     let issued = desk.does(0, "issue", &json!({ "voters": [{ "number": 1 }] })).ok(200);
     let serial = issued["papers"][0]["serial"].as_str().unwrap();
-    desk.prepares().ok(204);
-    let end = desk.has_just_ended();
-    desk.uploads(&desk.tellers[0], "offline").ok(201);
-    desk.does(0, "hand-over", &json!({ "serial": serial })).problem(409, "wrong_state");
-    desk.enters(0, serial, end - 1).ok(200);
-    desk.enters(1, serial, end - 1).problem(409, "paper_not_handed_over");
+    desk.enable_offline_entry().ok(204);
 
-    // The refusal says how to record such an envelope, and that works.
+    let end = desk.advance_past_close();
+    desk.upload_document(&desk.tellers[0], "offline").ok(201);
+    desk.does(0, "hand-over", &json!({ "serial": serial })).problem(409, "wrong_state");
+    desk.enter_envelope(0, serial, end - 1).ok(200);
+    desk.enter_envelope(1, serial, end - 1).problem(409, "paper_not_handed_over");
+
+    // The error explains how to record such an envelope, and following that advice works.
     for teller in 0..2 {
-        desk.confirms(teller, "北门", end, 1).ok(204);
+        desk.confirm_seal(teller, "北门", end, 1).ok(204);
     }
-    assert!(desk.takes_from(1, "北门", serial).text.contains("选“别的问题”"));
+    assert!(desk.receive_from_box(1, "北门", serial).text.contains("选“别的问题”"));
     assert_eq!(
         desk.does(1, "return", &json!({ "serial": serial, "envelope": "other", "box": "北门" }))
             .ok(200)["fate"],
@@ -220,6 +237,7 @@ fn tellers_are_reminded_of_hand_overs_while_they_can_record_them(server: &Server
         list_kinds(&read_list(&desk.tellers[0], &desk.open.poll.community)).contains(&"seal_boxes")
     };
     assert!(!is_reminded(&desk));
+
     let end = time(
         desk.open.poll.chair.get(&desk.open.poll.path).ok(200)["meeting"]["closes"]
             .as_str()
@@ -230,48 +248,52 @@ fn tellers_are_reminded_of_hand_overs_while_they_can_record_them(server: &Server
         .wait(server, u32::try_from((end - server.now().as_millisecond()) / 1000 - 3600).unwrap());
     desk.tellers[0] = server.signs_in(&desk.tellers[0].login, PASSWORD);
     assert!(is_reminded(&desk));
-    desk.has_just_ended();
+
+    desk.advance_past_close();
     assert!(!is_reminded(&desk));
 }
 
-fn the_count_waits_two_days_at_most(server: &Server) {
+fn the_count_waits_at_most_two_days_for_envelopes(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
     let serial = desk.gives(0);
-    desk.prepares().ok(204);
-    let end = desk.has_just_ended();
+    desk.enable_offline_entry().ok(204);
+    let end = desk.advance_past_close();
     assert_eq!(
-        desk.tellers[0].get(&desk.at("papers/offline")).ok(200)["until"],
+        desk.tellers[0].get(&desk.poll_path("papers/offline")).ok(200)["until"],
         rfc3339(end + 48 * 3_600_000)
     );
-    desk.closes_in(48 * 3600);
-    desk.enters(0, &serial, end - 1).problem(409, "entries_ended");
+
+    desk.close_after(48 * 3600);
+    desk.enter_envelope(0, &serial, end - 1).problem(409, "entries_ended");
     desk.open.count_comes_to("signing");
     desk.open.record(RecordStage::Closed);
 }
 
 fn a_poll_can_be_cancelled_while_it_waits_for_envelopes(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
-    desk.prepares().ok(204);
-    desk.has_just_ended();
+    desk.enable_offline_entry().ok(204);
+    desk.advance_past_close();
     desk.open.poll.step("cancel", &json!({ "reason": "票箱丢失" }));
     desk.open.record(RecordStage::Cancelled);
 }
 
 fn the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot(server: &Server) {
     let mut desk = Desk::new(server, 4, &[], 3);
-    let [early, late] = [0, 1].map(|voter| desk.gives_for_box(voter));
+    let [early, late] = [0, 1].map(|voter| desk.issue_for_box(voter));
     desk.takes(&early, "sound").ok(200);
     desk.does(0, "issue", &json!({ "voters": [{ "number": desk.open.voters[2].number }] })).ok(200);
     desk.open.votes(&desk.tellers[0], 3, 0, 1);
     let both = weight(2, desk.area(&[0, 1]));
-    let end = desk.has_just_ended();
+
+    let end = desk.advance_past_close();
     for teller in 0..2 {
-        desk.confirms(teller, "北门", end, 2).ok(204);
+        desk.confirm_seal(teller, "北门", end, 2).ok(204);
     }
-    desk.takes_from(1, "北门", &late).ok(200);
+    desk.receive_from_box(1, "北门", &late).ok(200);
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
-    desk.counts(&tally([0, 2, 0, 0], &both, &both));
-    let minutes = desk.open.poll.chair.get(&desk.at("sheets/minutes")).text;
+    desk.count_and_decrypt(&tally([0, 2, 0, 0], &both, &both));
+
+    let minutes = desk.open.poll.chair.get(&desk.poll_path("sheets/minutes")).text;
     for words in [
         "其中 1 个是从箱里取出时登记的，有效",
         "有效 2",
@@ -286,13 +308,13 @@ fn the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot(
 
 fn a_replacement_paper_is_offered_only_while_voting_is_open(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 2);
-    let [first, second] = [0, 1].map(|voter| desk.gives_for_box(voter));
+    let [first, second] = [0, 1].map(|voter| desk.issue_for_box(voter));
     let received = desk.takes(&first, "unsigned").ok(200);
     assert!(received["said"]["zh"].as_str().unwrap().contains("补领"), "{received}");
 
-    let end = desk.has_just_ended();
+    let end = desk.advance_past_close();
     for teller in 0..2 {
-        desk.confirms(teller, "北门", end, 1).ok(204);
+        desk.confirm_seal(teller, "北门", end, 1).ok(204);
     }
     let envelope = json!({ "serial": second, "envelope": "unsigned", "box": "北门" });
     assert_eq!(desk.does(1, "return", &envelope).ok(200)["said"]["zh"], "作废：信封没有签名。");
@@ -301,11 +323,11 @@ fn a_replacement_paper_is_offered_only_while_voting_is_open(server: &Server) {
 stories!(
     a_replacement_paper_is_offered_only_while_voting_is_open,
     the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot,
-    an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time,
-    the_count_waits_for_no_box_when_every_paper_is_back,
-    an_envelope_that_came_in_time_counts_when_two_enter_it_later,
-    a_paper_that_never_left_the_office_is_not_entered_after_the_end,
+    an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time,
+    the_count_does_not_wait_for_boxes_once_all_ballots_are_returned,
+    a_timely_envelope_counts_when_two_tellers_enter_it_after_the_close,
+    an_undelivered_ballot_cannot_be_entered_after_the_close,
     tellers_are_reminded_of_hand_overs_while_they_can_record_them,
-    the_count_waits_two_days_at_most,
+    the_count_waits_at_most_two_days_for_envelopes,
     a_poll_can_be_cancelled_while_it_waits_for_envelopes
 );

@@ -1,4 +1,4 @@
-//! Machine, disk, clock and database each fail once while people vote.
+//! Tests a poll in which the machine, disk, clock and database each fail once during voting.
 
 use std::process::Command;
 
@@ -11,8 +11,8 @@ use crate::support::wait::{Job, wait_for_round};
 use crate::voting::casting::world::{Open, alter};
 
 const VOTERS: u32 = 16;
-/// By how many seconds the clock is wrong.
-const JUMP: u32 = 40 * 24 * 3600;
+/// How far the clock jumps, in seconds.
+const CLOCK_JUMP_SECONDS: u32 = 40 * 24 * 3600;
 
 /// A voter's token and ballot.
 type Vote = (String, String);
@@ -28,7 +28,7 @@ fn cast_next(open: &Open<'_>, votes: &[Vote], receipts: &mut Vec<Value>) -> Resu
     Ok(())
 }
 
-fn the_disk_is_full(
+fn fill_and_free_disk(
     open: &Open<'_>,
     mut disk: Option<&mut SmallDisk>,
     votes: &[Vote],
@@ -41,18 +41,20 @@ fn the_disk_is_full(
         }
         None => open.server.full_disk(Some(1)),
     }
-    // PostgreSQL first fills the pages that it has.
+
+    // PostgreSQL accepts a few more ballots until its existing pages are full.
     let refusal = (0..10).find_map(|_| cast_next(open, votes, receipts).err()).unwrap();
     assert!(refusal.starts_with("503"), "{refusal}");
+
     match disk {
         Some(disk) => disk.free(),
         None => open.server.full_disk(None),
     }
 }
 
-/// The clock says a day long after the end. A clock for tests is not watched, so the time seen last
-/// is stored by hand.
-fn the_clock_jumps(open: &Open<'_>) {
+/// Moves the clock far past the close. The service does not monitor a test clock, so this stores
+/// the last observed time manually.
+fn jump_clock(open: &Open<'_>) {
     alter(
         open.server,
         &format!(
@@ -60,9 +62,10 @@ fn the_clock_jumps(open: &Open<'_>) {
             open.server.now().as_millisecond()
         ),
     );
-    open.server.wait(JUMP);
+    open.server.wait(CLOCK_JUMP_SECONDS);
     open.server.get("/health/ready").problem(503, "clock_doubted");
-    // Timed steps have their turn, and must not take it.
+
+    // The scheduler runs, but must not close the poll.
     wait_for_round(&[open.server], &[Job::Scheduler]);
     assert_eq!(open.server.get(open.path("").trim_end_matches('/')).ok(200)["state"], "open");
 }
@@ -77,6 +80,7 @@ fn copy_database(server: &Server, spare: Option<&Database>) -> String {
         program(&["restore", "--database", &restored, &file]).ok();
         return restored;
     };
+
     let run = |name, arguments: [&str; 4]| {
         assert!(
             Command::new(
@@ -99,14 +103,14 @@ macro_rules! restart {
     ($server:ident, $open:ident, $database:expr, $then:expr) => {
         let database = $database.to_owned();
         let then = $then;
-        let kept = $open.put_away();
+        let detached = $open.put_away();
         let $server = $server.serving(&database);
-        let $open = kept.on(&$server, 0);
+        let $open = detached.on(&$server, 0);
         $server.wait(u32::try_from(then.as_second() + 1 - $server.now().as_second()).unwrap_or(0));
     };
 }
 
-fn story(server: Server, disk: Option<&mut SmallDisk>, spare: Option<&Database>) {
+fn run_poll_with_failures(server: Server, disk: Option<&mut SmallDisk>, spare: Option<&Database>) {
     let open = Open::new(&server, VOTERS);
     let teller = open.poll.appoints("teller");
     let votes: Vec<Vote> = open
@@ -121,12 +125,12 @@ fn story(server: Server, disk: Option<&mut SmallDisk>, spare: Option<&Database>)
     restart!(server, open, server.database(), server.now());
     cast_next(&open, &votes, &mut receipts).unwrap();
 
-    the_disk_is_full(&open, disk, &votes, &mut receipts);
+    fill_and_free_disk(&open, disk, &votes, &mut receipts);
     cast_next(&open, &votes, &mut receipts).unwrap();
 
-    let right = server.now();
-    the_clock_jumps(&open);
-    restart!(server, open, server.database(), right);
+    let correct_time = server.now();
+    jump_clock(&open);
+    restart!(server, open, server.database(), correct_time);
     cast_next(&open, &votes, &mut receipts).unwrap();
 
     // The database is lost, one vote after its backup.
@@ -137,6 +141,7 @@ fn story(server: Server, disk: Option<&mut SmallDisk>, spare: Option<&Database>)
     std::fs::write(&head, server.get(&open.path("log/checkpoint")).text).unwrap();
     restart!(server, open, restored, server.now());
     assert!(cast_next(&open, &votes, &mut receipts).unwrap_err().contains("restored"));
+
     let now = server.now().to_string();
     let service = [
         "--database",
@@ -155,6 +160,7 @@ fn story(server: Server, disk: Option<&mut SmallDisk>, spare: Option<&Database>)
     for receipt in &receipts {
         open.keeps(&open.promise(receipt));
     }
+
     let mut open = open;
     open.ends(None);
     open.opens();
@@ -164,14 +170,18 @@ fn story(server: Server, disk: Option<&mut SmallDisk>, spare: Option<&Database>)
 
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
-fn everything_fails_once_and_the_record_verifies_on_sqlite() {
-    story(Server::of_the_program(None), None, None);
+fn the_record_verifies_despite_infrastructure_failures_on_sqlite() {
+    run_poll_with_failures(Server::of_the_program(None), None, None);
 }
 
 #[test]
 #[ignore = "needs initdb; needs the right to mount a disk"]
-fn everything_fails_once_and_the_record_verifies_on_postgres() {
+fn the_record_verifies_despite_infrastructure_failures_on_postgres() {
     let mut disk = SmallDisk::new(112);
     let spare = Database::new();
-    story(Server::of_the_program(None).serving(disk.url()), Some(&mut disk), Some(&spare));
+    run_poll_with_failures(
+        Server::of_the_program(None).serving(disk.url()),
+        Some(&mut disk),
+        Some(&spare),
+    );
 }

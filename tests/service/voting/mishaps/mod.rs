@@ -1,5 +1,5 @@
-//! Whole votes in which everything goes wrong once. Each ends in a record that verifies, also with
-//! the independent program.
+//! End-to-end polls in which many things go wrong. Each must still produce a record that passes
+//! both our verifier and the independent one.
 
 mod machines;
 mod staff;

@@ -1,4 +1,4 @@
-//! Each person of the staff fails once, and nobody has to cancel the vote.
+//! Tests that a poll survives a mistake or absence in each staff role without being cancelled.
 
 use serde_json::json;
 
@@ -11,8 +11,8 @@ use crate::voting::opening::{Announced, BOARDS, DAY, make_key};
 use crate::voting::paper::{Desk, tally, weight};
 use crate::voting::polls::matter;
 
-/// Returns the version of the roll that is right again.
-fn a_member_takes_the_wrong_file(chair: &Person<'_>, community: &str) -> String {
+/// Imports the wrong roll, restores the correct one and returns its version.
+fn import_wrong_roll_and_restore(chair: &Person<'_>, community: &str) -> String {
     let member = chair.brings(community, "member");
     let right = member.takes(community, roll(6).as_bytes());
     let import = member.uploads(community, roll(1).as_bytes());
@@ -25,6 +25,7 @@ fn a_member_takes_the_wrong_file(chair: &Person<'_>, community: &str) -> String 
     };
     take(json!({})).problem(409, "units_vanish");
     let wrong = take(json!({ "most_removed": 5 })).ok(201);
+
     let path = format!(
         "/api/v1/communities/{community}/roll/versions/{}/restore",
         right["id"].as_str().unwrap()
@@ -38,7 +39,7 @@ fn a_member_takes_the_wrong_file(chair: &Person<'_>, community: &str) -> String 
         .to_owned()
 }
 
-fn a_canvasser_is_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
+fn post_notice_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
     let (notice, _) = poll.notice();
     let invitation = json!({ "role": "canvasser", "buildings": ["1", "2"] });
     let link = poll
@@ -46,6 +47,7 @@ fn a_canvasser_is_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
         .post(&format!("/api/v1/communities/{}/invitations", poll.community), &invitation)
         .ok(201);
     let login = server.accepts(&secret(link["link"].as_str().unwrap())).login;
+
     for (board, days) in BOARDS.into_iter().zip([0, 10]) {
         poll.wait(server, days * DAY);
         seen(
@@ -58,11 +60,12 @@ fn a_canvasser_is_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
     poll.step("open", &json!({ "override_reasons": { "notice": "楼长住院，2号楼的照片晚了" } }));
 }
 
-fn the_chair_is_dismissed<'s>(server: &'s Server, operator: &Person<'s>, poll: &mut Announced<'s>) {
+fn replace_chair<'s>(server: &'s Server, operator: &Person<'s>, poll: &mut Announced<'s>) {
     let link = poll.chair.invites(&poll.community, "member");
     let dismissed = std::mem::replace(&mut poll.chair, operator.brings(&poll.community, "chair"));
     let role = format!("/api/v1/communities/{}/staff/{}/roles/chair", poll.community, dismissed.id);
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
+
     let dismissed = server.signs_in(&dismissed.login, PASSWORD);
     dismissed
         .post("/api/v1/invitations/join", &json!({ "secret": link }))
@@ -70,11 +73,7 @@ fn the_chair_is_dismissed<'s>(server: &'s Server, operator: &Person<'s>, poll: &
     assert_eq!(dismissed.get(&poll.path).status, 404);
 }
 
-fn the_supervisor_forgets_the_password(
-    server: &Server,
-    operator: &Person<'_>,
-    poll: &Announced<'_>,
-) {
+fn reset_supervisor_password(server: &Server, operator: &Person<'_>, poll: &Announced<'_>) {
     let supervisor = operator.brings(&poll.community, "supervisor");
     let link = operator
         .request(
@@ -91,7 +90,7 @@ fn the_supervisor_forgets_the_password(
     server.signs_in(&supervisor.login, "a-new-one-written-down").get(&poll.path).ok(200);
 }
 
-fn a_teller_falls_ill(desk: &mut Desk<'_>, area: u64) {
+fn replace_teller_during_count(desk: &mut Desk<'_>, area: u64) {
     let totals = tally([2, 2, 0, 0], &weight(2, area), &weight(2, area));
     let count = |desk: &Desk<'_>| {
         for teller in [0, 1] {
@@ -100,8 +99,9 @@ fn a_teller_falls_ill(desk: &mut Desk<'_>, area: u64) {
         json!({ "scan": desk.scans(0, &photo(60, 40)).ok(200)["scan"] })
     };
     let scan = count(desk);
+
     desk.tellers[1] = desk.open.poll.chair.brings(&desk.open.poll.community, "teller");
-    desk.names(&desk.tellers[1], "teller").ok(204);
+    desk.appoint(&desk.tellers[1], "teller").ok(204);
     desk.does(1, "seal", &scan).problem(403, "counted_by_others");
     desk.does(1, "begin-anew", &json!({ "reason": "计票人住院，不能签字" })).ok(200);
     desk.does(1, "seal", &count(desk)).ok(200);
@@ -111,7 +111,7 @@ fn the_record_verifies_despite_staff_mistakes(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let version = a_member_takes_the_wrong_file(&chair, &community);
+    let version = import_wrong_roll_and_restore(&chair, &community);
     let mut poll = Announced::of(
         server,
         chair,
@@ -127,32 +127,36 @@ fn the_record_verifies_despite_staff_mistakes(server: &Server) {
             &json!({ "made_by": "service", "because": "业主同意" }),
         )
         .ok(201);
+
     // The second trustee sends a wrong file and loses the link.
     let trustees = make_key(server, &poll);
     poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);
-    a_canvasser_is_late(server, &mut poll);
+    post_notice_late(server, &mut poll);
     let mut open = Open::after(server, poll, trustees, 11 * DAY + 60);
 
     let operator = server.signs_in(&operator.login, PASSWORD);
-    the_chair_is_dismissed(server, &operator, &mut open.poll);
-    the_supervisor_forgets_the_password(server, &operator, &open.poll);
+    replace_chair(server, &operator, &mut open.poll);
+    reset_supervisor_password(server, &operator, &open.poll);
+
     let tellers = [0, 1].map(|_| open.poll.chair.brings(&open.poll.community, "teller"));
     let mut desk = Desk { server, open, tellers };
     for teller in &desk.tellers {
-        desk.names(teller, "teller").ok(204);
+        desk.appoint(teller, "teller").ok(204);
     }
     desk.does(0, "", &json!({ "count": 4 })).ok(201);
+
     for (voter, choice) in [(0, 0), (1, 0), (2, 1)] {
         desk.open.votes(&desk.tellers[0], voter, choice, 1);
     }
     desk.votes(3);
     desk.votes(4);
+
     let on_paper = desk.area(&[3, 4]);
     let all = desk.area(&[0, 1, 2, 3, 4]);
     desk.closes();
-    a_teller_falls_ill(&mut desk, on_paper);
+    replace_teller_during_count(&mut desk, on_paper);
 
-    // The second trustee has lost the key as well; the other two open the sums.
+    // The second trustee has also lost their key, so the other two decrypt the tally.
     desk.open.count_comes_to("signing");
     desk.open.opens();
     assert_eq!(desk.open.result()["certified"]["participation"]["took_part"], weight(5, all));

@@ -1,20 +1,18 @@
-//! 再次表决: the owners vote again between two who are tied for the last seat, in a poll of its
-//! own.
+//! A separate poll in which the owners choose between two candidates tied for the last seat.
 
 use serde_json::{Value, json};
 
 use super::estate::Owner;
 use super::road::PHOTOGRAPHED;
 use super::votes::{Choice, Voting};
-use super::{DAY, FIVE, FOUR, TIED, choice, owner, voter_of};
+use super::{BACKERS_OF_TIED, DAY, OTHERS_CHOICE, TIED, choice, owner, voter_of};
 use crate::support::election::{codes, unit};
 use crate::support::server::{PASSWORD, Server};
 use crate::voting::casting::world::Open;
 use crate::voting::opening::{Announced, later};
 
-/// The photo of the one who has one hangs out beside both lists; that of somebody who is not tied
-/// is not taken along.
-fn photos_came_along(server: &Server, before: &str, now: &str) {
+/// Asserts that the tied candidate's photo was copied to the new poll, and no other photo was.
+fn assert_photos_copied(server: &Server, before: &str, now: &str) {
     let candidates = |poll: &str| {
         let list = server.get(&format!("/api/v1/public/polls/{poll}/candidates")).ok(200);
         list["candidates"].as_array().unwrap().clone()
@@ -26,12 +24,14 @@ fn photos_came_along(server: &Server, before: &str, now: &str) {
     let shown = |poll: &str, digest: &str| {
         server.get(&format!("/api/v1/public/polls/{poll}/candidates/photos/{digest}"))
     };
+
     let [tied, other] = PHOTOGRAPHED.map(|name| photo_of(before, name).unwrap());
     assert_eq!(photo_of(now, PHOTOGRAPHED[0]).as_ref(), Some(&tied));
     assert_eq!(
         candidates(now).iter().filter(|candidate| candidate["photo"].is_string()).count(),
         1
     );
+
     let [here, there] = [now, before].map(|poll| shown(poll, &tied));
     assert_eq!((here.status, here.header("content-type")), (200, Some("image/jpeg")));
     assert!(!here.bytes.is_empty() && here.bytes == there.bytes);
@@ -40,13 +40,13 @@ fn photos_came_along(server: &Server, before: &str, now: &str) {
     shown(now, &other).problem(404, "not_found");
 }
 
-/// The poll that follows, announced; and the order of the two.
-fn called<'s>(
+/// Announces the tie-break poll, and returns it with the candidates in ballot order.
+fn announce_revote<'s>(
     server: &'s Server,
     before: &Announced<'s>,
     version: &Value,
 ) -> (Announced<'s>, Vec<String>) {
-    let again = |path: &str| before.chair.request("POST", &format!("{path}/revote")).send();
+    let start_revote = |path: &str| before.chair.request("POST", &format!("{path}/revote")).send();
     before
         .chair
         .post(
@@ -54,8 +54,9 @@ fn called<'s>(
             &json!({ "source": "双色球", "seed_from": "2100-01-01T00:00:00Z" }),
         )
         .problem(409, "tie_by_revote");
+
     let original = before.poll.clone();
-    let begun = again(&before.path).ok(201);
+    let begun = start_revote(&before.path).ok(201);
     assert_eq!(
         (&begun["state"], &begun["revote_of"]),
         (&json!("draft"), &json!(before.poll)),
@@ -66,15 +67,17 @@ fn called<'s>(
         (&item["seats"], &item["alternates"], &item["scope"]),
         (&json!(1), &json!(1), &json!("vacancies"))
     );
-    again(&before.path).problem(409, "revote_begun");
+    start_revote(&before.path).problem(409, "revote_begun");
+
     let poll = begun["id"].as_str().unwrap().to_owned();
     let path = format!("/api/v1/communities/{}/polls/{poll}", before.community);
     let chair = server.signs_in(&before.chair.login, PASSWORD);
     let mut poll =
         Announced { chair, community: before.community.clone(), poll, path, waited: before.waited };
-    again(&poll.path).problem(409, "not_published");
-    // Nothing else is asked there; how it is asked may be said better.
-    let asked = |seats: u16| {
+    start_revote(&poll.path).problem(409, "not_published");
+
+    // The item can be reworded, but its seats cannot change.
+    let set_seats = |seats: u16| {
         let item = json!({
             "type": "committee",
             "title": "再次选举",
@@ -89,13 +92,15 @@ fn called<'s>(
             &json!({ "title": "首次业主大会再次表决", "items": [item] }),
         )
     };
-    asked(2).problem(409, "revote_fixed");
-    asked(1).ok(200);
+    set_seats(2).problem(409, "revote_fixed");
+    set_seats(1).ok(200);
+
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 8 * DAY);
     poll.step("open-nomination", &json!({}));
-    // Nobody else stands.
-    let (building, room, _, name, phone) = owner("冯十");
+
+    // No other owner can be nominated.
+    let Owner { building, room, name, phone, .. } = owner("冯十");
     let place = format!("{building}-{room}");
     let public = format!("/api/v1/public/polls/{}/nominations", poll.poll);
     let before = codes(server, phone).len();
@@ -103,6 +108,7 @@ fn called<'s>(
         .post(&format!("{public}/code"), &json!({ "unit": unit(&place), "name": name }))
         .problem(409, "only_the_tied");
     assert_eq!(codes(server, phone).len(), before);
+
     poll.step("publish-candidates", &json!({ "rule": "strokes" }));
     let list = server.get(&format!("/api/v1/public/polls/{}/candidates", poll.poll)).ok(200);
     let names: Vec<String> = list["candidates"]
@@ -116,7 +122,8 @@ fn called<'s>(
     let mut tied = TIED.map(str::to_owned);
     tied.sort_unstable();
     assert_eq!(sorted, tied);
-    photos_came_along(server, &original, &poll.poll);
+    assert_photos_copied(server, &original, &poll.poll);
+
     poll.wait(server, 8 * DAY);
     poll.step(
         "announce",
@@ -125,29 +132,32 @@ fn called<'s>(
     (poll, names)
 }
 
-/// The whole of it: who voted before votes again, and one of the two is elected.
+/// Runs the tie-break poll with the same voters, and checks that the winner takes the seat.
 pub(super) fn vote_again<'s>(
     server: &'s Server,
     before: &Announced<'s>,
     version: &Value,
     took_part: &[&Owner],
 ) {
-    let (poll, names) = called(server, before, version);
-    let open = Open::planned(server, poll, &json!({}));
+    let (poll, names) = announce_revote(server, before, version);
+    let open = Open::with_plan(server, poll, &json!({}));
     let teller = open.poll.appoints("teller");
     let mut voting = Voting::new(open, names.clone());
     for who in took_part {
-        // Those who wanted both of them want this one now.
-        let of_five = FIVE.iter().any(|(known, _)| voter_of(known) == **who);
-        let elects = if of_five { [TIED[1]] } else { [TIED[0]] };
-        let token = voting.attended(&teller, who);
-        voting.casts(
+        // The five owners who voted for both candidates now choose the second.
+        let backed_both = BACKERS_OF_TIED.iter().any(|(known, _)| voter_of(known) == **who);
+        let elects = if backed_both { [TIED[1]] } else { [TIED[0]] };
+        let token = voting.token_by_witness(&teller, who);
+        voting.cast_and_verify(
             server,
             &token,
             who,
-            Choice { elects: &elects, ..if of_five { choice("张三") } else { FOUR } },
+            Choice {
+                elects: &elects, ..if backed_both { choice("张三") } else { OTHERS_CHOICE }
+            },
         );
     }
+
     voting.open.ends(None);
     voting.open.opens();
     let result = voting.open.result();
@@ -155,6 +165,7 @@ pub(super) fn vote_again<'s>(
     assert_eq!(item["readings"]["by_rule"]["verdict"], "complete", "{item}");
     assert_eq!(item["elected"][0]["name"], TIED[1], "{item}");
     assert_eq!(item["readings"]["by_rule"]["ties"], json!([]));
+
     voting.open.step("publish-result").ok(200);
     voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     let term =

@@ -1,23 +1,24 @@
-//! A by-election and a 换届, each from the click on the term to the committee that follows.
+//! End-to-end tests of a by-election and of electing the next term's committee.
 
 use serde_json::{Value, json};
 
-use super::estate::Estate;
-use super::road::{STAND, announce_draft};
+use super::estate::{Estate, Owner};
+use super::road::{NOMINEES, announce_draft};
 use super::votes::{Choice, Voting};
-use super::{DAY, FIVE, owner, voter_of};
+use super::{BACKERS_OF_TIED, DAY, owner, voter_of};
 use crate::governance::terms::{current, day, names};
 use crate::stories;
 use crate::support::server::{PASSWORD, Server};
 use crate::voting::casting::world::Open;
 
-/// Holds a poll of the current term, in which all who vote want `winners`. Returns the term
-/// afterwards.
+/// Runs a poll for the current term in which everyone votes for `winners`. Returns the resulting
+/// term.
 fn elect<'s>(
     server: &'s Server,
     estate: &Estate<'s>,
     purpose: &str,
-    [stand, winners]: [&[&str]; 2],
+    nominees: &[&str],
+    winners: &[&str],
     waited: &mut u32,
 ) -> Value {
     let chair = server.signs_in(&estate.chair.login, PASSWORD);
@@ -29,18 +30,20 @@ fn elect<'s>(
     );
     let draft = chair.post(&path, &json!({ "purpose": purpose })).ok(201);
     let (poll, candidates) =
-        announce_draft(server, estate, draft["id"].as_str().unwrap().to_owned(), stand, *waited);
-    let mut voting = Voting::new(Open::planned(server, poll, &json!({})), candidates);
+        announce_draft(server, estate, draft["id"].as_str().unwrap().to_owned(), nominees, *waited);
+
+    let mut voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
     let others = ["欧阳春", "赵六", "孙七", "钱八"].map(|name| *owner(name));
-    for voter in FIVE.map(|(name, _)| voter_of(name)).iter().chain(&others) {
-        voting.casts(
+    for voter in BACKERS_OF_TIED.map(|(name, _)| voter_of(name)).iter().chain(&others) {
+        voting.cast_and_verify(
             server,
-            &voting.attended(&teller, voter),
+            &voting.token_by_witness(&teller, voter),
             voter,
             Choice { elects: winners, favours: true },
         );
     }
+
     voting.open.ends(None);
     voting.open.opens();
     voting.open.step("publish-result").ok(200);
@@ -62,16 +65,16 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
     let first = estate.chair.post(&terms, &typed).ok(201);
 
     let mut waited = 0;
-    let filled = elect(server, &estate, "by_election", [&["钱八", "冯十"], &["冯十"]], &mut waited);
+    let filled = elect(server, &estate, "by_election", &["钱八", "冯十"], &["冯十"], &mut waited);
     assert_eq!(names(&filled, "sitting"), ["张三", "李四", "王小明", "欧阳春", "冯十"]);
     assert_eq!((&filled["id"], &filled["ends_on"]), (&first["id"], &first["ends_on"]));
 
-    // Otherwise a period would end on a weekend or in the May holidays, and last longer.
+    // Shift the dates so that no period is extended by a weekend or the May holidays.
     server.wait(3 * DAY);
     waited += 3 * DAY;
-    let next = elect(server, &estate, "renewal", [&STAND, &STAND[1..]], &mut waited);
+    let next = elect(server, &estate, "renewal", &NOMINEES, &NOMINEES[1..], &mut waited);
     let mut sitting = names(&next, "sitting");
-    let mut winners = STAND[1..].to_vec();
+    let mut winners = NOMINEES[1..].to_vec();
     sitting.sort_unstable();
     winners.sort_unstable();
     assert_eq!(
@@ -79,7 +82,7 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
         (winners, &json!(2), &json!(day(server, 0)))
     );
 
-    // 当选名单 has the flats and phones, and the offices once they are chosen.
+    // The list of elected members shows flats and phone numbers, and officers once they are chosen.
     let chair = server.signs_in(&estate.chair.login, PASSWORD);
     let community = format!("/api/v1/communities/{}", estate.community);
     let print = || {
@@ -88,7 +91,7 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
             .text
     };
     let director = &next["members"][0];
-    let (_, room, _, _, phone) = owner(director["name"].as_str().unwrap());
+    let Owner { room, phone, .. } = owner(director["name"].as_str().unwrap());
     let before = print();
     assert!(
         before.contains(&format!("{room}<"))
@@ -96,6 +99,7 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
             && !before.contains(">主任<"),
         "{before}"
     );
+
     let offices = json!({
         "starts_on": next["starts_on"],
         "ends_on": next["ends_on"],

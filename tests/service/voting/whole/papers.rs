@@ -1,4 +1,4 @@
-//! The paper of those who do not vote electronically, or tried to do both.
+//! Paper ballot helpers for the end-to-end tests.
 
 use serde_json::{Value, json};
 
@@ -7,7 +7,7 @@ use super::votes::{Choice, Voting};
 use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person};
 
-/// Two tellers who are named for the poll, with a stock of papers.
+/// Two appointed tellers with a stock of paper ballots.
 pub(super) struct Desk<'s> {
     pub(super) tellers: [Person<'s>; 2],
     path: String,
@@ -23,22 +23,23 @@ impl<'s> Desk<'s> {
                 .send()
                 .ok(204);
         }
+
         let desk = Self { tellers, path: format!("{}/papers", poll.path) };
         desk.tellers[0].post(&desk.path, &json!({ "count": stock })).ok(201);
         desk
     }
 
-    /// Everybody signs in again: time has passed.
-    pub(super) fn again(&mut self, voting: &Voting<'s>) {
+    /// Signs the tellers in again after the clock has advanced.
+    pub(super) fn sign_in_again(&mut self, voting: &Voting<'s>) {
         self.tellers = self
             .tellers
             .each_ref()
             .map(|teller| voting.open.server.signs_in(&teller.login, PASSWORD));
     }
 
-    /// One teller hands a paper out, the other one takes the envelope in; what becomes of it.
+    /// Has one teller issue a ballot and the other receive it. Returns the outcome.
     #[track_caller]
-    pub(super) fn votes(&self, voting: &Voting<'_>, owner: &Owner) -> Value {
+    pub(super) fn vote_on_paper(&self, voting: &Voting<'_>, owner: &Owner) -> Value {
         let issue =
             json!({ "voters": [{ "number": voting.slip(owner)["number"] }], "handed": true });
         let issued = self.tellers[0].post(&format!("{}/issue", self.path), &issue).ok(200);
@@ -46,27 +47,28 @@ impl<'s> Desk<'s> {
         self.tellers[1].post(&format!("{}/return", self.path), &back).ok(200)
     }
 
-    /// Both count alone and agree, one brings the signed sheet, the other one seals it. All papers
-    /// say the same.
-    pub(super) fn counts(
+    /// Has both tellers enter the same tally, then upload and seal the signed sheet. Every ballot
+    /// is assumed to show `choice`.
+    pub(super) fn count_and_seal(
         &self,
         voting: &Voting<'_>,
         pile: &Value,
-        by: &[&Owner],
+        voters: &[&Owner],
         choice: Choice<'_>,
     ) {
-        let all =
-            json!({ "people": by.len(), "area": by.iter().map(|owner| owner.2).sum::<u64>() });
+        let all = json!({ "people": voters.len(), "area": voters.iter().map(|owner| owner.area).sum::<u64>() });
         let none = json!({ "people": 0, "area": 0 });
-        let chosen = |is: bool| if is { all.clone() } else { none.clone() };
+        let chosen = |is_chosen: bool| if is_chosen { all.clone() } else { none.clone() };
         let elected: Vec<Value> = voting
             .candidates
             .iter()
             .map(|name| chosen(choice.elects.contains(&name.as_str())))
             .collect();
-        let asked = [elected, vec![chosen(choice.favours), chosen(!choice.favours), none.clone()]];
-        let asked: Vec<Vec<Value>> =
-            asked.into_iter().filter(|options| !options.is_empty()).collect();
+        let questions =
+            [elected, vec![chosen(choice.favours), chosen(!choice.favours), none.clone()]];
+        let questions: Vec<Vec<Value>> =
+            questions.into_iter().filter(|options| !options.is_empty()).collect();
+
         let question = |options: Vec<Value>| {
             json!({
                 "options": options,
@@ -77,11 +79,13 @@ impl<'s> Desk<'s> {
         };
         let tally = json!({
             "pile": pile,
-            "questions": asked.into_iter().map(question).collect::<Vec<_>>()
+            "questions": questions.into_iter().map(question).collect::<Vec<_>>()
         });
+
         for teller in &self.tellers {
             teller.post(&format!("{}/tally", self.path), &tally).ok(200);
         }
+
         let scan = self.tellers[1].request("PUT", &format!("{}/scan", self.path));
         let scan =
             scan.raw("application/octet-stream", &photo(60, 40)).send().ok(200)["scan"].clone();

@@ -1,8 +1,8 @@
-//! From the version of a roll to the announced meeting: who stands, and what is asked.
+//! Takes an election from an imported roll through nominations to the announcement.
 
 use serde_json::{Value, json};
 
-use super::estate::{Estate, OWNERS};
+use super::estate::{Estate, OWNERS, Owner};
 use crate::support::election::{Election, Nominee, codes, form, next_code, unit};
 use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person, Server};
@@ -10,15 +10,16 @@ use crate::voting::opening::{Announced, later};
 
 const DAY: u32 = 24 * 3600;
 
-/// Who stands.
-pub(super) const STAND: [&str; 6] = ["张三", "李四", "王小明", "欧阳春", "丁一", "钱八"];
+/// The owners who stand for election.
+pub(super) const NOMINEES: [&str; 6] = ["张三", "李四", "王小明", "欧阳春", "丁一", "钱八"];
 
-/// Of whom there is a photo: one who will be tied, and one who will not.
+/// The candidates who have a photo. Only the first will be tied.
 pub(super) const PHOTOGRAPHED: [&str; 2] = ["丁一", "张三"];
 
-/// Somebody on the roll nominates themselves by a code to the phone on the roll.
-fn nominates(election: &Election<'_>, server: &Server, who: &str) -> Nominee {
-    let (building, room, _, name, phone) = OWNERS.iter().find(|owner| owner.3 == who).unwrap();
+/// Has an owner nominate themselves with an SMS code.
+fn self_nominate(election: &Election<'_>, server: &Server, who: &str) -> Nominee {
+    let Owner { building, room, name, phone, .. } =
+        OWNERS.iter().find(|owner| owner.name == who).unwrap();
     let place = format!("{building}-{room}");
     let before = codes(server, phone).len();
     let asked = server
@@ -29,8 +30,8 @@ fn nominates(election: &Election<'_>, server: &Server, who: &str) -> Nominee {
     )
 }
 
-/// The candidates in their order: by strokes, and where two have as many, as they came.
-fn published(election: &Election<'_>) -> Vec<String> {
+/// Publishes the candidates in stroke order, with ties in order of nomination. Returns their names.
+fn publish_candidates(election: &Election<'_>) -> Vec<String> {
     let proposal = election.chair.get(&format!("{}/candidates", election.path())).ok(200);
     let groups = proposal["groups"].as_array().unwrap();
     let members = groups.iter().flat_map(|group| group["members"].as_array().unwrap());
@@ -44,7 +45,7 @@ fn published(election: &Election<'_>) -> Vec<String> {
     election.names()
 }
 
-/// What is asked: a committee of five, and a matter.
+/// Returns the agenda, which has a five-seat election and one proposal.
 fn items() -> Value {
     json!([
         {
@@ -58,9 +59,9 @@ fn items() -> Value {
     ])
 }
 
-/// The announced meeting, and the candidates in their order: the voting begins in 21 days and lasts
-/// for 10.
-pub(super) fn announced<'s>(
+/// Announces an election that opens in 21 days and lasts 10. Returns it with the candidates in
+/// ballot order.
+pub(super) fn announce_election<'s>(
     server: &'s Server,
     estate: Estate<'s>,
     rules: &[Value],
@@ -75,45 +76,49 @@ pub(super) fn announced<'s>(
             .put(&format!("{path}/rules"), &chair.get(&path).etag(), &json!({ "changes": rules }))
             .ok(200);
     }
-    announce_draft(server, &estate, poll, &STAND, 0)
+    announce_draft(server, &estate, poll, &NOMINEES, 0)
 }
 
-/// The same from a draft, when the clock is `waited` seconds ahead.
+/// Takes an existing draft to its announcement. The clock is already `waited` seconds ahead.
 pub(super) fn announce_draft<'s>(
     server: &'s Server,
     estate: &Estate<'s>,
     poll: String,
-    stand: &[&str],
+    nominees: &[&str],
     mut waited: u32,
 ) -> (Announced<'s>, Vec<String>) {
-    let again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
-    let chair = again(&estate.chair);
-    let members = estate.members.each_ref().map(again);
+    let sign_in_again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
+    let chair = sign_in_again(&estate.chair);
+    let members = estate.members.each_ref().map(sign_in_again);
     let version = &estate.version;
     let mut election =
         Election { server, community: estate.community.clone(), chair, members, poll };
     let mut wait = |election: &mut Election<'s>, days: u32| {
         server.wait(days * DAY);
         waited += days * DAY;
-        (election.chair, election.members) =
-            (again(&election.chair), election.members.each_ref().map(again));
+        election.chair = sign_in_again(&election.chair);
+        election.members = election.members.each_ref().map(sign_in_again);
     };
+
     election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     election.step("open-nomination", &json!({})).problem(409, "period_runs");
     wait(&mut election, 8);
+
     election.step("open-nomination", &json!({})).ok(200);
-    for &who in stand {
-        let nominee = nominates(&election, server, who);
+    for &who in nominees {
+        let nominee = self_nominate(&election, server, who);
         if PHOTOGRAPHED.contains(&who) {
-            // Two pictures that differ.
+            // Different sizes give the two photos different digests.
             let picture = photo(40, if who == PHOTOGRAPHED[0] { 30 } else { 50 });
             nominee.asks(server, "POST", "/photo").raw("image/jpeg", &picture).send().ok(200);
         }
         election.accept(&nominee);
     }
-    let candidates = published(&election);
-    assert_eq!(candidates.len(), stand.len());
+
+    let candidates = publish_candidates(&election);
+    assert_eq!(candidates.len(), nominees.len());
     wait(&mut election, 8);
+
     let path = election.path();
     let Election { community, chair, poll, .. } = election;
     let announced = Announced { chair, community, poll, path, waited };

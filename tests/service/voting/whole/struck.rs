@@ -1,12 +1,12 @@
-//! 退出和除名: two candidates are struck off after the announcement. They stay on the ballot, get
-//! no seat, and the next by rank follow.
+//! Tests of candidates who withdraw or are disqualified after the announcement. They stay on the
+//! ballot, but their seats go to the next in line.
 
 use serde_json::{Value, json};
 
 use super::estate::Estate;
-use super::road::announced;
+use super::road::announce_election;
 use super::votes::Voting;
-use super::{FIVE, FOUR, choice, owner, voter_of};
+use super::{BACKERS_OF_TIED, OTHERS_CHOICE, choice, owner, voter_of};
 use crate::accounts::offices::{read_first_row, supervise};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
@@ -14,42 +14,45 @@ use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::casting::world::Open;
 use crate::voting::notices::begun;
 
-/// The chair strikes the candidate at a place of the ballot off.
-fn strikes(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Answer {
+/// Strikes off the candidate at the given position on the ballot.
+fn strike_off(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Answer {
     chair.post(&format!("{poll}/candidates/{place}/strike"), body)
 }
 
 fn a_disqualified_candidates_seat_goes_to_the_next_in_line(server: &Server) {
-    let (poll, candidates) = announced(server, Estate::new(server), &[]);
+    let (poll, candidates) = announce_election(server, Estate::new(server), &[]);
     let place = |name: &str| candidates.iter().position(|known| known == name).unwrap();
-    // Before the voting: by name, so that nobody is struck off by mistake, and with a reason.
+
+    // Striking a candidate off requires a reason, and their name as a guard against mistakes.
     let sold = json!({ "name": "丁一", "cause": "ineligible", "reason": "房屋已经出售" });
-    strikes(&poll.chair, &poll.path, place("张三"), &sold).problem(422, "field_invalid");
-    strikes(&poll.chair, &poll.path, place("丁一"), &json!({ "name": "丁一", "cause": "died" }))
+    strike_off(&poll.chair, &poll.path, place("张三"), &sold).problem(422, "field_invalid");
+    strike_off(&poll.chair, &poll.path, place("丁一"), &json!({ "name": "丁一", "cause": "died" }))
         .problem(422, "field_invalid");
-    strikes(&poll.chair, &poll.path, 99, &sold).problem(404, "not_found");
-    let shown = strikes(&poll.chair, &poll.path, place("丁一"), &sold).ok(200)["struck"].clone();
+    strike_off(&poll.chair, &poll.path, 99, &sold).problem(404, "not_found");
+
+    let shown = strike_off(&poll.chair, &poll.path, place("丁一"), &sold).ok(200)["struck"].clone();
     assert_eq!(
         (&shown[0]["name"], &shown[0]["reason"], &shown[0]["index"]),
         (&json!("丁一"), &json!("房屋已经出售"), &Value::Null)
     );
-    strikes(&poll.chair, &poll.path, place("丁一"), &sold).problem(409, "struck_already");
+    strike_off(&poll.chair, &poll.path, place("丁一"), &sold).problem(409, "struck_already");
     poll.chair
         .brings(&poll.community, "member")
         .post(&format!("{}/candidates/0/strike", poll.path), &sold)
         .problem(403, "forbidden");
 
-    let voting = Voting::new(Open::planned(server, poll, &json!({})), candidates);
+    let voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
-    for (name, _) in FIVE {
+    for (name, _) in BACKERS_OF_TIED {
         let voter = voter_of(name);
-        let token = voting.attended(&teller, &voter);
-        voting.casts(server, &token, &voter, choice(name));
+        let token = voting.token_by_witness(&teller, &voter);
+        voting.cast_and_verify(server, &token, &voter, choice(name));
     }
-    // While people vote: everybody sees it at once, and the log has both.
+
+    // A withdrawal during voting is public immediately, and both removals are logged.
     let withdrew = json!({ "name": "欧阳春\u{200e}", "cause": "withdrew" });
     let place = voting.candidates.iter().position(|known| known == "欧阳春").unwrap();
-    strikes(&voting.open.poll.chair, &voting.open.poll.path, place, &withdrew).ok(200);
+    strike_off(&voting.open.poll.chair, &voting.open.poll.path, place, &withdrew).ok(200);
     let public =
         server.get(&format!("/api/v1/public/polls/{}", voting.open.poll.poll)).ok(200)["struck"]
             .clone();
@@ -60,17 +63,19 @@ fn a_disqualified_candidates_seat_goes_to_the_next_in_line(server: &Server) {
         .map(|one| (one["name"].as_str().unwrap(), one["index"].is_u64()))
         .collect();
     assert!(struck.contains(&("丁一", true)) && struck.contains(&("欧阳春", true)), "{public}");
+
     for name in ["欧阳春", "赵六", "孙七", "钱八"] {
-        let token = voting.attended(&teller, owner(name));
-        voting.casts(server, &token, owner(name), FOUR);
+        let token = voting.token_by_witness(&teller, owner(name));
+        voting.cast_and_verify(server, &token, owner(name), OTHERS_CHOICE);
     }
+
     let mut open = voting.open;
     open.ends(None);
-    strikes(&open.poll.chair, &open.poll.path, 0, &withdrew).problem(422, "field_invalid");
+    strike_off(&open.poll.chair, &open.poll.path, 0, &withdrew).problem(422, "field_invalid");
     open.opens();
 
-    // Four are no committee, where five are the least. Without the strikes 丁一 would be tied with
-    // 钱八 for the last seat, and 欧阳春 elected.
+    // Only four are elected, but a committee needs five. Without the removals, 欧阳春 would be elected
+    // and 丁一 would tie with 钱八 for the last seat.
     let result = open.result();
     let committee = &result["certified"]["items"][0];
     let mut elected: Vec<&str> = committee["elected"]
@@ -92,17 +97,18 @@ fn a_disqualified_candidates_seat_goes_to_the_next_in_line(server: &Server) {
             && sentences.contains("本人已退出，不能当选。"),
         "{sentences}"
     );
+
     let late = json!({ "name": voting.candidates[0], "cause": "withdrew" });
     let refused =
-        strikes(&open.poll.chair, &open.poll.path, 0, &late).problem(409, "counted_already");
+        strike_off(&open.poll.chair, &open.poll.path, 0, &late).problem(409, "counted_already");
     assert!(refused["title"].as_str().unwrap().contains("候补委员依次递补"), "{refused}");
 
     open.step("publish-result").ok(200);
     check_election_is_repeated(server, &open);
 }
 
-/// Without a committee there is no list of the elected to file, and the chair is led to a new
-/// election.
+/// Checks that, without a committee, the filing needs no member list and the chair is prompted to
+/// repeat the election.
 fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     let chair = &open.poll.chair;
     let path = &open.poll.path;
@@ -114,6 +120,7 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
             .to_string()
             .contains("officers_missing")
     );
+
     for sheet in ["poster", "summary"] {
         assert!(
             chair.get(&format!("{path}/sheets/{sheet}")).text.contains("过半，不就任"),
@@ -130,7 +137,8 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
             "{paper}"
         );
     }
-    let is_asked = || list_kinds(&read_list(chair, community)).contains(&"elect_again");
+
+    let has_task = || list_kinds(&read_list(chair, community)).contains(&"elect_again");
     let office = supervise(server, community);
     let key = find_task(&read_list(chair, community), "elect_again")["key"].clone();
     assert_eq!(find_task(&read_first_row(server, &office), "elect_again")["key"], key);
@@ -147,7 +155,8 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
         key,
         "a draft hides nothing from the office"
     );
-    // Owners are led to it once it is public.
+
+    // The old poll links to the new one only once that is public.
     assert_eq!(
         server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"],
         Value::Null
@@ -170,13 +179,15 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
         server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"],
         again["id"]
     );
+
     take_step("open-nomination", json!({ "override_reason": "街道同意" }));
     let (_, call) = begun(chair, new_path, &json!({ "kind": "call_for_candidates" }));
     assert!(call.to_string().contains("上一次的报名仍然有效"), "{call}");
-    assert!(!is_asked() && !read_first_row(server, &office).to_string().contains("elect_again"));
-    // To cancel the new poll does not end the matter.
+    assert!(!has_task() && !read_first_row(server, &office).to_string().contains("elect_again"));
+
+    // Cancelling the new poll brings the task back.
     take_step("cancel", json!({ "reason": "建错了" }));
-    assert!(is_asked());
+    assert!(has_task());
 }
 
 stories!(a_disqualified_candidates_seat_goes_to_the_next_in_line);

@@ -1,4 +1,4 @@
-//! Who votes how.
+//! Helpers for each method of electronic voting in the end-to-end tests.
 
 use serde_json::{Value, json};
 use yepiao::crypto::seed::Seed;
@@ -9,33 +9,40 @@ use super::estate::Owner;
 use crate::support::election::codes;
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for_some;
-use crate::voting::casting::remote::{asks, begins, came, releases, sends, serial_in};
+use crate::voting::casting::remote::{
+    asks, came, release_credential, sends, serial_in, start_released_session,
+};
 use crate::voting::casting::world::{Open, Voter, rng};
 
-/// The open poll with what is printed of its slips.
+/// An open poll with its candidates and printed slips.
 pub(super) struct Voting<'s> {
     pub(super) open: Open<'s>,
-    /// In the order of the ballot.
+    /// The candidates' names, in ballot order.
     pub(super) candidates: Vec<String>,
     slips: Vec<Value>,
 }
 
-/// What somebody has in mind.
+/// A voter's intended choices.
 #[derive(Clone, Copy)]
 pub(super) struct Choice<'c> {
-    /// Names of candidates.
+    /// The names of the chosen candidates.
     pub(super) elects: &'c [&'c str],
-    /// In favour of the company.
+    /// Whether the voter supports hiring the property company.
     pub(super) favours: bool,
 }
 
-/// What comes at one of two instances behind what was there before.
+/// Waits for a new message from either instance. `before` gives their earlier message counts.
 #[track_caller]
-fn arrives(at: [&Server; 2], before: [usize; 2], there: impl Fn(&Server) -> Vec<String>) -> String {
+fn wait_for_message(
+    instances: [&Server; 2],
+    before: [usize; 2],
+    read_messages: impl Fn(&Server) -> Vec<String>,
+) -> String {
     wait_for_some("a message", || {
-        at.into_iter()
+        instances
+            .into_iter()
             .zip(before)
-            .find_map(|(instance, before)| there(instance).get(before).cloned())
+            .find_map(|(instance, before)| read_messages(instance).get(before).cloned())
     })
 }
 
@@ -47,12 +54,15 @@ impl<'s> Voting<'s> {
         Self { open, candidates, slips }
     }
 
-    /// The slip of an owner, by the first unit.
+    /// Finds an owner's slip by their first flat.
     #[track_caller]
     pub(super) fn slip(&self, owner: &Owner) -> &Value {
-        let place = format!("{}-1-{}", owner.0, owner.1);
-        let is = |slip: &&Value| slip["room"] == place.as_str();
-        self.slips.iter().find(is).unwrap_or_else(|| panic!("no slip: {owner:?} {:?}", self.slips))
+        let place = format!("{}-1-{}", owner.building, owner.room);
+        let is_owners = |slip: &&Value| slip["room"] == place.as_str();
+        self.slips
+            .iter()
+            .find(is_owners)
+            .unwrap_or_else(|| panic!("no slip: {owner:?} {:?}", self.slips))
     }
 
     #[track_caller]
@@ -61,8 +71,8 @@ impl<'s> Voting<'s> {
         self.open.voters.iter().find(|voter| voter.number == number).unwrap()
     }
 
-    /// A new slip in place of a lost one; the voter's serial is another from now on.
-    pub(super) fn issues_again(&mut self, owner: &Owner) {
+    /// Replaces a lost slip and updates the voter's serial.
+    pub(super) fn replace_slip(&mut self, owner: &Owner) {
         let number = self.slip(owner)["number"].clone();
         let path = &self.open.poll.path;
         self.open
@@ -71,6 +81,7 @@ impl<'s> Voting<'s> {
             .post(&format!("{path}/voters/{number}/slip"), &json!({ "because": "lost" }))
             .ok(204);
         self.open.begin(self.voter(owner)).problem(410, "slip_void");
+
         let printed = self
             .open
             .poll
@@ -88,12 +99,14 @@ impl<'s> Voting<'s> {
         let elects: Vec<bool> =
             self.candidates.iter().map(|name| choice.elects.contains(&name.as_str())).collect();
         assert_eq!(elects.iter().filter(|chosen| **chosen).count(), choice.elects.len());
-        // Where nobody stands there is only the matter.
+
+        // Without candidates, the proposal is the only question.
         let mut selections =
             if elects.is_empty() { Vec::new() } else { vec![Selection::Answers(elects)] };
         if self.open.election.parameters().questions.len() > selections.len() {
             selections.push(Selection::Answers(vec![choice.favours, !choice.favours, false]));
         }
+
         let voter = self.voter(owner);
         let point = voter.credential.decode().unwrap();
         let sealed = Sealer::new(&self.open.election)
@@ -103,33 +116,41 @@ impl<'s> Voting<'s> {
             .unwrap()
     }
 
-    /// Casts what somebody has in mind, at one of the instances; the receipt's promise is kept.
+    /// Casts a ballot on the given instance and checks its receipt against the log.
     #[track_caller]
-    pub(super) fn casts(&self, server: &Server, token: &str, owner: &Owner, choice: Choice<'_>) {
+    pub(super) fn cast_and_verify(
+        &self,
+        server: &Server,
+        token: &str,
+        owner: &Owner,
+        choice: Choice<'_>,
+    ) {
         let ballot = self.ballot(owner, choice, 1);
         let receipt =
             self.open.cast_at(server, token, &ballot, Some(&self.open.hints(&ballot))).ok(201);
         self.open.keeps(&self.open.promise(&receipt));
     }
 
-    /// With a witness who looks at a document.
+    /// Gets a casting token by having a witness check the owner's ID.
     #[track_caller]
-    pub(super) fn attended(&self, witness: &Person<'_>, owner: &Owner) -> String {
+    pub(super) fn token_by_witness(&self, witness: &Person<'_>, owner: &Owner) -> String {
         self.open.token(witness, self.voter(owner))
     }
 
-    /// From afar: by a code to the phone on the roll, which one of the instances sends.
+    /// Gets a casting token with an SMS code, which either instance may send.
     #[track_caller]
-    pub(super) fn afar(&self, beside: &Server, owner: &Owner) -> String {
+    pub(super) fn token_by_sms_code(&self, beside: &Server, owner: &Owner) -> String {
         let server = self.open.server;
         let page = self.open.page(self.voter(owner));
-        let before = [server, beside].map(|instance| codes(instance, owner.4).len());
+        let before = [server, beside].map(|instance| codes(instance, owner.phone).len());
         let sent = server
             .post(&self.open.path("cast-sessions/code"), &json!({ "session": page.session }))
             .ok(201);
         assert!(sent["phone"].as_str().unwrap().contains("****"), "{sent}");
-        let code = arrives([server, beside], before, |instance| codes(instance, owner.4));
-        let typed = |code: &str| {
+        let code =
+            wait_for_message([server, beside], before, |instance| codes(instance, owner.phone));
+
+        let enter_code = |code: &str| {
             let factor = json!({
                 "session": page.session,
                 "level": "sms",
@@ -138,41 +159,47 @@ impl<'s> Voting<'s> {
             });
             server.post(&self.open.path("cast-sessions/confirm"), &factor)
         };
-        typed(if code == "000000" { "000001" } else { "000000" }).problem(422, "code_wrong");
-        let token = typed(&code).ok(200);
+        enter_code(if code == "000000" { "000001" } else { "000000" }).problem(422, "code_wrong");
+        let token = enter_code(&code).ok(200);
         assert_eq!(token["level"], "sms");
         token["access_token"].as_str().unwrap().to_owned()
     }
 
-    /// From very far: the serial of a slip comes by message, and for a code and four characters the
-    /// credential.
+    /// Gets a casting token with an SMS slip, a code and the last four characters of the ID number.
     #[track_caller]
-    pub(super) fn far_away(&mut self, beside: &Server, owner: &Owner, id_number: &str) -> String {
+    pub(super) fn token_by_sms_slip(
+        &mut self,
+        beside: &Server,
+        owner: &Owner,
+        id_number: &str,
+    ) -> String {
         let server = self.open.server;
-        let phone = owner.4;
+        let phone = owner.phone;
         let slips = |instance: &Server| came(instance, phone, "slip_sent");
         let before = [server, beside].map(|instance| slips(instance).len());
         sends(&self.open.poll.chair, &self.open.poll.path, self.voter(owner).number).ok(202);
-        let serial = serial_in(&arrives([server, beside], before, slips));
+        let serial = serial_in(&wait_for_message([server, beside], before, slips));
+
         let before = [server, beside].map(|instance| codes(instance, phone).len());
         let sent = asks(beside, &serial).ok(201);
-        let code = arrives([server, beside], before, |instance| codes(instance, phone));
+        let code = wait_for_message([server, beside], before, |instance| codes(instance, phone));
         let challenge = sent["challenge"].as_str().unwrap();
         let four = &id_number[14..];
-        let released = releases(server, &serial, challenge, &code, four).ok(200);
+        let released = release_credential(server, &serial, challenge, &code, four).ok(200);
+
         let number = self.voter(owner).number;
         let link = format!("#{}.{serial}", released["credential"].as_str().unwrap());
-        let far = Voter::with(&link, number, &self.open.poll.poll);
-        assert_eq!(far.credential, self.voter(owner).credential);
-        let page = begins(&self.open, &far, &released["release"]);
-        let token = self.open.renew(&far, &page).ok(200);
+        let remote_voter = Voter::with(&link, number, &self.open.poll.poll);
+        assert_eq!(remote_voter.credential, self.voter(owner).credential);
+        let page = start_released_session(&self.open, &remote_voter, &released["release"]);
+        let token = self.open.renew(&remote_voter, &page).ok(200);
         assert_eq!(token["level"], "sms");
-        *self.open.voters.iter_mut().find(|voter| voter.number == number).unwrap() = far;
+        *self.open.voters.iter_mut().find(|voter| voter.number == number).unwrap() = remote_voter;
         token["access_token"].as_str().unwrap().to_owned()
     }
 
-    /// Puts off the end; as somebody who has read the poll.
-    pub(super) fn extends(&self, until: &str) -> Answer {
+    /// Extends voting as the chair, using the current ETag.
+    pub(super) fn extend_until(&self, until: &str) -> Answer {
         let etag = self.open.poll.chair.get(&self.open.poll.path).etag();
         let request =
             self.open.poll.chair.request("POST", &format!("{}/extend", self.open.poll.path));

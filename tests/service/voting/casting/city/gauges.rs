@@ -1,5 +1,5 @@
-//! Reads what the instances and their database use: processor, memory, disk, connections and
-//! statements.
+//! Measures the CPU time, memory, disk space, connections and SQL statements used by the instances
+//! and their database.
 
 use std::cell::RefCell;
 use std::fmt;
@@ -14,11 +14,11 @@ use diesel::{Connection as _, PgConnection, RunQueryDsl as _, SqliteConnection};
 use crate::support::server::Server;
 
 const STATEMENTS: &str = "yepiao_database_statements_total";
-/// For how many seconds an idle instance is watched.
+/// How long to observe an idle instance.
 const IDLE_SECONDS: u32 = 5;
-/// Within so many seconds the scheduler has begun and ended a round.
+/// The time within which the scheduler completes a full round.
 const ROUND_SECONDS: u32 = 2;
-/// The service looks for expired data once in so many seconds.
+/// The interval between checks for expired data.
 const SLOW_ROUND_SECONDS: u32 = 600;
 /// Polls that take longer than this to open or close are stuck.
 const TIMEOUT: Duration = Duration::from_secs(900);
@@ -28,10 +28,10 @@ enum Connection {
     Postgres(PgConnection),
 }
 
-/// Processor time.
+/// CPU time.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Cost {
-    /// Of all instances, and so of SQLite.
+    /// The total for all instances, which includes SQLite.
     service: Duration,
     postgres: Duration,
 }
@@ -62,12 +62,12 @@ impl fmt::Display for Cost {
     }
 }
 
-/// What a second costs in which nobody asks anything.
+/// The cost of one second without any requests.
 #[derive(Clone, Copy)]
 pub(super) struct IdleSecond {
-    /// Of one instance, in hundredths.
+    /// SQL statements per instance, in hundredths.
     pub(super) statements: u128,
-    /// Of all instances.
+    /// The CPU time of all instances together.
     pub(super) cost: Cost,
 }
 
@@ -102,13 +102,13 @@ impl<'s> Gauges<'s> {
         numbers.into_iter().map(|number| usize::try_from(number).unwrap()).collect()
     }
 
-    /// `rows` is a table, with a condition if need be.
+    /// Counts rows. `rows` is a table name with an optional `WHERE` clause.
     pub(super) fn count(&self, rows: &str) -> usize {
         self.query_numbers(&format!("SELECT count(*) FROM {rows}"))[0]
     }
 
-    /// Waits until there are so many rows. Returns the time since there were last `before` of them,
-    /// which leaves out the wait for the scheduler's next round.
+    /// Waits until there are `wanted` rows. Returns the time since the count last equalled
+    /// `before`, which excludes the wait for the scheduler's next round.
     pub(super) fn wait_for_rows(&self, rows: &str, before: usize, wanted: usize) -> Duration {
         let asked = Instant::now();
         let mut begun = Instant::now();
@@ -141,41 +141,43 @@ impl<'s> Gauges<'s> {
         self.is_postgres().then(|| self.count(others))
     }
 
-    /// The most that one instance has used since the last call, in MiB.
+    /// Returns the highest memory use of any instance since the last call, in MiB.
     pub(super) fn peak_memory(&self) -> u64 {
         self.instances.iter().map(Server::memory).max().unwrap()
     }
 
-    fn postgres_processor(&self) -> Duration {
+    fn postgres_cpu_time(&self) -> Duration {
         if !self.is_postgres() {
             return Duration::ZERO;
         }
-        // A process may end while it is read.
+
+        // A process may exit while its files are being read.
         let read = |pid: u64, file: &str, field: usize| -> u64 {
             let text = std::fs::read_to_string(format!("/proc/{pid}/{file}")).unwrap_or_default();
             text.split(' ').nth(field).map_or(0, |number| number.parse().unwrap())
         };
         let pids =
             |query| self.query_numbers(query).into_iter().map(|pid| u64::try_from(pid).unwrap());
-        // Linux's proc(5): the nanoseconds in schedstat; ppid, cutime and cstime in stat.
-        let living: u64 = pids("SELECT pid::bigint FROM pg_stat_activity")
+
+        // See proc(5): `schedstat` gives nanoseconds, and `stat` gives ppid, cutime and cstime.
+        let running: u64 = pids("SELECT pid::bigint FROM pg_stat_activity")
             .map(|pid| read(pid, "schedstat", 0))
             .sum();
         let parent = read(pids("SELECT pg_backend_pid()::bigint").next().unwrap(), "stat", 3);
-        Duration::from_nanos(living)
+        Duration::from_nanos(running)
             + Duration::from_millis(10 * (read(parent, "stat", 15) + read(parent, "stat", 16)))
     }
 
-    /// What the instances and their database spend while `work` runs.
+    /// Measures the CPU time of the instances and their database while `work` runs.
     pub(super) fn measure<T>(&self, work: impl FnOnce() -> T) -> (T, Cost) {
         let service = || self.instances.iter().map(Server::total_processor).sum::<Duration>();
-        let before = Cost { service: service(), postgres: self.postgres_processor() };
+        let before = Cost { service: service(), postgres: self.postgres_cpu_time() };
         let result = work();
-        let postgres = self.postgres_processor().saturating_sub(before.postgres);
+        let postgres = self.postgres_cpu_time().saturating_sub(before.postgres);
         (result, Cost { service: service() - before.service, postgres })
     }
 
-    /// A line of `/metrics`, as the mean of the instances.
+    /// Returns a value from `/metrics`, averaged over the instances.
     pub(super) fn metric(&self, name: &str) -> usize {
         let read = |instance: &Server| -> usize {
             let text = instance.get("/metrics").text;
@@ -185,7 +187,7 @@ impl<'s> Gauges<'s> {
         self.instances.iter().map(read).sum::<usize>() / self.instances.len()
     }
 
-    /// Statements of an instance in the next seconds, in hundredths.
+    /// Counts the statements per instance over the next `seconds`, in hundredths.
     fn count_statements(&self, seconds: u32, first: impl FnOnce()) -> u128 {
         let before = self.metric(STATEMENTS);
         first();
@@ -193,17 +195,19 @@ impl<'s> Gauges<'s> {
         100 * u128::try_from(self.metric(STATEMENTS) - before).unwrap()
     }
 
-    /// The statements include their share of the slow round.
+    /// Measures an idle second, including its share of the periodic expiry check.
     pub(super) fn measure_idle_second(&self) -> IdleSecond {
         sleep(Duration::from_secs(ROUND_SECONDS.into()));
         let (statements, cost) = self.measure(|| self.count_statements(IDLE_SECONDS, || ()));
         let usual = statements / u128::from(IDLE_SECONDS);
         assert!(usual > 0, "no statement was counted");
+
         let skip_to_slow_round =
             || self.instances.iter().for_each(|instance| instance.wait(SLOW_ROUND_SECONDS));
         let slow_round = self
             .count_statements(ROUND_SECONDS, skip_to_slow_round)
             .saturating_sub(usual * u128::from(ROUND_SECONDS));
+
         IdleSecond {
             statements: usual + slow_round / u128::from(SLOW_ROUND_SECONDS),
             cost: cost.per(usize::try_from(IDLE_SECONDS).unwrap()),

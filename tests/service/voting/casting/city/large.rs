@@ -1,4 +1,4 @@
-//! Two hundred open polls of 2,000 flats: a voter's request, and ballots.
+//! Measures voter requests and casting with 200 open polls of 2,000 flats each.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread::sleep;
@@ -8,19 +8,19 @@ use serde_json::json;
 
 use crate::support::server::Server;
 use crate::voting::casting::city::gauges::{Cost, Gauges};
-use crate::voting::casting::city::report::{Aim, Report};
-use crate::voting::casting::city::seed::{City, map_at_once};
+use crate::voting::casting::city::report::{Report, Target};
+use crate::voting::casting::city::seed::{City, map_parallel};
 use crate::voting::casting::city::{Row, scale};
-use crate::voting::casting::rate::{Connection, Ready, at_once, ready};
+use crate::voting::casting::rate::{Connection, RawRequest, ballot_request, for_each_parallel};
 use crate::voting::casting::world::{Open, Voter};
 use crate::voting::opening::Announced;
 
-/// Ballots are cast in one poll and in all polls in turn, so often. Each round in one poll takes a
-/// poll of its own.
+/// How often to alternate between casting in one poll and casting across all polls. Each
+/// single-poll round uses a different poll.
 const ROUNDS: usize = 3;
 const BALLOTS_PER_ROUND: usize = 1200;
 const CONNECTIONS: usize = 128;
-/// What the owner's page reads of a poll, before its session and after its ballot.
+/// The paths that the voting page fetches before the session and after casting.
 const PAGE_READS: [&str; 4] = [
     "opening/election.json",
     "opening/opening.json",
@@ -61,16 +61,26 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
                 .then(|| measure_challenges(city, gauges, &polls, scale(4000).max(400))),
         );
     }
+
     if let [with_few, with_many] = costs[..] {
         let what = format!(
             "processor time of a voter's request with {many} open polls of {flats} flats, to that with {few}"
         );
-        let ratio = (with_many.total().as_nanos(), with_few.total().as_nanos());
-        report.ratio(&what, ratio, Aim::AtMost(200), &format!("{with_many} and {with_few}"));
+        let many_nanos = with_many.total().as_nanos();
+        let few_nanos = with_few.total().as_nanos();
+        report.ratio(
+            &what,
+            many_nanos,
+            few_nanos,
+            Target::AtMost(200),
+            &format!("{with_many} and {with_few}"),
+        );
     }
+
     if Row::Ballots.is_chosen() {
         measure_ballots(city, gauges, report, polls);
     }
+
     let memory = gauges.peak_memory();
     let cached = gauges.metric("yepiao_cache_bytes{place=\"memory\"}");
     report.note(&format!(
@@ -79,8 +89,8 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
     memory.max(memory_of_setup)
 }
 
-/// Asks each instance for so many challenges, of the polls in turn: the worst order for a cache.
-/// Returns the cost of one.
+/// Requests `count` challenges from each instance and returns the mean cost. It cycles through the
+/// polls, which is the worst case for a cache.
 fn measure_challenges(
     city: &City<'_>,
     gauges: &Gauges<'_>,
@@ -88,29 +98,30 @@ fn measure_challenges(
     count: usize,
 ) -> Cost {
     let request = |poll: &Announced<'_>| {
-        Ready::post(&format!("/api/v1/public/polls/{}/challenges", poll.poll), None, "")
+        RawRequest::post(&format!("/api/v1/public/polls/{}/challenges", poll.poll), None, "")
     };
-    let requests: Vec<Ready> = polls.iter().cycle().take(count).map(request).collect();
+    let requests: Vec<RawRequest> = polls.iter().cycle().take(count).map(request).collect();
     let ((), cost) = gauges
         .measure(|| city.instances.chunks(1).for_each(|instance| send_all(instance, 2, &requests)));
     cost.per(count * city.instances.len())
 }
 
-/// The connections are shared evenly among the instances, as by a proxy that knows nothing of
-/// polls.
-fn send_all(instances: &[Server], connections: usize, requests: &[Ready]) {
+/// Sends the requests, spreading connections evenly over the instances like a round-robin proxy.
+fn send_all(instances: &[Server], connections: usize, requests: &[RawRequest]) {
     let next = AtomicUsize::new(0);
     let connect =
         || Connection::to(&instances[next.fetch_add(1, Ordering::Relaxed) % instances.len()]);
-    at_once(connections, requests, connect, |connection, _, request| connection.send(request));
+    for_each_parallel(connections, requests, connect, |connection, _, request| {
+        connection.send(request)
+    });
 }
 
-/// The rounds of one kind.
+/// The accumulated measurements of either the single-poll or the all-polls rounds.
 #[derive(Default)]
 struct Rounds {
-    /// Ballots a second.
+    /// Ballots per second in each round.
     rates: Vec<u128>,
-    /// Of all requests of the voters but their ballots.
+    /// The cost of all voter requests other than casting.
     visits: Cost,
     ballots: Cost,
 }
@@ -122,15 +133,16 @@ impl Rounds {
             for path in PAGE_READS {
                 assert_eq!(open.server.get(&open.path(path)).status, 200, "{path}");
             }
-            ready(open, &teller, voter, true)
+            ballot_request(open, &teller, voter, true)
         };
-        let (ballots, cost) = gauges.measure(|| map_at_once(voters, visit));
+        let (ballots, cost) = gauges.measure(|| map_parallel(voters, visit));
         self.visits = self.visits.plus(cost);
+
         let (elapsed, cost) = gauges.measure(|| {
             let begun = Instant::now();
             send_all(city.instances, CONNECTIONS, &ballots);
             let elapsed = begun.elapsed();
-            // Voters are told after their receipts, which belongs to the cost of a ballot.
+            // Notifications are sent after the receipt, but count towards the cost of a ballot.
             gauges.wait_for_rows("ballots WHERE told", 0, gauges.count("ballots"));
             sleep(Duration::from_secs(1));
             elapsed
@@ -157,9 +169,10 @@ fn measure_ballots<'s>(
     let hand_out_slips = |(index, poll)| {
         let filter =
             if index < ROUNDS { json!({}) } else { json!({ "building": "1", "stair": "1" }) };
-        city.hand_out_slips(poll, [&chair, &teller], &filter)
+        city.hand_out_slips(poll, &chair, &teller, &filter)
     };
     let polls: Vec<Open<'_>> = polls.into_iter().enumerate().map(hand_out_slips).collect();
+
     let count = scale(BALLOTS_PER_ROUND).min(BALLOTS_PER_ROUND);
     let per_poll = count.div_ceil(polls.len());
     let bytes_before = gauges.database_bytes();
@@ -175,16 +188,19 @@ fn measure_ballots<'s>(
             .collect();
         spread.cast(city, gauges, &voters);
     }
+
     let cast = ROUNDS * count;
     assert_eq!(gauges.count("ballots"), 2 * cast);
-    let rates = (spread.median_rate(), single.median_rate());
+
+    let spread_rate = spread.median_rate();
+    let single_rate = single.median_rate();
     let what =
         format!("ballots a second spread over {} open polls, to those of one poll", polls.len());
     let figures = format!(
         "{} and {}, the medians of {:?} and {:?}",
-        rates.0, rates.1, spread.rates, single.rates
+        spread_rate, single_rate, spread.rates, single.rates
     );
-    report.ratio(&what, rates, Aim::AtLeast(80), &figures);
+    report.ratio(&what, spread_rate, single_rate, Target::AtLeast(80), &figures);
     report.note(&format!(
         "processor time of a ballot: spread {}, in one poll {}",
         spread.ballots.per(cast),
@@ -194,6 +210,7 @@ fn measure_ballots<'s>(
         "processor time of a voter's other requests together: {}",
         spread.visits.per(cast)
     ));
+
     let bytes = (gauges.database_bytes() - bytes_before) / (2 * cast);
     report.note(&format!("database for a ballot, with its session and message: {bytes} bytes"));
     if let Some(connections) = gauges.connections() {

@@ -1,5 +1,5 @@
-//! What many estates on one service cost, beside a few. By hand: `benches/city` runs it, and
-//! docs/reference/performance.md says what it measures.
+//! Compares the cost of hosting many communities with that of hosting a few. Run it manually with
+//! `benches/city`. See docs/reference/performance.md for what it measures.
 
 mod gauges;
 mod large;
@@ -13,12 +13,12 @@ use seed::City;
 
 use crate::support::cluster::Database;
 use crate::support::server::Server;
-use crate::voting::casting::rate::{MEASURED, asked};
+use crate::voting::casting::rate::{BENCHMARK_ARGS, env_number};
 
-/// What an instance may use beside its caches, in MiB.
+/// The memory limit of an instance, excluding its caches, in MiB.
 const MEMORY_BESIDE_CACHES: u64 = 200;
 
-/// What can be chosen. Memory is measured through whatever runs.
+/// A measurement that `CITY_ROWS` can select. Memory is always measured.
 #[derive(Clone, Copy)]
 enum Row {
     Ballots,
@@ -41,12 +41,12 @@ impl Row {
     }
 }
 
-/// The size of this run, in percent of the full one.
+/// Returns the size of this run as a percentage of a full run.
 fn size() -> usize {
-    usize::try_from(asked("CITY_SIZE", 100)).unwrap()
+    usize::try_from(env_number("CITY_SIZE", 100)).unwrap()
 }
 
-/// A number of the full run, at the size of this one.
+/// Scales a full-size count to the size of this run.
 fn scale(full: usize) -> usize {
     (full * size()).div_ceil(100)
 }
@@ -55,12 +55,13 @@ fn measure_city(engine: &'static str, instances: &[Server]) {
     let city = City::new(instances);
     let gauges = Gauges::new(instances);
     let mut report = Report::new(engine);
-    let cache_limit = u64::from(asked("YEPIAO_CACHE_MIB", 256));
+    let cache_limit = u64::from(env_number("YEPIAO_CACHE_MIB", 256));
     report.note(&format!(
         "instances: {}; size: {} %; caches: {cache_limit} MiB",
         instances.len(),
         size()
     ));
+
     let mut memory = 0;
     if [Row::Idle, Row::Overview, Row::Opening].into_iter().any(Row::is_chosen) {
         small::measure(&city, &gauges, &mut report);
@@ -71,21 +72,22 @@ fn measure_city(engine: &'static str, instances: &[Server]) {
     if [Row::Ballots, Row::Request].into_iter().any(Row::is_chosen) {
         memory = memory.max(large::measure(&city, &gauges, &mut report));
     }
+
     report.memory(memory, cache_limit + MEMORY_BESIDE_CACHES);
-    // The figures of a smaller city are too few to be held to an aim.
+    // A reduced run has too few samples to enforce the targets.
     assert!(size() < 100 || report.missed == 0, "{engine}: {} aims were missed", report.missed);
 }
 
 #[test]
 #[ignore = "measures; by hand"]
 fn sqlite() {
-    measure_city("SQLite", &[Server::of_the_program_with(None, &MEASURED)]);
+    measure_city("SQLite", &[Server::of_the_program_with(None, &BENCHMARK_ARGS)]);
 }
 
 #[test]
 #[ignore = "measures; by hand"]
 fn postgres() {
-    let first = Server::of_the_program_with(Some(Database::durable()), &MEASURED);
+    let first = Server::of_the_program_with(Some(Database::durable()), &BENCHMARK_ARGS);
     let second = first.program_beside();
     measure_city("PostgreSQL", &[first, second]);
 }

@@ -4,7 +4,7 @@ use std::time::Instant;
 
 /// A bound on a ratio, in hundredths.
 #[derive(Clone, Copy)]
-pub(super) enum Aim {
+pub(super) enum Target {
     AtLeast(u128),
     AtMost(u128),
 }
@@ -24,13 +24,13 @@ impl Report {
         self.print("", text);
     }
 
-    /// The ratio of `many` to `few`, beside its aim and the figures behind it.
-    pub(super) fn ratio(&mut self, what: &str, (many, few): (u128, u128), aim: Aim, figures: &str) {
+    /// Prints the ratio of `many` to `few`, with its target and the underlying figures.
+    pub(super) fn ratio(&mut self, what: &str, many: u128, few: u128, aim: Target, figures: &str) {
         let (is_met, aim) = match aim {
-            Aim::AtLeast(bound) => {
+            Target::AtLeast(bound) => {
                 (100 * many >= bound * few, format!("at least {}", hundredths(bound)))
             }
-            Aim::AtMost(bound) => {
+            Target::AtMost(bound) => {
                 (100 * many <= bound * few, format!("at most {}", hundredths(bound)))
             }
         };
@@ -40,7 +40,7 @@ impl Report {
         );
     }
 
-    /// Both in MiB.
+    /// Prints memory use against its limit, both in MiB.
     pub(super) fn memory(&mut self, used: u64, limit: u64) {
         self.judge(
             used <= limit,

@@ -1,8 +1,7 @@
-//! Sets up estates through the API, so that each has a roll, credentials, keys and a log of its
-//! own.
+//! Sets up communities through the API, so that each has its own roll, credentials, keys and log.
 //!
-//! What no measured request reads is cut short: one chair and one teller serve all estates, a poll
-//! has a single trustee, and slips are printed only for those who vote.
+//! Setup that does not affect the measurements is simplified. One chair and one teller serve all
+//! communities, each poll has one trustee, and slips are printed only for those who vote.
 
 use std::sync::Mutex;
 use std::thread::sleep;
@@ -17,17 +16,17 @@ use yepiao::election::parameters::Election;
 
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::casting::city::gauges::Gauges;
-use crate::voting::casting::rate::at_once;
+use crate::voting::casting::rate::for_each_parallel;
 use crate::voting::casting::size::estate;
 use crate::voting::casting::world::{Open, Voter, rng};
 use crate::voting::opening::{Announced, TRUSTEES};
 
-/// With three answers each, they make 18 ciphertexts. The reference ballot has 19, but its
-/// candidates take long to nominate.
+/// Six proposals with three answers each need 18 ciphertexts. The reference ballot has 19, but
+/// nominating its candidates is slow.
 const MATTERS: usize = 6;
 const THREADS: usize = 4;
-/// The staff sign in again after so many estates, before their tokens expire.
-const ESTATES_PER_SIGN_IN: usize = 100;
+/// Staff sign in again after this many communities, before their tokens expire.
+const COMMUNITIES_PER_SIGN_IN: usize = 100;
 
 pub(super) struct City<'s> {
     pub(super) instances: &'s [Server],
@@ -53,13 +52,14 @@ fn days(count: i64) -> SignedDuration {
 }
 
 /// Like `map`, on several threads.
-pub(super) fn map_at_once<T: Sync, R: Send>(all: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
+pub(super) fn map_parallel<T: Sync, R: Send>(all: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
     let results = Mutex::new(Vec::new());
     let push = |(): &mut (), index: usize, item: &T| {
         let result = work(item);
         results.lock().unwrap().push((index, result));
     };
-    at_once(THREADS, all, || (), push);
+    for_each_parallel(THREADS, all, || (), push);
+
     let mut results = results.into_inner().unwrap();
     results.sort_by_key(|(index, _)| *index);
     results.into_iter().map(|(_, result)| result).collect()
@@ -95,18 +95,20 @@ impl<'s> City<'s> {
         self.instances.iter().for_each(|instance| instance.wait(seconds));
     }
 
-    /// Founds estates whose polls are ready to open: one wave for each of `counts`, a day apart.
+    /// Creates communities whose polls are ready to open, in waves of `counts` a day apart.
     pub(super) fn announce_waves(&self, counts: &[usize], flats: usize) -> Vec<Wave<'s>> {
         let roll = estate(u32::try_from(flats).unwrap());
         let mut polls = Vec::new();
-        for numbers in (0..counts.iter().sum()).collect::<Vec<usize>>().chunks(ESTATES_PER_SIGN_IN)
+        for numbers in
+            (0..counts.iter().sum()).collect::<Vec<usize>>().chunks(COMMUNITIES_PER_SIGN_IN)
         {
             let operator = self.operator();
             let chair = self.chair();
-            polls.extend(map_at_once(numbers, |number| {
-                found_estate(&operator, &chair, &format!("幸福{number}号院"), &roll)
+            polls.extend(map_parallel(numbers, |number| {
+                create_community(&operator, &chair, &format!("幸福{number}号院"), &roll)
             }));
         }
+
         self.set_clocks(self.server().now() + days(13));
         let mut waves = Vec::new();
         for (day, count) in (21..).zip(counts) {
@@ -116,10 +118,10 @@ impl<'s> City<'s> {
             };
             let dates =
                 json!({ "opens": wave.opens.to_string(), "closes": wave.closes().to_string() });
-            for polls in wave.polls.chunks_mut(ESTATES_PER_SIGN_IN) {
+            for polls in wave.polls.chunks_mut(COMMUNITIES_PER_SIGN_IN) {
                 let chair = self.chair();
                 polls.iter_mut().for_each(|poll| poll.chair = chair.clone());
-                map_at_once(polls, |poll| prepare_poll(self.server(), poll, &dates));
+                map_parallel(polls, |poll| prepare_poll(self.server(), poll, &dates));
             }
             waves.push(wave);
         }
@@ -128,7 +130,7 @@ impl<'s> City<'s> {
 
     /// Returns the time from the first poll's opening to the last one's.
     pub(super) fn open_wave(&self, wave: &Wave<'_>, gauges: &Gauges<'_>) -> Duration {
-        // What else falls due when days pass is done first.
+        // Let other scheduled work finish first.
         self.set_clocks(wave.opens - SignedDuration::from_mins(1));
         sleep(Duration::from_secs(2));
         let before = gauges.count("logs");
@@ -136,7 +138,7 @@ impl<'s> City<'s> {
         gauges.wait_for_rows("logs", before, before + wave.polls.len())
     }
 
-    /// Returns the time until the polls are closed and summed up, and wait for their trustees.
+    /// Returns how long it takes to close the polls and compute their encrypted tallies.
     pub(super) fn close_waves(&self, waves: &[Wave<'_>], gauges: &Gauges<'_>) -> Duration {
         let summed_up = "counts WHERE statement IS NOT NULL";
         let wanted =
@@ -151,13 +153,15 @@ impl<'s> City<'s> {
     pub(super) fn hand_out_slips(
         &self,
         mut poll: Announced<'s>,
-        [chair, teller]: [&Person<'s>; 2],
+        chair: &Person<'s>,
+        teller: &Person<'s>,
         filter: &Value,
     ) -> Open<'s> {
         let server = self.server();
         poll.chair = chair.clone();
         join(teller, &chair.invites(&poll.community, "teller"));
         poll.office("PUT", teller, "teller").ok(204);
+
         let printed = chair.post(&format!("{}/slips/print", poll.path), filter).ok(200);
         let voter = |slip: &Value| {
             Voter::with(
@@ -167,6 +171,7 @@ impl<'s> City<'s> {
             )
         };
         let voters = printed["slips"].as_array().unwrap().iter().map(voter).collect();
+
         let election = Election::parse(poll.files(server, "election.json").as_bytes()).unwrap();
         let opening = Opening::parse(poll.files(server, "opening.json").as_bytes()).unwrap();
         Open { server, poll, election, opening, voters, trustees: Vec::new() }
@@ -177,8 +182,8 @@ fn join(person: &Person<'_>, secret: &str) {
     person.post("/api/v1/invitations/join", &json!({ "secret": secret })).ok(204);
 }
 
-/// A new estate with a poll whose roll is published.
-fn found_estate<'s>(
+/// Creates a community with a poll whose roll is published.
+fn create_community<'s>(
     operator: &Person<'s>,
     chair: &Person<'s>,
     name: &str,
@@ -187,6 +192,7 @@ fn found_estate<'s>(
     let community = operator.founds(name);
     join(chair, &operator.invites(&community, "chair"));
     let version = chair.takes(&community, roll.as_bytes());
+
     let matter = |number| {
         json!({
             "type": "matter",
@@ -211,12 +217,13 @@ fn found_estate<'s>(
     poll
 }
 
-/// From the announcement to the prepared opening.
+/// Announces the poll and prepares its opening.
 fn prepare_poll(server: &Server, poll: &Announced<'_>, dates: &Value) {
     poll.step("announce", dates);
     let post =
         |rest: &str, body: Value| poll.chair.post(&format!("{}/{rest}", poll.path), &body).ok(201);
     post("voters", json!({ "made_by": "service", "because": "业主同意由系统制作" }));
+
     let named = post("trustees", json!({ "singles": TRUSTEES[..1] }));
     let (_, secret) = named["links"][0]["link"].as_str().unwrap().split_once('#').unwrap();
     let key = Custody::single("", &mut rng()).single_item(&mut rng()).unwrap();
@@ -227,5 +234,6 @@ fn prepare_poll(server: &Server, poll: &Announced<'_>, dates: &Value) {
             &json!({ "secret": secret, "step": 1, "message": message }),
         )
         .ok(200);
+
     poll.prepares();
 }

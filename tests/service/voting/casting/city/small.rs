@@ -1,4 +1,5 @@
-//! A thousand small estates: idle work, a street office's overview, and polls that open at once.
+//! Measures idle work, a subdistrict office's overview and simultaneous openings with 1,000 small
+//! communities.
 
 use std::time::{Duration, Instant};
 
@@ -6,24 +7,24 @@ use serde_json::json;
 
 use crate::support::server::{PASSWORD, secret};
 use crate::voting::casting::city::gauges::{Gauges, IdleSecond};
-use crate::voting::casting::city::report::{Aim, Report, hundredths};
-use crate::voting::casting::city::seed::{City, Wave, map_at_once};
+use crate::voting::casting::city::report::{Report, Target, hundredths};
+use crate::voting::casting::city::seed::{City, Wave, map_parallel};
 use crate::voting::casting::city::{Row, scale};
 
 const FLATS: usize = 40;
 /// The states in which a poll waits for days, in the order in which [`measure`] passes them.
 const STATES: [&str; 3] = ["announced", "open", "closed"];
-/// The overview's first page; an order that has to look at every estate of the office; and the
-/// summary, as the desk asks for it.
+/// The overview's first page, a sort order that must read every community, and the summary that the
+/// staff console requests.
 const OVERVIEW_PATHS: [&str; 3] =
     ["overview?limit=20", "overview?limit=20&order=urgency&count=true", "summary"];
 const OVERVIEW_REQUESTS: usize = 15;
 
-/// A street office with one member of staff.
+/// A subdistrict office with one member of staff.
 struct Office {
     id: String,
     login: String,
-    estates: usize,
+    communities: usize,
 }
 
 impl Office {
@@ -36,18 +37,18 @@ impl Office {
         let invitation =
             operator.post(&format!("/api/v1/offices/{id}/invitations"), &json!({})).ok(201);
         let login = city.server().accepts(&secret(invitation["link"].as_str().unwrap())).login;
-        Self { id, login, estates: 0 }
+        Self { id, login, communities: 0 }
     }
 
-    fn add_estates(&mut self, city: &City<'_>, waves: &[Wave<'_>]) {
+    fn add_communities(&mut self, city: &City<'_>, waves: &[Wave<'_>]) {
         let operator = city.operator();
         let body = json!({ "office": self.id });
         for wave in waves {
             let path = |community: &str| format!("/api/v1/communities/{community}/office");
-            map_at_once(&wave.polls, |poll| {
+            map_parallel(&wave.polls, |poll| {
                 operator.request("PUT", &path(&poll.community)).json(&body).send().ok(204)
             });
-            self.estates += wave.polls.len();
+            self.communities += wave.polls.len();
         }
     }
 
@@ -56,7 +57,8 @@ impl Office {
         let person = city.server().signs_in(&self.login, PASSWORD);
         let page =
             person.get(&format!("/api/v1/offices/{}/{}", self.id, OVERVIEW_PATHS[0])).ok(200);
-        assert_eq!(page["items"].as_array().unwrap().len(), self.estates.min(20));
+        assert_eq!(page["items"].as_array().unwrap().len(), self.communities.min(20));
+
         OVERVIEW_PATHS.map(|path| {
             let time_request = |_| {
                 let begun = Instant::now();
@@ -89,8 +91,8 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
         city.open_wave(&second[0], gauges);
         city.close_waves(&second, gauges);
         let mut office = Office::new(city);
-        office.add_estates(city, &first);
-        office.add_estates(city, &second);
+        office.add_communities(city, &first);
+        office.add_communities(city, &second);
         let times = office.time_overview(city);
         (office, times)
     });
@@ -100,13 +102,15 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
     let count = counts[0] + counts[1];
     let waves = city.announce_waves(&counts, FLATS);
     report.note(&format!("{count} more estates of {FLATS} flats are set up"));
+
     let polls = [gauges.count("polls"), scale(10)];
     let compare_idle = |report: &mut Report, state: usize| {
         if let (Some(many), Some(few)) = (idle_second(), idle_with_few[state]) {
-            report_idle(report, STATES[state], polls, [many, few]);
+            report_idle(report, STATES[state], polls, many, few);
         }
     };
     compare_idle(report, 0);
+
     let [few, many] = [0, 1].map(|wave| city.open_wave(&waves[wave], gauges));
     if Row::Opening.is_chosen() {
         let each = |time: Duration, wave: usize| time / u32::try_from(counts[wave]).unwrap();
@@ -118,39 +122,54 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
             format!("{:.2?} and {:.2?}; all {many:.2?} and {few:.2?}", each(many, 1), each(few, 0));
         report.ratio(
             &what,
-            (each(many, 1).as_nanos(), each(few, 0).as_nanos()),
-            Aim::AtMost(150),
+            each(many, 1).as_nanos(),
+            each(few, 0).as_nanos(),
+            Target::AtMost(150),
             &figures,
         );
     }
     compare_idle(report, 1);
+
     report.note(&format!(
         "{count} polls without ballots closed and summed up in {:.1?}",
         city.close_waves(&waves, gauges)
     ));
     compare_idle(report, 2);
+
     let bytes = (gauges.database_bytes() - bytes_before) / count;
     report.note(&format!(
         "database for an estate of {FLATS} flats with a closed poll, without ballots: {bytes} bytes"
     ));
 
     if let Some((mut office, few)) = office {
-        let estates_before = office.estates;
-        office.add_estates(city, &waves);
+        let communities_before = office.communities;
+        office.add_communities(city, &waves);
         let many = office.time_overview(city);
         let what = format!(
-            "first page of the overview with {} estates, to that with {estates_before}",
-            office.estates
+            "first page of the overview with {} estates, to that with {communities_before}",
+            office.communities
         );
         let figures = |path: usize| format!("{:.2?} and {:.2?}", many[path], few[path]);
-        report.ratio(&what, (many[0].as_nanos(), few[0].as_nanos()), Aim::AtMost(300), &figures(0));
+        report.ratio(
+            &what,
+            many[0].as_nanos(),
+            few[0].as_nanos(),
+            Target::AtMost(300),
+            &figures(0),
+        );
         for (index, path) in OVERVIEW_PATHS.iter().enumerate().skip(1) {
             report.note(&format!("the same for {path}: {}", figures(index)));
         }
     }
 }
 
-fn report_idle(report: &mut Report, state: &str, polls: [usize; 2], [many, few]: [IdleSecond; 2]) {
+fn report_idle(
+    report: &mut Report,
+    state: &str,
+    polls: [usize; 2],
+    many: IdleSecond,
+    few: IdleSecond,
+) {
     let what = format!(
         "statements in an idle second with {} polls, to those with {} ({state})",
         polls[0], polls[1]
@@ -162,5 +181,5 @@ fn report_idle(report: &mut Report, state: &str, polls: [usize; 2], [many, few]:
         many.cost,
         few.cost
     );
-    report.ratio(&what, (many.statements, few.statements), Aim::AtMost(200), &figures);
+    report.ratio(&what, many.statements, few.statements, Target::AtMost(200), &figures);
 }
