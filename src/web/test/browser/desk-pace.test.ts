@@ -1,4 +1,4 @@
-/** Times the tellers' work for docs/reference/performance.md. It runs only with `YEPIAO_BENCH=1`. */
+/** Times the tellers' work for benches/README.md. It runs only with `YEPIAO_BENCH=1`. */
 import { expect, it, onTestFinished } from 'vitest';
 import { sitDown } from './desk.ts';
 import { Program } from './program.ts';

@@ -1,5 +1,5 @@
 //! Measures the time and memory of every step, list, printout and export in a large community, from
-//! roll import to filing. Run it manually, as described in docs/reference/performance.md.
+//! roll import to filing. Run it manually, as described in benches/README.md.
 
 use std::cell::RefCell;
 use std::time::{Duration, Instant};

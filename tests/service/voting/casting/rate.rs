@@ -2,7 +2,7 @@
 //! candidates, plus three proposals.
 //!
 //! Run it manually in release mode on an idle machine, as described in
-//! docs/reference/performance.md. It sends a fixed number of ballots over loopback to the real
+//! benches/README.md. It sends a fixed number of ballots over loopback to the real
 //! binary, which shares its cores with the load generator.
 
 use std::io::{Read as _, Write as _};

@@ -1,5 +1,5 @@
 //! Measures request costs in communities of 600, 6,000 and 60,000 flats. Run it manually, as
-//! described in docs/reference/performance.md.
+//! described in benches/README.md.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};

@@ -1,5 +1,5 @@
 //! Compares the cost of hosting many communities with that of hosting a few. Run it manually with
-//! `benches/city`. See docs/reference/performance.md for what it measures.
+//! `benches/city`. See benches/README.md for what it measures.
 
 mod gauges;
 mod large;
