@@ -1,7 +1,8 @@
-//! The routes of the API, one file per resource. Each file's `routes` function calls `add_routes!`
-//! to register its handlers with the server and the OpenAPI document. The compiler reports an
-//! unregistered handler as dead code. A handler parses the request, calls a flow and builds the
-//! reply; it decides nothing itself.
+//! The API's routes, with one file per resource.
+//!
+//! Each file's `routes` function calls `add_routes!` to register its handlers with the server and
+//! the OpenAPI document. The compiler reports an unregistered handler as dead code. Handlers
+//! contain no business logic. They parse the request, call a flow and build the response.
 //!
 //! These modules do not use each other; shared code is in [`paths`](yepiao_api::http::paths) and
 //! [`views`](yepiao_api::views). OpenAPI operation ids are older than the handler names. Do not
@@ -91,7 +92,7 @@ pub fn build_router() -> Router {
     router
 }
 
-/// What the handlers say about themselves, without the parts that they have in common.
+/// Builds the OpenAPI document from the handlers' annotations, before the shared parts are added.
 fn describe_routes() -> OpenApi {
     build_router().add_to_openapi(document::base())
 }
@@ -109,7 +110,8 @@ pub fn openapi() -> Result<String, String> {
     document::to_yaml(&full_document()?)
 }
 
-/// YAML is for readers. The viewer at `/api/docs` uses JSON, which browsers parse much faster.
+/// The OpenAPI documents. YAML is easier for people to read, but the viewer at `/api/docs` uses
+/// JSON, which browsers parse much faster.
 static DOCUMENTS: [GeneratedFile; 4] = [
     GeneratedFile::new("/api/openapi.yaml", openapi),
     GeneratedFile::new("/api/openapi.json", || document::to_json(&full_document()?)),
@@ -141,6 +143,7 @@ impl KnownPaths {
                 .collect::<Vec<_>>()
                 .join(", ")
         };
+
         Self(
             document
                 .paths
@@ -184,6 +187,7 @@ fn rewrite_head_to_get(mut request: ServiceRequest) -> ServiceRequest {
 async fn fallback(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
     static KNOWN_PATHS: LazyLock<KnownPaths> =
         LazyLock::new(|| KnownPaths::new(&describe_routes()));
+
     match KNOWN_PATHS.methods(request.path()) {
         Some(methods) => Problem::new(&request, Code::MethodNotAllowed)
             .with_allow_header(methods.to_owned())

@@ -50,8 +50,8 @@ pub(crate) trait ListRow: Send + Sized + 'static {
         ""
     }
 
-    /// Whether the filter for a state shows this row. A list whose states overlap decides that
-    /// itself.
+    /// Whether this row matches the given state filter. Override this if a row can be in several
+    /// states at once.
     fn is_in_state(&self, state: &str) -> bool {
         self.state() == state
     }
@@ -126,7 +126,7 @@ pub(crate) struct ListPage<T> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     next: Option<String>,
-    /// The number of all matching rows, if `count=true` was sent.
+    /// The total number of matching rows, if `count=true` was sent.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     count: Option<usize>,
@@ -158,6 +158,7 @@ async fn respond_with_list<R: ListRow, T: Serialize>(
     let filter = reader.audit_filter();
     let ListResult { access, found, audit_action, utc_offset } =
         call.query_signed_in_value(move |ctx, caller| job(ctx, caller, &reader)).await?;
+
     if let Some(action) = is_export.then_some(Action::ListExported).or(audit_action) {
         let object_id = call.path_param("poll").unwrap_or(access.community()).to_owned();
         let row_count = found.count.unwrap_or(found.rows.len());
@@ -168,10 +169,12 @@ async fn respond_with_list<R: ListRow, T: Serialize>(
         })
         .await?;
     }
+
     send_rows(&call, found, to_view, utc_offset).await
 }
 
-/// Like [`send_list`], for a list without personal data and without times. No audit log records it.
+/// Like [`send_list`], but for lists with no personal data or timestamps. Nothing is written to the
+/// audit log.
 pub(crate) fn send_impersonal_list<R: ListRow, T: Serialize + 'static>(
     call: Call,
     query: ListQuery<R>,

@@ -25,7 +25,7 @@ const PAGING_PARAMS: [&str; 3] = ["count", "cursor", "limit"];
 /// Maximum length of a search, in characters.
 const MAX_SEARCH_LEN: usize = 100;
 
-/// The query of a list of `R`: which rows, in which order, and which page of them.
+/// The filter, sort and pagination parameters for a list of `R`.
 pub(crate) struct ListQuery<R> {
     params: BTreeMap<String, String>,
     row: PhantomData<fn() -> R>,
@@ -67,7 +67,7 @@ pub(super) fn invalid_param(name: &str, code: &'static str, message: Text<String
     Error::field(format!("/{name}"), code, message).into()
 }
 
-/// A refusal that lists the allowed values.
+/// Builds an error that lists the allowed values.
 fn unknown_value_error<'n>(name: &str, allowed: impl Iterator<Item = &'n str>) -> Failure {
     let allowed: Vec<&str> = allowed.collect();
     invalid_param(
@@ -157,6 +157,7 @@ impl<R: ListRow> ListQuery<R> {
         let Some(parts) = page.cursor_parts()? else { return Ok(None) };
         let has_fingerprint = parts.len() == N.saturating_add(2);
         let mut parts = parts.into_iter();
+
         if has_fingerprint != fingerprint.is_some()
             || (has_fingerprint && parts.next().as_deref() != fingerprint)
         {
@@ -169,6 +170,7 @@ impl<R: ListRow> ListQuery<R> {
                 [chinese_text, english_text].map(str::to_owned),
             ));
         }
+
         let text = if has_fingerprint { parts.next() } else { None };
         let key: Vec<String> = parts.collect();
         Ok(Some((text.unwrap_or_default(), key.try_into().map_err(|_| Code::BadCursor)?)))
@@ -196,7 +198,7 @@ impl<R: ListRow> utoipa::IntoParams for ListQuery<R> {
         };
 
         let default_order = R::ORDERS.first().map_or("", Order::name);
-        let search = "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number.";
+        let search = "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number.";
         let state = format!("Only rows in this state: {}.", format_names(&mut Self::states()));
         let order = format!(
             "The sort order: {}. The default is `{default_order}`.",
@@ -215,15 +217,15 @@ impl<R: ListRow> utoipa::IntoParams for ListQuery<R> {
             ("order", order, string_schema()),
             (
                 "count",
-                "Whether the answer has the number of all rows that fit.".to_owned(),
+                "Whether to include the total number of matching rows.".to_owned(),
                 ObjectBuilder::new().schema_type(Type::Boolean),
             ),
             (
                 "cursor",
-                "`next` of the previous page, with the same filter and order; omitted for the first page.".to_owned(),
+                "The previous page's `next` value. Keep the same filter and order. Omit it for the first page.".to_owned(),
                 string_schema().max_length(Some(4000)),
             ),
-            ("limit", "Most items on the page: 1 to 200, by default 50.".to_owned(), limit),
+            ("limit", "The page size, from 1 to 200. Defaults to 50.".to_owned(), limit),
         ];
         parameters.retain(|(name, ..)| *name != "state" || !R::STATES.is_empty());
 

@@ -35,7 +35,7 @@ pub(crate) struct ListRows<R> {
     has_searched_names: bool,
 }
 
-/// The rows of a community's list, with what its audit log needs.
+/// The rows of a community's list, with the details needed for the audit log.
 pub(crate) struct ListResult<R> {
     pub(super) access: CommunityAccess,
     pub(super) found: ListRows<R>,
@@ -67,6 +67,7 @@ fn compare_positions<R>(order: &Order<R>, a: &SortPosition, b: &SortPosition) ->
             .map(|part| part.parse::<u64>().map_or_else(|_| part.clone(), pad_for_sorting))
             .collect()
     };
+
     let text_order = a.0.cmp(&b.0);
     let text_order =
         if matches!(order, Order::Desc(..)) { text_order.reverse() } else { text_order };
@@ -90,6 +91,7 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
         {
             return Ok(false);
         }
+
         let Some(search) = &self.selection.search else { return Ok(true) };
         if row.matches(search) {
             return Ok(true);
@@ -97,6 +99,7 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
         if !search.is_for_name() {
             return Ok(false);
         }
+
         let names = row.names(ctx)?;
         self.has_searched_names |= !names.is_empty() && search.unmasks_names();
         Ok(names.iter().any(|name| search.is_name(name)))
@@ -118,11 +121,13 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
                 (self.fetch_page)(ctx, after, i64::try_from(batch_size).unwrap_or(i64::MAX))?;
             let is_last = rows.len() < batch_size;
             after = key_to_array(rows.last().map(ListRow::key))?;
+
             for row in rows {
                 if self.matches(ctx, &row)? && f(row).is_break() {
                     return Ok(());
                 }
             }
+
             if is_last {
                 return Ok(());
             }
@@ -145,6 +150,7 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
             rows.push((order.sort_position(&row), row));
             continue_if(rows.len() < max)
         })?;
+
         if !matches!(order, Order::Natural(_)) {
             rows.sort_by(|(a, _), (b, _)| compare_positions(order, a, b));
         }
@@ -219,7 +225,7 @@ impl<R: ListRow> ListReader<R> {
             .is_ok_and(|selection| selection.search.is_some_and(|search| search.is_for_name()))
     }
 
-    /// The words to search for, for a list that the database can search.
+    /// Returns the search text, for lists that are searched in the database.
     pub(crate) fn search_text(&self) -> Option<&str> {
         self.query.text("q")
     }
@@ -234,8 +240,8 @@ impl<R: ListRow> ListReader<R> {
         self.read_with_total(ctx, access, None, fetch)
     }
 
-    /// Like [`Self::read`], for a list that knows how many rows `fetch` has in all. Counting them
-    /// then reads none.
+    /// Like [`Self::read`], but takes the total number of rows, so that counting them does not
+    /// require a scan.
     pub(crate) fn read_with_total<const N: usize>(
         &self,
         ctx: &mut Context<'_>,
@@ -247,6 +253,7 @@ impl<R: ListRow> ListReader<R> {
         let found = self.read_rows_with_total::<N>(ctx, total, |ctx, after, limit| {
             fetch(ctx, &access, after, limit)
         })?;
+
         let utc_offset =
             if self.is_export { communities::load_utc_offset(ctx, &access)? } else { 0 };
         Ok(ListResult {
@@ -268,7 +275,7 @@ impl<R: ListRow> ListReader<R> {
         self.read_rows_with_total::<N>(ctx, None, fetch)
     }
 
-    /// Like [`Self::read_rows`], for a list that knows how many rows `fetch` has in all.
+    /// Like [`Self::read_rows`], but takes the total number of rows if it is already known.
     pub(crate) fn read_rows_with_total<const N: usize>(
         &self,
         ctx: &mut Context<'_>,

@@ -1,4 +1,4 @@
-//! The files of annexes 附件.
+//! Uploading and downloading attachments (附件).
 
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
@@ -18,7 +18,7 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, upload_annex, download_annex, download_public_annex);
 }
 
-/// Path parameters of a community's annex.
+/// Path parameters of a community's attachment.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct AnnexPath {
     /// The community's id.
@@ -27,7 +27,7 @@ struct AnnexPath {
     sha256: String,
 }
 
-/// Path parameters of an announced annex.
+/// Path parameters of an announced attachment.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct PublicAnnexPath {
     /// The poll's id.
@@ -36,10 +36,11 @@ struct PublicAnnexPath {
     sha256: String,
 }
 
-/// A stored file that polls can name as an annex.
+/// A stored file that polls can use as an attachment.
 #[derive(Serialize, ToSchema)]
 struct AnnexFile {
-    /// SHA-256 of the stored file. For a picture it differs from that of the upload.
+    /// SHA-256 of the stored file. Images are re-encoded, so their digest differs from the
+    /// upload's.
     sha256: String,
     /// The size of the stored file.
     bytes: i64,
@@ -47,11 +48,12 @@ struct AnnexFile {
     media: StoredMediaType,
 }
 
-/// Upload the file of an annex.
+/// Upload an attachment.
 ///
-/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG
-/// without metadata. Any poll, list or board entry of the community can then name the file by
-/// `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs are stored unchanged, and images are
+/// converted to JPEG without metadata. Any poll, consultation or notice board entry in the
+/// community can then refer to the file by `sha256` and `bytes`. Unreferenced files are deleted
+/// after 7 days.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/annexes",
@@ -70,6 +72,7 @@ async fn upload_annex(call: Call, path: PathParams<CommunityPath>, payload: Payl
         Ok(access::authorize(ctx, caller, &community, Right::Prepare).map(drop)?)
     })
     .await?;
+
     let upload = call.receive_upload(payload, files::Kind::Annex, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -79,9 +82,9 @@ async fn upload_annex(call: Call, path: PathParams<CommunityPath>, payload: Payl
     .await
 }
 
-/// Download an annex as staff, also before the announcement.
+/// Download an attachment as a staff member.
 ///
-/// A file that was taken down is not found.
+/// This also works before the announcement. Returns `404` if the file was taken down.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/annexes/{sha256}",
@@ -100,13 +103,14 @@ async fn download_annex(call: Call, path: PathParams<AnnexPath>) -> Answer {
         take_downs::files::check_not_withheld(ctx, &file)?;
         Ok((file, bytes))
     });
+
     let (file, bytes) = pending.await?;
     Ok(reply::file(file.media.as_str(), &format!("annex.{}", file.media.extension()), &bytes))
 }
 
-/// Open an annex of an announced poll.
+/// Download an attachment of an announced poll.
 ///
-/// Not found before the announcement. Once the poll's record is erased, the answer is `410`.
+/// Returns `404` before the announcement, and `410` once the poll's record has been erased.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/annexes/{sha256}",

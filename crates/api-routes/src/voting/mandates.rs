@@ -1,4 +1,4 @@
-//! Proxies (委托), guardians (监护) and help at home (帮扶).
+//! Authorisations for proxies (委托), guardians (监护) and assisted voting at home (帮扶).
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -28,14 +28,14 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_mandates, record_mandate, withdraw_mandate);
 }
 
-/// Path parameters of a mandate.
+/// Path parameters of an authorisation.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct MandatePath {
     /// The community's id.
     community: String,
     /// The poll's id.
     poll: String,
-    /// The mandate's id.
+    /// The authorisation's id.
     mandate: String,
 }
 
@@ -59,8 +59,8 @@ enum NewMandate {
         /// Whether the agent has to follow the owner's instructions. If `false`, the agent may
         /// choose freely.
         instructed: bool,
-        /// When the mandate expires. The envelope with the paper ballot has to arrive before this
-        /// time.
+        /// When the authorisation expires. The envelope with the paper ballot has to arrive before
+        /// this time.
         #[schema(format = DateTime)]
         until: String,
     },
@@ -118,7 +118,8 @@ impl TryFrom<NewMandate> for mandates::NewMandate {
     }
 }
 
-/// A mandate. Names are masked; the full names are in the scanned documents.
+/// An authorisation to vote for or assist an owner. Names are masked here, and appear in full in
+/// the scanned documents.
 #[derive(Serialize, ToSchema)]
 #[schema(as = MandateShown)]
 struct MandateView {
@@ -128,7 +129,7 @@ struct MandateView {
     /// The voter's number on the roll.
     number: i64,
     room: String,
-    /// The parts of `room`.
+    /// The same flat as `room`, as a structured address.
     address: Address,
     owner: String,
     /// The voter's area in 0.01 m².
@@ -138,16 +139,16 @@ struct MandateView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     authority: Option<ProxyAuthority>,
-    /// The folder that holds the mandate's scans, at `…/documents/{folder}`.
+    /// The folder that holds the authorisation's scans, at `…/documents/{folder}`.
     folder: String,
     #[schema(format = DateTime)]
     recorded_at: String,
 }
 
-/// What a proxy may do, and until when.
+/// The scope and expiry of a proxy's authority.
 #[derive(Serialize, ToSchema)]
 struct ProxyAuthority {
-    /// The positions of the items on which the agent may vote, from 0.
+    /// The positions of the items on which the agent may vote, starting at 0.
     items: Vec<usize>,
     instructed: bool,
     #[schema(format = DateTime)]
@@ -168,6 +169,7 @@ impl From<Mandate> for MandateView {
             }
             Terms::Guardian { .. } | Terms::Help { .. } => None,
         };
+
         let room = unit.to_string();
         let address = unit.into();
         let recorded_at = to_rfc3339(row.recorded_at);
@@ -230,7 +232,7 @@ impl ListRow for Mandate {
     }
 }
 
-/// List mandates: proxies, guardians and help at home.
+/// List the authorisations for proxies, guardians and assisted voting.
 ///
 /// Canvassers see only their own buildings. Auditors have no access.
 #[utoipa::path(
@@ -259,11 +261,11 @@ fn list_mandates(
     })
 }
 
-/// Record a proxy, a guardian or help at home.
+/// Record a proxy, a guardian or assisted voting at home.
 ///
-/// The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies
-/// and can forbid some people to act as a proxy. An envelope returned under the mandate is accepted
-/// once a scan of the mandate is uploaded.
+/// The poll's tellers and canvassers may do this until voting ends. The rule set limits proxies and
+/// can forbid some people to act as a proxy. An envelope returned under the authorisation is
+/// accepted once a scan of the authorisation is uploaded.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/mandates",
@@ -289,10 +291,10 @@ fn record_mandate(call: Call, path: PathParams<PollPath>, body: Body<NewMandate>
     })
 }
 
-/// Withdraw a mandate.
+/// Withdraw the authorisation for a proxy, a guardian or assisted voting.
 ///
-/// The poll's tellers and canvassers may do this until the mandate has been used to vote. The
-/// mandate stays in the list.
+/// The poll's tellers and canvassers may do this until the authorisation has been used to vote. The
+/// authorisation stays in the list.
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}",

@@ -1,4 +1,4 @@
-//! The shares (分摊) of the units in what a poll decides to spend.
+//! Each unit's share (分摊) of the costs proposed in a poll.
 
 use std::sync::Arc;
 
@@ -23,14 +23,15 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_public_shares, list_shares, print_shares, export_shares);
 }
 
-/// Asks for the shares of what the work finally cost, instead of the amounts on the ballot.
+/// Query parameters for splitting the final cost of the work instead of the amount on the ballot.
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct FinalSumQuery {
-    /// The final sum in fen, at most the amount that was carried. The result must be final.
+    /// The final cost in fen, which must not exceed the approved amount. The poll's result must be
+    /// final.
     final_sum: Option<u64>,
-    /// The position of the question that the sum belongs to, from 0. By default 0.
+    /// The zero-based position of the question that the cost belongs to. Defaults to 0.
     item: Option<u16>,
 }
 
@@ -52,8 +53,8 @@ fn load_table(
 
 /// List each unit's estimated share of a poll's costs.
 ///
-/// The list has no names. It exists from the announcement until the result is final, if the poll
-/// has a cost to split.
+/// The list contains no names. It is available from the announcement until the result is final, if
+/// the poll has a cost to split.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/shares",
@@ -63,7 +64,7 @@ fn load_table(
     params(PublicPollPath, VotersQuery),
     responses((
         status = 200,
-        description = "A page, by building, stair and room",
+        description = "A page, by building, stairwell and room",
         body = Shares,
         headers(("ETag" = String))
     ))
@@ -90,8 +91,8 @@ fn list_public_shares(
             limit,
         );
 
-        // Forbid indexing: the list is public only for some weeks, and a search engine would keep
-        // it longer.
+        // Forbid indexing. The list is public for only a few weeks, and a search engine would keep
+        // it for longer.
         let response = reply::with_header(
             reply::json(200, &view)?,
             "X-Robots-Tag",
@@ -103,13 +104,17 @@ fn list_public_shares(
 
 /// List each unit's estimated share of a poll's costs, for staff.
 ///
-/// The shares of a draft follow the newest version of the roll.
+/// For a draft poll, the shares are calculated from the latest version of the roll.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/shares",
     tag = "polls",
     params(PollPath, PageQuery),
-    responses((status = 200, description = "A page, by building, stair and room", body = Shares))
+    responses((
+        status = 200,
+        description = "A page, by building, stairwell and room",
+        body = Shares
+    ))
 )]
 fn list_shares(
     call: Call,
@@ -121,6 +126,7 @@ fn list_shares(
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let skip: usize = parse_cursor_key(&after, 0)?;
+
         let table = shares::find_table(ctx, &poll)?.ok_or(Refusal::NoShares)?;
         reply::json(200, &Shares::new(&table, None, skip, limit))
     })

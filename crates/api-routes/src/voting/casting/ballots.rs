@@ -22,8 +22,8 @@ pub(super) fn routes(router: &mut Router) {
 struct NewBallot {
     /// The ballot's JSON. It is sent as a string because the signature covers its exact bytes.
     ballot: String,
-    /// Hints in base64 that speed up the check. They are not signed or stored and never decide
-    /// whether a ballot is valid.
+    /// Base64-encoded hints that speed up verification. They are not signed or stored, and never
+    /// affect whether a ballot is valid.
     hints: Option<String>,
 }
 
@@ -90,6 +90,7 @@ async fn cast_ballot(
         let claims = call.voter_claims(&path.poll).ok_or(Refusal::CastSessionEnded)?;
         let poll = call.ballot_queue()?.get_poll(path.poll.clone()).await?;
         let parsed = Ballot::parse(ballot.as_bytes()).map_err(|_| Refusal::BallotFalse)?;
+
         // Voters can submit only their own ballots, not one that somebody else made.
         if parsed.credential.to_string() != claims.sub {
             return Err(Refusal::BallotOfAnother.into());
@@ -129,6 +130,7 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
         let digest = Digest::from_base64(&tracker).ok_or(Code::NotFound)?;
         expiry::check_not_erased(ctx, poll.poll_id())?;
         yepiao_flows::voting::log::check_may_sign(ctx, poll.poll_id())?;
+
         let leaf = cast::find_leaf(ctx, poll.poll_id(), &digest)?.ok_or(Error::NotFound)?;
         let receipt = cast::sign_receipt(&poll, leaf)?.to_string();
         reply::json(200, &Receipt { receipt, tracker: tracker.clone() })
@@ -147,7 +149,7 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
     tag = "voting",
     security(()),
     params(ShortCodePath),
-    responses((status = 200, description = "The trackers that begin so", body = Trackers))
+    responses((status = 200, description = "The matching trackers", body = Trackers))
 )]
 async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
@@ -155,6 +157,7 @@ async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
         let code = ShortCode::parse(&path.code)
             .ok_or(Refusal::Field { field: "code", reason: FieldFault::Characters })?;
         expiry::check_not_erased(ctx, poll.poll_id())?;
+
         let trackers = cast::find_by_short_code(ctx, poll.poll_id(), code)?
             .into_iter()
             .map(Digest::to_base64)

@@ -1,5 +1,5 @@
-//! The public log (checkpoint, proofs and entries), and the public keys for tokens. During the
-//! voting, only the hashes of entries are shown.
+//! The public log (checkpoint, proofs and entries), and the public keys for tokens. During voting,
+//! only the hashes of entries are shown.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -29,7 +29,7 @@ pub(super) fn routes(router: &mut Router) {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct InclusionQuery {
-    /// Index of the entry, from 0.
+    /// Index of the entry, starting at 0.
     #[param(value_type = i64, minimum = 0)]
     index: u64,
     /// Number of entries in the checkpoint.
@@ -66,7 +66,7 @@ struct Entry {
     index: u64,
     /// The entry's hash in the Merkle tree.
     hash: String,
-    /// The entry's canonical JSON. Missing until the voting has ended.
+    /// The entry's canonical JSON. Missing until voting has ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     entry: Option<String>,
@@ -152,7 +152,7 @@ fn prove_consistency(
 
 /// List the log's entries.
 ///
-/// Until the voting has ended, only their hashes are returned. Once the record is no longer public,
+/// Until voting has ended, only their hashes are returned. Once the record is no longer public,
 /// entries about individual voters are also returned only as hashes, unless the caller may download
 /// the record.
 #[utoipa::path(
@@ -198,7 +198,7 @@ async fn list_entries(
         let page =
             Page::new(leaves, limit, |(index, ..)| [index.saturating_add(1).to_string()], to_entry);
 
-        // The reply changes over time: entries are added, and their content appears once the voting
+        // The response changes over time: entries are added, and their content appears once voting
         // ends.
         reply::json(200, &page).map(|response| {
             if has_private_access { response } else { reply::with_no_cache(response) }

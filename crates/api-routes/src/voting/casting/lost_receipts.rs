@@ -55,7 +55,7 @@ struct PendingReceipt {
         (status = 201, description = "Logged", body = LostReceipt),
         (
             status = 202,
-            description = "Kept until the log goes on after a restore",
+            description = "Stored until the log is resumed after a restore",
             body = PendingReceipt
         )
     )
@@ -71,6 +71,7 @@ async fn hand_in_receipt(
         Ok(lost_receipts::submit(ctx, &poll.row.id, &receipt)?)
     };
     let AcceptedReceipt { index, has_vote } = call.write_anonymous_value(job).await?;
+
     tracing::warn!("an owner has handed in a receipt that the log contradicts: votes were lost");
     call.to_response(match index {
         Some(index) => reply::json(201, &LostReceipt { index, has_vote }),

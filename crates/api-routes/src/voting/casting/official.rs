@@ -47,8 +47,8 @@ struct IdentityReport {
 
 /// Start identification through a real-name service.
 ///
-/// Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new
-/// request invalidates the URL.
+/// Returns the URL for the voter to open. The voting page then polls for its token. A new request
+/// invalidates the previous URL.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/official",
@@ -69,11 +69,13 @@ async fn refer_to_service(
     if !call.service().identity_service().is_configured() {
         return Err(call.problem(Refusal::LevelNotAllowed.into()));
     }
+
     let session_reference = call
         .write_anonymous_value(move |ctx| Ok(official::create_reference(ctx, &poll, &session)?))
         .await?;
     let url = call.service().identity_service().url(&session_reference.reference);
     let url = url.ok_or_else(|| call.problem(Code::Internal.into()))?;
+
     let body =
         IdentityLinkView { address: url, expires_at: to_rfc3339(session_reference.expires_at) };
     Ok(reply::send(reply::json(201, &body).map_err(|failure| call.problem(failure))?))
@@ -95,7 +97,7 @@ async fn refer_to_service(
         (
             "Yepiao-Timestamp" = i64,
             Header,
-            description = "Seconds since 1970; at most five minutes off"
+            description = "Unix time in seconds, within five minutes of the server's clock"
         ),
         ("Yepiao-Key" = String, Header, description = "Name of the key"),
         ("Yepiao-Signature" = String, Header, description = "The signature")
@@ -108,6 +110,7 @@ async fn report_person(call: Call, body: Body<IdentityReport>) -> Answer {
     if !call.service().identity_service().verify_report(&signed_request, call.service().now()) {
         return Err(call.problem(Code::BadSignature.into()));
     }
+
     let IdentityReport { reference, name, last_four } =
         body.read().map_err(|failure| call.problem(failure))?;
     call.write_anonymous_value(move |ctx| {

@@ -1,4 +1,4 @@
-//! Requests for a slip or a paper ballot that their owner can follow without signing in.
+//! Requests for a slip or a paper ballot, which owners can track without signing in.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -14,17 +14,17 @@ use yepiao_flows::voting::casting::requests::{self, Way, Wish};
 use yepiao_flows::{FieldFault, Refusal};
 use zeroize::Zeroizing;
 
-/// A request. It names the home by either `unit` or `session`.
+/// A request for a slip or a paper ballot. Identify the household with either `unit` or `session`.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewOwnRequest {
     unit: Option<Unit>,
-    /// The voting session of somebody who has the slip.
+    /// The voting session, if the requester has the slip.
     #[schema(value_type = Option<String>)]
     session: Option<Zeroizing<String>>,
     way: Way,
-    /// The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for
-    /// `sms`, `post` and `proxy`, and refused otherwise.
+    /// The number for staff to call back: a mobile number, or an international number starting with
+    /// `+`. Required for `sms`, `post` and `proxy`, and not allowed otherwise.
     #[schema(value_type = Option<String>, example = "13900002468")]
     phone: Option<Zeroizing<String>>,
 }
@@ -32,7 +32,8 @@ struct NewOwnRequest {
 /// A request that was recorded.
 #[derive(Serialize, ToSchema)]
 struct CreatedOwnRequest {
-    /// Shows the request's state when it is sent in `Yepiao-Secret`. It gives no other access.
+    /// Send this in the `Yepiao-Secret` header to check the request's status. It grants no other
+    /// access.
     #[schema(value_type = String)]
     ticket: Zeroizing<String>,
     request: OwnRequest,

@@ -22,7 +22,8 @@ struct VoterReminder {
     at: String,
 }
 
-/// The stair (单元) whose voters should be reminded. Write its name exactly as in the turnout list.
+/// The stairwell (单元) whose voters should be reminded. Write its name exactly as in the turnout
+/// list.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewStairReminder {
@@ -51,7 +52,7 @@ impl From<reminders::StairReminder> for StairReminder {
 struct ReminderSummary {
     /// The number of voters who asked for a reminder.
     requested: i64,
-    /// The reminders sent to the voters of a stair, oldest first.
+    /// The reminders sent to the voters of a stairwell, oldest first.
     stairs: Vec<StairReminder>,
 }
 
@@ -61,8 +62,8 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Ask for a reminder by SMS.
 ///
-/// The reminder is sent once, about two days before the voting ends. If fewer than four days are
-/// left, it is sent halfway through the remaining time. No second factor is needed.
+/// The reminder is sent once, about two days before voting ends. If fewer than four days are left,
+/// it is sent halfway through the remaining time. No second factor is needed.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/reminder",
@@ -70,7 +71,7 @@ pub(super) fn routes(router: &mut Router) {
     security(()),
     params(PublicPollPath),
     request_body = SessionBody,
-    responses((status = 200, description = "Planned", body = VoterReminder))
+    responses((status = 200, description = "Scheduled", body = VoterReminder))
 )]
 async fn request_reminder(
     call: Call,
@@ -85,10 +86,10 @@ async fn request_reminder(
     call.to_response(reply::json(200, &VoterReminder { at: to_rfc3339(send_at) }))
 }
 
-/// Remind those voters of a stair who have not voted yet.
+/// Remind the voters in a stairwell who have not voted yet.
 ///
-/// The chair can do this at most once every three days per stair. Messages are not sent between
-/// 21:00 and 08:00, but delayed. The reply does not reveal the recipients.
+/// The chair can do this at most once every three days per stairwell. Messages are held back
+/// between 21:00 and 08:00. The response does not reveal the recipients.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/reminders",
@@ -113,7 +114,7 @@ fn remind_stair(
     })
 }
 
-/// List the reminders sent to whole stairs, and count the reminders that voters requested.
+/// List the reminders sent to whole stairwells, and count the reminders that voters requested.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/reminders",

@@ -73,10 +73,11 @@ struct CredentialResponse {
 async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
     call.check_attempt_limit()?;
     let SentSlip { serial } = body.read().map_err(|failure| call.problem(failure))?;
-    let sent_code =
+    let (sent_code, phone) =
         call.write_anonymous_value(move |ctx| Ok(remote::send_code(ctx, &serial)?)).await?;
     Ok(reply::send(
-        reply::json(201, &CodeSent::from(sent_code)).map_err(|failure| call.problem(failure))?,
+        reply::json(201, &CodeSent::new(sent_code, phone))
+            .map_err(|failure| call.problem(failure))?,
     ))
 }
 
@@ -97,12 +98,14 @@ async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer
     call.check_attempt_limit()?;
     let CredentialRequest { serial, challenge, code, last_four } =
         body.read().map_err(|failure| call.problem(failure))?;
+
     let result = call.write_anonymous_value(move |ctx| {
         let entry = ReleaseInput { challenge: &challenge, code: &code, last_four: &last_four };
         Ok(remote::release(ctx, &serial, &entry)?)
     });
     let remote::ReleasedCredential { poll, credential, release_token: release } =
         result.await?.map_err(|refusal| call.problem(refusal.into()))?;
+
     let body = CredentialResponse { poll, credential, release };
     Ok(reply::send(reply::json(200, &body).map_err(|failure| call.problem(failure))?))
 }

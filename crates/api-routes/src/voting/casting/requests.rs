@@ -73,10 +73,11 @@ struct VoterRequest {
     with_slip: bool,
     #[schema(format = DateTime)]
     since: String,
-    /// By when the owner was told that somebody would come or call.
+    /// The time by which the owner was promised a visit or a call.
     #[schema(format = DateTime)]
     due: String,
-    /// How the home wants to be helped. With `sms`, `post` and `proxy`, a phone number was left.
+    /// The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
+    /// include a phone number.
     ways: Vec<Way>,
 }
 
@@ -259,7 +260,7 @@ fn list_requests(
     })
 }
 
-/// Get the phone numbers that owners who are away have left with a request.
+/// Get the callback numbers that absent owners left with a request.
 ///
 /// The access is recorded in the audit log.
 #[utoipa::path(
@@ -274,6 +275,7 @@ fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnsw
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let callbacks = callbacks::look_at(ctx, &access, &poll, &path.request)?.into_iter();
         let callbacks = callbacks
             .map(|callback| RequestCallback { way: callback.way, phone: callback.phone })

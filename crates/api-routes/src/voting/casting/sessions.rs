@@ -114,7 +114,7 @@ struct VotingSession {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, example = "voted_already")]
     hindrance: Option<&'static str>,
-    /// The voter's estimated share of each cost. Missing if the poll splits none.
+    /// The voter's estimated share of each cost. Missing if the poll has no shared costs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     shares: Vec<OwnShare>,
@@ -135,7 +135,7 @@ struct SlipVoter {
     /// are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     other_units: Vec<String>,
-    /// The parts of each of `other_units`.
+    /// The same units as `other_units`, as structured addresses.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     other_addresses: Vec<Address>,
 }
@@ -181,8 +181,8 @@ pub(super) struct CodeSent {
     sends_at: String,
 }
 
-impl From<(SentCode, String)> for CodeSent {
-    fn from((sent, phone): (SentCode, String)) -> Self {
+impl CodeSent {
+    pub(super) fn new(sent: SentCode, phone: String) -> Self {
         Self {
             challenge: sent.challenge.to_string(),
             phone,
@@ -212,7 +212,8 @@ struct SecondFactor {
     typed: Zeroizing<String>,
 }
 
-/// A voting session, with the passes of the owners who were checked in person on this phone.
+/// A voting session, with the tokens of the owners whose identity was checked in person on this
+/// phone.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct CheckedPasses {
@@ -286,6 +287,7 @@ fn token_response(call: &Call, poll: &str, voter: IdentifiedVoter) -> Answer {
     let until = voter.renew_until;
     let issued = call.service().tokens().issue_cast_token(poll, voter, now);
     let (access_token, expires_at) = issued.ok_or_else(|| call.problem(Code::Internal.into()))?;
+
     let body = CastToken {
         access_token,
         expires_at: to_rfc3339(expires_at),
@@ -353,6 +355,7 @@ async fn begin_session(
         **level != Identification::Official || call.service().identity_service().is_configured()
     };
     let levels = started.levels.iter().filter(is_available).copied();
+
     let body = VotingSession {
         session: started.secret.to_string(),
         pairing: started.pairing,
@@ -399,10 +402,11 @@ async fn send_code(
 ) -> Answer {
     let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
-    let sent_code =
+    let (sent_code, phone) =
         call.write_anonymous_value(move |ctx| Ok(factor::send_code(ctx, &poll, &session)?)).await?;
     Ok(reply::send(
-        reply::json(201, &CodeSent::from(sent_code)).map_err(|failure| call.problem(failure))?,
+        reply::json(201, &CodeSent::new(sent_code, phone))
+            .map_err(|failure| call.problem(failure))?,
     ))
 }
 
@@ -418,7 +422,7 @@ async fn send_code(
     security(()),
     params(PublicPollPath),
     request_body = SecondFactor,
-    responses((status = 200, description = "Recognised", body = CastToken))
+    responses((status = 200, description = "Identity confirmed", body = CastToken))
 )]
 async fn confirm_code(
     call: Call,
@@ -429,6 +433,7 @@ async fn confirm_code(
         body.read().map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
     let poll_id = poll.poll_id().to_owned();
+
     let voter = call.write_anonymous_value(move |ctx| {
         Ok(match level {
             Level::Sms => factor::confirm_code(ctx, &poll, &session, &challenge, &input)?,
@@ -441,7 +446,8 @@ async fn confirm_code(
 
 /// Confirm the voter's identity with an in-person check made in advance.
 ///
-/// Returns a token with the level `witness`. A pass from an SMS sign-in is never accepted.
+/// Returns a voting token with the level `witness`. Owner tokens from an SMS sign-in are never
+/// accepted.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/cast-sessions/check",
@@ -449,7 +455,7 @@ async fn confirm_code(
     security(()),
     params(PublicPollPath),
     request_body = CheckedPasses,
-    responses((status = 200, description = "Recognised", body = CastToken))
+    responses((status = 200, description = "Identity confirmed", body = CastToken))
 )]
 async fn use_check(
     call: Call,
@@ -483,6 +489,7 @@ async fn renew_token(call: Call, path: PathParams<PublicPollPath>, body: Body<Re
         body.read().map_err(|failure| call.problem(failure))?;
     let claim = parse_possession_proof(&call, &credential, nonce, &proof)
         .map_err(|failure| call.problem(failure))?;
+
     let poll = call.casting_poll(&path.poll).await?;
     let poll_id = poll.poll_id().to_owned();
     let voter = call

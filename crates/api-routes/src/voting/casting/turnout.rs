@@ -39,8 +39,7 @@ impl From<Turnout> for TurnoutView {
 #[derive(Serialize, ToSchema)]
 #[schema(as = OfAll)]
 struct PollTurnout {
-    /// The turnout so far. It is missing during the voting if the rule set requires it to be
-    /// hidden.
+    /// The turnout so far. It is missing during voting if the rule set requires it to be hidden.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     turnout: Option<TurnoutView>,
@@ -89,7 +88,7 @@ impl ListRow for StairTurnout {
     }
 }
 
-/// Turnout of all stairs that the caller may see.
+/// Turnout of all stairwells that the caller may see.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Stairs)]
 struct TurnoutByStair {
@@ -134,7 +133,7 @@ async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
     .await
 }
 
-/// Get turnout and delivered slips by building and stair.
+/// Get turnout and delivered slips by building and stairwell.
 ///
 /// Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
 /// `Accept` header asks for it.
@@ -152,6 +151,7 @@ async fn count_by_stair(call: Call, path: PathParams<PollPath>) -> Answer {
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let stairs = turnout::by_stair(ctx, &access, &path.poll)?.into_iter();
         let canvassers_by_building = staff::canvassers_by_building(ctx, &access)?;
+
         let stairs = stairs.map(|((building, stair), counts)| {
             let turnout::StairTurnout { turnout, delivered_count: handed_over } = counts;
             let canvassers = canvassers_by_building.get(&building).cloned().unwrap_or_default();
@@ -160,6 +160,7 @@ async fn count_by_stair(call: Call, path: PathParams<PollPath>) -> Answer {
         Ok(stairs.collect())
     });
     let stairs = stairs.await?;
+
     if accepts_workbook(&call) {
         send_workbook(&call, stairs, 0).await
     } else {
@@ -184,6 +185,7 @@ fn count_by_day(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let turnout::DailyTurnout { took_part, entitled } =
             turnout::daily_turnout(ctx, &access, &path.poll)?;
+
         let days = took_part
             .into_iter()
             .map(|(day, weight)| TurnoutDay { day: day.to_string(), took_part: weight.into() });

@@ -45,8 +45,8 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Void (作废) a ballot that somebody else cast in the voter's name.
 ///
-/// The decision is recorded in the public log. The voter can vote again until the voting ends. Only
-/// the chair may do this.
+/// The decision is recorded in the public log. The voter can vote again until voting ends. Only the
+/// chair may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",

@@ -24,12 +24,12 @@ struct Attestation {
     pairing: String,
 }
 
-/// What a witness compares with the voter's identity document.
+/// The details that a witness compares with the voter's identity document.
 #[derive(Serialize, ToSchema)]
 struct ExpectedVoter {
     /// The flat on the slip.
     unit: Address,
-    /// The owners' full names. It can be empty for the developer.
+    /// The owners' full names. The list can be empty if the voter is the developer.
     names: Vec<String>,
     /// The person whom the owners have chosen to vote for them.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -41,7 +41,8 @@ struct ExpectedVoter {
 
 /// Get a voter's flat and full name before confirming their identity.
 ///
-/// Only somebody who could confirm this voter may do this. The access is recorded in the audit log.
+/// The caller must be allowed to confirm this voter's identity. The access is recorded in the audit
+/// log.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/attestations/look",
@@ -77,7 +78,7 @@ async fn look_up_voter(call: Call, path: PathParams<PollPath>, body: Body<Attest
     operation_id = "attest",
     params(PollPath),
     request_body = Attestation,
-    responses((status = 204, description = "The voter's page can go on"))
+    responses((status = 204, description = "Confirmed, so the voter can continue"))
 )]
 async fn attest_voter(call: Call, path: PathParams<PollPath>, body: Body<Attestation>) -> Answer {
     let result = call.write_signed_in_value(move |ctx, caller| {

@@ -30,11 +30,11 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Download the record (选举档案) as `record.zip`.
 ///
-/// After the voting it contains the data that trustees check. After the count it also has the
+/// After voting ends it contains the data that trustees check. After the count it also has the
 /// result. `yepiao verify` checks it.
 ///
 /// The record and its archives stop being public 30 days after the poll is final or cancelled. A
-/// download then needs a staff access token or an owner's pass (header `Yepiao-Secret`), and is
+/// download then needs a staff access token or a download token (header `Yepiao-Secret`), and is
 /// logged. Other requests get `410`.
 #[utoipa::path(
     get,
@@ -49,7 +49,7 @@ pub(super) fn routes(router: &mut Router) {
     responses(
         (
             status = 200,
-            description = "A zip",
+            description = "A ZIP archive",
             body = Vec<u8>,
             content_type = "application/zip",
             headers(("ETag" = String))
@@ -69,7 +69,7 @@ async fn download_record(call: Call, path: PathParams<PublicPollPath>) -> Answer
 
 /// Download the archive of the count by people.
 ///
-/// It has the format of `belenios-tool`.
+/// The archive can be read by `belenios-tool`.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/people.bel",
@@ -103,7 +103,7 @@ async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -
 
 /// Download the archive of the count by area.
 ///
-/// It has the format of `belenios-tool`.
+/// The archive can be read by `belenios-tool`.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/area.bel",
@@ -144,10 +144,12 @@ async fn serve_file(call: Call, poll: String, kind: FileKind) -> Answer {
         FileKind::Area => ("application/octet-stream", format!("{poll}.area.bel"), "area.bel"),
     };
     let is_public = readers::authorize_download(&call, &poll, audit_name).await?;
+
     let service = call.shared_service();
     let result = web::block(move || get_or_build_record(&service, &poll)).await;
     let files =
         result.unwrap_or(Err(Code::Busy.into())).map_err(|failure| call.problem(failure))?;
+
     // The final version of the record never changes, so it can be cached longer.
     let cache = if files.stage.is_final() { "public, max-age=3600" } else { "public, max-age=60" };
     let download = Download {

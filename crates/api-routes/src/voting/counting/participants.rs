@@ -70,14 +70,16 @@ fn list_participants(
         let participants = participants::load_participation_list(ctx, &path.poll)?;
         let voters =
             participants.list.page(unit.as_ref(), after, usize::try_from(limit).unwrap_or(0));
+
         let view = ParticipantsView {
             published_at: to_rfc3339(participants.published_at),
             until: participants.public_until.map(to_rfc3339),
             took_part: participants.turnout.into(),
             voters: Page::new(voters, limit, |voter| [voter.number.to_string()], RollVoter::from),
         };
-        // Forbid indexing: like the roll, the list is public only for some days, and a search
-        // engine would keep it longer.
+
+        // Forbid indexing. Like the roll, the list is public for a limited time, and a search
+        // engine would keep it for longer.
         let response = reply::with_header(
             reply::json(200, &view)?,
             "X-Robots-Tag",
@@ -87,11 +89,11 @@ fn list_participants(
     })
 }
 
-/// Download the signed extract (参加证明) of a participant.
+/// Download a voter's proof of participation (参加证明).
 ///
-/// It is a signed note that says that a ballot of this voter's flats was counted, and no more.
+/// The proof is a signed note which states only that a ballot for this voter's flats was counted.
 /// `yepiao verify --extract` checks it against the record. It is available for as long as the list
-/// of participants. For other voters the response is `404`.
+/// of participants is. Returns `404` for voters who did not take part.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/voters/{number}/extract",

@@ -16,7 +16,7 @@ pub(super) fn routes(router: &mut Router) {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum CountStage {
-    /// The voting has not ended.
+    /// Voting has not ended.
     Voting,
     /// The tellers are counting the paper ballots.
     Paper,
@@ -44,7 +44,7 @@ pub(super) struct CountProgress {
     title: String,
     stage: CountStage,
     /// The closing statement that the trustees sign. It covers both encrypted sums, and the log up
-    /// to the entry for the count sheet of the paper ballots.
+    /// to the entry for the paper tally sheet.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     statement: Option<String>,
@@ -71,7 +71,7 @@ pub(super) struct CountProgress {
 #[derive(Serialize, ToSchema)]
 #[schema(as = TrusteePart)]
 struct TrusteeStatus {
-    /// The trustee's number, from 1.
+    /// The trustee's number, starting at 1.
     place: i64,
     name: String,
     /// When the trustee signed the statement.
@@ -123,11 +123,13 @@ impl From<Progress> for CountProgress {
                 (Some(_), Some(_), Some(_)) => CountStage::Opening,
             },
         };
+
         let (statement, ballots, area) =
             row.map_or((None, None, None), |row| (row.statement, row.ballots, row.area));
         let statement_digest =
             statement.as_ref().map(|statement| Digest::of(statement.as_bytes()).to_string());
         let trustees = trustees.into_iter().map(TrusteeStatus::from).collect();
+
         Self {
             poll,
             title,

@@ -1,5 +1,5 @@
 //! Access to a record that is no longer public. Staff use their access token. Owners enter an SMS
-//! code to get a pass.
+//! code to get a download token.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -21,7 +21,7 @@ struct RecordCodeRequest {
     name: Zeroizing<String>,
 }
 
-/// The reply to a request for a code. It does not reveal whether the roll has a phone number for
+/// The response to a request for a code. It does not reveal whether the roll has a phone number for
 /// this person.
 #[derive(Serialize, ToSchema)]
 struct RecordCodeSent {
@@ -49,7 +49,7 @@ struct RecordPassRequest {
     code: Zeroizing<String>,
 }
 
-/// A pass that lets an owner download one poll's record.
+/// A token that lets an owner download one poll's record.
 #[derive(Serialize, ToSchema)]
 struct RecordPass {
     /// Send this value in the header `Yepiao-Secret`.
@@ -65,7 +65,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Request an SMS code for access to a record that is no longer public.
 ///
-/// The code is sent to the owner's phone number on the newest roll. The reply does not reveal
+/// The code is sent to the owner's phone number on the newest roll. The response does not reveal
 /// whether there is such a number.
 #[utoipa::path(
     post,
@@ -74,7 +74,7 @@ pub(super) fn routes(router: &mut Router) {
     security(()),
     params(PublicPollPath),
     request_body = RecordCodeRequest,
-    responses((status = 202, description = "The code's id", body = RecordCodeSent))
+    responses((status = 202, description = "The challenge and its expiry", body = RecordCodeSent))
 )]
 async fn request_record_code(
     call: Call,
@@ -86,6 +86,7 @@ async fn request_record_code(
         let RecordCodeRequest { unit, name } = body.read()?;
         Ok(record::send_code(ctx, &path.poll, &ClaimedIdentity { unit: unit.into(), name })?)
     });
+
     let sent_code = pending_code.await?;
     call.to_response(reply::json(
         202,
@@ -96,9 +97,9 @@ async fn request_record_code(
     ))
 }
 
-/// Exchange the SMS code for a pass.
+/// Exchange the SMS code for a download token.
 ///
-/// The pass gives access to the record and its archives for an hour. The audit log records each
+/// The token gives access to the record and its archives for an hour. The audit log records each
 /// download and the owner's unit.
 #[utoipa::path(
     post,
@@ -107,7 +108,7 @@ async fn request_record_code(
     security(()),
     params(PublicPollPath),
     request_body = RecordPassRequest,
-    responses((status = 201, description = "The pass", body = RecordPass))
+    responses((status = 201, description = "The download token", body = RecordPass))
 )]
 async fn create_record_pass(
     call: Call,
@@ -125,6 +126,7 @@ async fn create_record_pass(
             &code,
         )?)
     });
+
     let (secret, expires_at) =
         pending_token.await?.map_err(|refusal| call.problem(refusal.into()))?;
     call.to_response(reply::json(201, &RecordPass { secret, expires_at: to_rfc3339(expires_at) }))

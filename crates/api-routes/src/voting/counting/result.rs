@@ -67,10 +67,11 @@ struct Certificate {
     rules: String,
     /// SHA-256 of every file in the record, by name.
     files: BTreeMap<String, String>,
-    /// The checkpoint that the trustees signed. It covers the log up to the entry for the count
-    /// sheet of the paper ballots.
+    /// The checkpoint that the trustees signed. It covers the log up to the entry for the paper
+    /// tally sheet.
     checkpoint: LogHead,
-    /// The buildings and stairs that decided alone. Missing if the whole estate decided.
+    /// The buildings and stairwells that the vote was limited to. Missing if it covered the whole
+    /// community.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     extent: Vec<ExtentPart>,
     /// The totals of all voters who are entitled to vote.
@@ -81,7 +82,7 @@ struct Certificate {
     items: Vec<ItemResult>,
 }
 
-/// The head of a log.
+/// The size and root hash of a log.
 #[derive(Deserialize, Serialize, ToSchema)]
 struct LogHead {
     /// Number of entries.
@@ -149,8 +150,8 @@ struct BallotCounts {
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = OptionCounted)]
 struct OptionVotes {
-    /// The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a
-    /// choice as printed on the ballot.
+    /// Either `favour`, `against` or `abstain`, or the name of a candidate or option as printed on
+    /// the ballot.
     name: String,
     electronic: Votes,
     paper: Votes,
@@ -182,12 +183,12 @@ struct Approval {
     carried: bool,
 }
 
-/// The decision on a matter.
+/// The result of a proposal.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = MatterDecided)]
 struct MatterResult {
     title: String,
-    /// The matter's legal subject, as stated in `package.json`.
+    /// The proposal's legal category, as stated in `package.json`.
     subject: Subject,
     /// The required majority: `ordinary` (more than half) or `special` (at least three quarters).
     majority: Majority,
@@ -207,7 +208,7 @@ struct MatterOutcomes {
     otherwise: MatterOutcome,
 }
 
-/// The outcome of a matter under one rule for blank and invalid ballots.
+/// The outcome of a proposal under one rule for blank and invalid ballots.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = MatterRead)]
 struct MatterOutcome {
@@ -218,28 +219,29 @@ struct MatterOutcome {
     verdict: MatterVerdict,
 }
 
-/// The decision on a choice among offers.
+/// The result of a choice between several options.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = ChoiceDecided)]
 struct ChoiceResult {
     title: String,
-    /// The legal subject, as stated in `package.json`.
+    /// The legal category, as stated in `package.json`.
     subject: Subject,
-    /// The majority that an offer needs: `ordinary` (more than half) or `special` (at least three
+    /// The majority that an option needs: `ordinary` (more than half) or `special` (at least three
     /// quarters).
     majority: Majority,
     turnout: ItemTurnout,
-    /// Votes for each offer in the announced order, then for 都不同意 and 弃权.
+    /// The votes for each option in the announced order, followed by "none of these" (都不同意) and
+    /// abstentions (弃权).
     options: Vec<OptionVotes>,
     readings: ChoiceOutcomes,
-    /// The offer that was chosen. Missing if none has the majority.
+    /// The winning option. Missing if no option has the required majority.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     winner: Option<NamedOffer>,
-    /// The offers that go into a run-off, in the announced order. Empty unless a first round ended
+    /// The options that go into a run-off, in the announced order. Empty unless a first round ended
     /// with `no_decision`.
     run_off: Vec<NamedOffer>,
-    /// Sentences that describe the turnout, the outcome, and each offer.
+    /// Sentences that describe the turnout, the outcome, and each option.
     sentences: Vec<ResultSentence>,
 }
 
@@ -250,16 +252,17 @@ struct ChoiceOutcomes {
     otherwise: ChoiceOutcome,
 }
 
-/// A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in
-/// the announced order.
+/// The outcome of a choice under one rule for blank and invalid ballots. Options are identified by
+/// their zero-based position in the announced order.
 #[derive(Deserialize, Serialize, ToSchema)]
 struct ChoiceOutcome {
     took_part: Votes,
     /// How the turnout compares with the required two thirds.
     participation: MajorityComparison,
-    /// Whether each offer has the majority.
+    /// Whether each option has the required majority.
     approvals: Vec<Approval>,
-    /// `carried` if an offer has the majority, `rejected` if the owners turned down all offers.
+    /// `carried` if an option has the required majority, or `rejected` if the owners turned them
+    /// all down.
     verdict: MatterVerdict,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -267,10 +270,10 @@ struct ChoiceOutcome {
     run_off: Vec<u64>,
 }
 
-/// An offer.
+/// One of the options in a choice.
 #[derive(Deserialize, Serialize, ToSchema)]
 struct NamedOffer {
-    /// The offer's position in the announced order, starting at 0.
+    /// The option's position in the announced order, starting at 0.
     position: u64,
     name: String,
 }
@@ -285,7 +288,7 @@ struct CommitteeResult {
     least: u64,
     /// Number of alternates to be elected.
     alternate_places: u64,
-    /// Whether each candidate was voted on separately with 同意, 反对, 弃权.
+    /// Whether each candidate was voted on separately (for, against or abstain).
     each: bool,
     turnout: ItemTurnout,
     /// Votes in favour of each candidate, in the published order.
@@ -307,8 +310,8 @@ struct CommitteeOutcomes {
     otherwise: CommitteeOutcome,
 }
 
-/// An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based
-/// positions in the published order.
+/// An election's outcome under one rule for blank and invalid ballots. Candidates are identified by
+/// their zero-based position in the published order.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = CommitteeRead)]
 struct CommitteeOutcome {

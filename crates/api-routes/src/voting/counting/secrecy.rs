@@ -49,7 +49,7 @@ impl ExposedVoters {
 
 /// Estimate how much the totals reveal about individual choices.
 ///
-/// The reply contains only counts of voters, never an area or an address. The figures for paper
+/// The response contains only counts of voters, never an area or an address. The figures for paper
 /// ballots are available once two tellers agree, and those for electronic ballots once the poll is
 /// counted. Canvassers have no access.
 #[utoipa::path(
@@ -68,6 +68,7 @@ async fn show_secrecy(call: Call, path: PathParams<PollPath>) -> Answer {
         Ok((secrecy::read_totals(ctx, &poll, &areas)?, areas))
     });
     let (totals, areas) = pending.await?;
+
     let exposed_counts = call.run_computation(move || totals.count_exposed()).await?;
     let secrecy = Secrecy {
         entitled: ExposedVoters::new(&areas.all, None),

@@ -1,4 +1,4 @@
-//! The time stamps (时间戳) of a poll. They stand beside its record, which keeps its bytes.
+//! A poll's time stamps (时间戳). They are stored separately so that the record does not change.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -16,7 +16,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_time_stamps, download_opening_stamp, download_certificate_stamp);
 }
 
-/// The time stamps that a poll has got so far.
+/// The time stamps issued for a poll so far.
 #[derive(Serialize, ToSchema)]
 struct PollTimeStamps {
     /// The stamp of `opening.json`.
@@ -29,12 +29,12 @@ struct PollTimeStamps {
     certificate: Option<PollTimeStamp>,
 }
 
-/// The statement of a time stamp. The service has not checked the authority's signature.
+/// The contents of a time stamp. The service has not verified the authority's signature.
 #[derive(Serialize, ToSchema)]
 struct PollTimeStamp {
     /// SHA-256 of the file, hexadecimal.
     digest: String,
-    /// The authority's time.
+    /// The time certified by the time-stamping authority.
     #[schema(format = DateTime)]
     time: String,
 }
@@ -50,10 +50,10 @@ fn find_stamp(
     Ok(Some(PollTimeStamp { digest: digest.to_string(), time: to_rfc3339(time) }))
 }
 
-/// Get the times of a poll's time stamps.
+/// Get a poll's time stamps.
 ///
-/// A poll has time stamps only where the operator has named an authority. They come a few seconds
-/// after the opening and the count.
+/// Polls are time-stamped only if the operator has configured a time-stamping authority. The stamps
+/// are issued a few seconds after the opening and after the count.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/time-stamps",
@@ -78,7 +78,7 @@ fn show_time_stamps(call: Call, path: PathParams<PublicPollPath>) -> PendingAnsw
 
 /// Download the time stamp of `opening.json`.
 ///
-/// It is the authority's reply by RFC 3161. Without one, the response is `404`.
+/// Returns the authority's RFC 3161 response, or `404` if there is no time stamp.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/opening.tsr",
@@ -98,7 +98,7 @@ async fn download_opening_stamp(call: Call, path: PathParams<PublicPollPath>) ->
 
 /// Download the time stamp of `certificate.jws`.
 ///
-/// It is the authority's reply by RFC 3161. Without one, the response is `404`.
+/// Returns the authority's RFC 3161 response, or `404` if there is no time stamp.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/certificate.tsr",

@@ -1,6 +1,7 @@
-//! Routes that trustees' programs use after the voting to get the progress and to submit signatures
-//! and shares. Trustees use their link from the key ceremony; its secret is sent in the body, never
-//! in a path. They first check the public record.
+//! Routes through which trustees follow the count and submit signatures and decryption shares.
+//!
+//! Trustees check the public record first. They authenticate with the link from the key ceremony,
+//! whose secret is sent in the request body and never in a path.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -50,7 +51,7 @@ struct ShareBody {
 #[derive(Serialize, ToSchema)]
 #[schema(as = CountOfTrustee)]
 struct TrusteeCount {
-    /// The trustee's number, from 1.
+    /// The trustee's number, starting at 1.
     place: i64,
     name: String,
     /// The path of the record, which the trustee has to check first.
@@ -102,7 +103,7 @@ async fn show_count(call: Call, body: Body<TrusteeLinkBody>) -> Answer {
     operation_id = "sign",
     security(()),
     request_body = SignatureBody,
-    responses((status = 200, description = "The count with it", body = TrusteeCount))
+    responses((status = 200, description = "The updated progress", body = TrusteeCount))
 )]
 async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
     call.check_attempt_limit()?;
@@ -125,7 +126,7 @@ async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
     operation_id = "share",
     security(()),
     request_body = ShareBody,
-    responses((status = 200, description = "The count with them", body = TrusteeCount))
+    responses((status = 200, description = "The updated progress", body = TrusteeCount))
 )]
 async fn submit_share(call: Call, body: Body<ShareBody, LARGE_BODY_LIMIT>) -> Answer {
     call.check_attempt_limit()?;

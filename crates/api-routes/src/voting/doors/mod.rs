@@ -67,7 +67,7 @@ pub(crate) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/polls/{poll}/doors",
     tag = "slips",
     params(PollPath),
-    responses((status = 200, description = "All doors", body = HouseholdList))
+    responses((status = 200, description = "All households", body = HouseholdList))
 )]
 fn list_doors(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
@@ -76,6 +76,7 @@ fn list_doors(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, Filter::default())?;
         let notice_index = DeliveryNotices::read(ctx, &poll)?;
+
         let list = HouseholdList {
             now: to_rfc3339(ctx.now),
             photo_rule: photos::read_rule(ctx, &poll)?,

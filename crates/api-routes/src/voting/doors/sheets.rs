@@ -13,13 +13,13 @@ use yepiao_flows::voting::doors::{self, register};
 use yepiao_flows::voting::opening::deliveries::Filter;
 use yepiao_flows::voting::polls;
 
-/// Filters households by building and stair.
+/// Filters households by building and stairwell.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct StairQuery {
     /// Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`.
     building: Option<String>,
-    /// Filters by stair.
+    /// Filters by stairwell.
     stair: Option<String>,
 }
 
@@ -33,7 +33,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, print_lists, print_register);
 }
 
-/// Get printable lists of households by stair (上门名单).
+/// Get printable lists of households by stairwell (上门名单).
 ///
 /// Canvassers get only their assigned buildings.
 #[utoipa::path(

@@ -22,7 +22,8 @@ pub(super) struct HouseholdView {
     room: String,
     /// Masked name.
     name: String,
-    /// Whether the owner is unknown and has to register before voting. `name` then says so too.
+    /// Whether the owner is unknown and has to register before voting. If so, `name` is a
+    /// placeholder.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     is_owner_unknown: bool,
@@ -32,8 +33,7 @@ pub(super) struct HouseholdView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     slip: Option<String>,
-    /// The serial on the slip's stub. For a replacement slip, it is missing until the voting has
-    /// ended.
+    /// The serial on the slip's stub. For a replacement slip, it is missing until voting has ended.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     serial: Option<String>,
@@ -43,7 +43,7 @@ pub(super) struct HouseholdView {
     deliverer: Option<String>,
     /// The visits, oldest first, without withdrawn ones.
     visits: Vec<Visit>,
-    /// What the owner has asked for on the phone and has not got yet. Voting does not change it.
+    /// The owner's outstanding online requests. Voting does not close a request.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     requests: Vec<DoorRequest>,
@@ -54,9 +54,9 @@ pub(super) struct HouseholdView {
 struct DoorRequest {
     wants: RequestKind,
     state: RequestState,
-    /// Whether the owner is away, and waits for a call instead of a visit.
+    /// Whether the owner is away and expects a call instead of a visit.
     away: bool,
-    /// The time that the owner was promised.
+    /// The time by which the owner was promised a visit or a call.
     #[schema(format = DateTime)]
     due: String,
 }
@@ -90,7 +90,8 @@ struct Visit {
     /// Whether this visit contradicts the recorded delivery, because it reports a second handover
     /// or a later refusal.
     conflicts: bool,
-    /// Present and true if it asks for a paper ballot, and one was handed to the voter since.
+    /// Present and true if the voter asked for a paper ballot during this visit and has since
+    /// received one.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     got_paper: bool,

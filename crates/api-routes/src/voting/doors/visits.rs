@@ -72,10 +72,9 @@ impl NewVisit {
     /// Parses the body into a visit report and the bytes of its photo.
     fn parse(self) -> Result<(VisitReport, Option<Vec<u8>>), Refusal> {
         let Self { id, number, outcome, at, slip, recipient, come_back_at, photo } = self;
-        let (at, come_back_at) = (
-            parse_time_field("at", &at)?,
-            come_back_at.map(|at| parse_time_field("come_back_at", &at)).transpose()?,
-        );
+        let at = parse_time_field("at", &at)?;
+        let come_back_at =
+            come_back_at.map(|at| parse_time_field("come_back_at", &at)).transpose()?;
         let recipient =
             recipient.map(|SlipRecipient { name, relation, signed_stub, signature }| Recipient {
                 name,
@@ -83,6 +82,7 @@ impl NewVisit {
                 signed_stub,
                 signature,
             });
+
         let photo = photo.map(|text| STANDARD.decode(text)).transpose();
         let photo =
             photo.map_err(|_| Refusal::Field { field: "photo", reason: FieldFault::Characters })?;
@@ -117,7 +117,7 @@ pub(super) fn routes(router: &mut Router) {
     tag = "slips",
     params(PollPath),
     request_body = NewVisit,
-    responses((status = 200, description = "The door as it is now", body = HouseholdView))
+    responses((status = 200, description = "The updated household", body = HouseholdView))
 )]
 async fn record_visit(
     call: Call,
@@ -157,7 +157,7 @@ async fn record_visit(
     .await
 }
 
-/// Mark a visit as wrong.
+/// Withdraw a visit that was recorded by mistake.
 ///
 /// This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
 /// same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
@@ -167,7 +167,7 @@ async fn record_visit(
     path = "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back",
     tag = "slips",
     params(VisitPath),
-    responses((status = 200, description = "The door as it is now", body = HouseholdView))
+    responses((status = 200, description = "The updated household", body = HouseholdView))
 )]
 fn withdraw_visit(call: Call, path: PathParams<VisitPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {

@@ -1,5 +1,5 @@
-//! Builds `filing.zip` with all that an office or a court may ask for. Scans are written to a
-//! temporary file one at a time.
+//! Builds `filing.zip`, which contains everything that a government office or a court may ask for.
+//! Scans are written to a temporary file one at a time.
 
 use std::fs::File;
 use std::io::Write as _;
@@ -50,7 +50,7 @@ pub(super) fn routes(router: &mut Router) {
     params(PollPath),
     responses((
         status = 200,
-        description = "A zip",
+        description = "A ZIP archive",
         body = Vec<u8>,
         content_type = "application/zip"
     ))
@@ -60,6 +60,7 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         counting::certified_result(ctx, &path.poll)?;
+
         audit::record_in_community(ctx, &access, Action::FilingExported, &path.poll, &[])?;
         let deliveries = register::read(
             ctx,
@@ -147,6 +148,7 @@ fn build_bundle(
     ] {
         bundle.add_folder(ctx, poll, folder, name, title)?;
     }
+
     if paper::state(ctx, poll)?.scan.is_some() {
         let (media, bytes) = paper::scan(ctx, poll)?;
         let path = format!("计票/纸质票计票单.{}", media.extension());
@@ -225,7 +227,7 @@ struct BundleWriter {
     combined_file: File,
     /// The paths of PDF files, which the combined file cannot show.
     pdf_paths: Vec<String>,
-    /// The frame of the pages with scans and photos.
+    /// The page layout for scans and photos.
     frame: Frame,
 }
 
@@ -237,6 +239,7 @@ impl BundleWriter {
         combined
             .write_all(print::combined_file_start(&source.frame.letterhead, "备案材料").as_bytes())
             .map_err(write_error)?;
+
         Ok(Self {
             zip: ZipWriter::new(tempfile::tempfile().map_err(write_error)?),
             checksums: String::new(),
@@ -281,7 +284,7 @@ impl BundleWriter {
         )
     }
 
-    /// The same for uploads that each have a path and a caption.
+    /// Like `append_uploads`, but takes a path and a caption for each upload.
     fn append_captioned(
         &mut self,
         title: &str,
@@ -319,8 +322,8 @@ impl BundleWriter {
         self.append_uploads(title, PictureSize::Scan, paths)
     }
 
-    /// Others than the tellers can add these photos, also long after the count. So each says who
-    /// did, and when.
+    /// Adds the ballot box photos. People other than the tellers can upload them, even long after
+    /// the count, so each caption shows the uploader and the time.
     fn add_box_photos(
         &mut self,
         ctx: &mut Context<'_>,
@@ -340,34 +343,37 @@ impl BundleWriter {
             let (_, bytes) = documents::open(ctx, poll, folder, &file.id)?;
             let path = format!("计票/开箱照片-{page}.{}", file.media.extension());
             self.add(&path, &bytes)?;
+
             let uploader = uploaders.get(&file.id).map_or("", String::as_str);
-            let act = if counted_at.is_some_and(|at| at <= file.created_at) {
+            let upload_label = if counted_at.is_some_and(|at| at <= file.created_at) {
                 "在计票完成以后补传"
             } else {
                 "上传"
             };
-            let caption =
-                format!("{path}　{}　{uploader}{act}", source.format_time(file.created_at));
+            let caption = format!(
+                "{path}　{}　{uploader}{upload_label}",
+                source.format_time(file.created_at)
+            );
             photos.push((path, caption));
         }
         self.append_captioned("开箱照片", PictureSize::Photo, photos)
     }
 
-    /// Adds the poll's annexes, and the list that gives the titles for their numbers.
+    /// Adds the poll's attachments and an index of their numbers and titles.
     fn add_annexes(
         &mut self,
         ctx: &mut Context<'_>,
         service: &Service,
         source: &SheetContext<'_>,
     ) -> Result<(), Error> {
-        let all = annexes::list(source.poll);
-        if all.is_empty() {
+        let attachments = annexes::list(source.poll);
+        if attachments.is_empty() {
             return Ok(());
         }
 
         let list = annex_list::to_document(&source.frame, source.poll, service.web_origin());
         self.add("附件/附件目录.html", list.to_html().as_bytes())?;
-        for (number, placed) in (1_u32..).zip(all) {
+        for (number, placed) in (1_u32..).zip(attachments) {
             let (file, bytes) = annexes::open(
                 ctx,
                 &source.poll.row.community_id,
@@ -396,6 +402,7 @@ impl BundleWriter {
             "送达/表决票送达登记表.html",
             &print::doors::render_register(&source.frame, source.poll, ctx.now, lines),
         )?;
+
         for household in lines.iter().map(|line| &line.household) {
             for (photo_number, visit) in
                 (1_u32..).zip(household.visits.iter().filter(|visit| visit.row.has_photo))
@@ -428,6 +435,7 @@ impl BundleWriter {
         let combined =
             self.combined_file.try_clone().and_then(CachedFile::new).map_err(write_error)?;
         self.add_file("全部打印.html", &combined)?;
+
         let checksums = std::mem::take(&mut self.checksums);
         self.add("SHA256SUMS", checksums.as_bytes())?;
         CachedFile::new(self.zip.finish().map_err(write_error)?).map_err(write_error)

@@ -27,8 +27,8 @@ struct FolderPath {
     community: String,
     /// The poll's id.
     poll: String,
-    /// The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
-    /// checklist item.
+    /// The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+    /// of a checklist item.
     folder: String,
 }
 
@@ -91,6 +91,7 @@ fn list_documents(call: Call, path: PathParams<FolderPath>) -> PendingAnswer {
             .into_iter()
             .map(PollDocument::from)
             .collect();
+
         let mut is_allowed =
             |operation| match documents::check_access(ctx, &access, &poll, &path.folder, operation)
             {
@@ -123,7 +124,7 @@ fn list_documents(call: Call, path: PathParams<FolderPath>) -> PendingAnswer {
         content_type = "application/octet-stream",
         description = "The scan or photo"
     ),
-    responses((status = 201, description = "Kept", body = PollDocument))
+    responses((status = 201, description = "Stored", body = PollDocument))
 )]
 async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
@@ -134,6 +135,7 @@ async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload
         Ok(documents::check_access(ctx, &access, &poll, &path_copy.folder, Operation::Add)?)
     })
     .await?;
+
     let upload = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
@@ -166,11 +168,13 @@ async fn download_document(call: Call, path: PathParams<DocumentPath>) -> Answer
         let poll = polls::load(ctx, &access, &path.poll)?;
         documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
         let document = documents::open(ctx, &poll, &path.folder, &path.file)?;
+
         let details =
             [("folder", path.folder.as_str().into()), ("file", path.file.as_str().into())];
         audit::record_in_community(ctx, &access, Action::LookedAtDocument, &path.poll, &details)?;
         Ok(document)
     });
+
     let (file, bytes) = pending.await?;
     Ok(reply::file(file.media.as_str(), &format!("document.{}", file.media.extension()), &bytes))
 }

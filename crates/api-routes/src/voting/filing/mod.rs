@@ -54,8 +54,8 @@ struct Filing {
     dealings: Vec<OfficeContactView>,
     /// The number of files in the folder `answer`: the office's receipts and written answers.
     answer_files: usize,
-    /// Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group
-    /// may add one.
+    /// Whether uploading a photo to the `boxes` folder would satisfy the `boxes` requirement in
+    /// `gaps`. The preparatory group may upload one.
     lacks_box_photos: bool,
 }
 
@@ -104,8 +104,8 @@ struct NewOfficeContact {
     at: String,
     #[schema(max_length = 100)]
     office: String,
-    /// For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else
-    /// an optional receipt number.
+    /// The name of the requested document (up to 60 characters) for `asked`, or the reason for
+    /// `returned` and `refused`. For other events, this is an optional receipt number.
     #[schema(max_length = 1000)]
     text: String,
 
@@ -125,8 +125,8 @@ struct OfficeContactView {
     text: String,
     /// The name of the person who recorded the contact.
     recorded_by: String,
-    /// Present and true if it dates a handing in or an acceptance before the day of the count. Such
-    /// a record meets no deadline.
+    /// Present and true if this is a submission or an acceptance dated before the day of the count.
+    /// Such an entry does not satisfy any deadline.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     before_count: bool,
 }
@@ -208,7 +208,7 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     tag = "filing",
     params(PollPath),
     request_body = Minutes,
-    responses((status = 204, description = "Kept"))
+    responses((status = 204, description = "Stored"))
 )]
 fn write_minutes(call: Call, path: PathParams<PollPath>, body: Body<Minutes>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -245,9 +245,11 @@ fn record_dealing(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let NewOfficeContact { event, at, office, text, .. } = body.read()?;
         let event = serde_json::from_value(event.into())
             .map_err(|_| Refusal::Field { field: "event", reason: FieldFault::Unknown })?;
+
         filing::record_office_exchange(
             ctx,
             &access,

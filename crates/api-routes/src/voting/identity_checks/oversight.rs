@@ -51,7 +51,7 @@ impl ListRow for Check {
     }
 }
 
-/// A check and its owner.
+/// An identity check and the owner who was checked.
 #[derive(Serialize, ToSchema)]
 struct CheckedOwner {
     unit: Address,
@@ -84,7 +84,7 @@ struct CheckRevocation {
 /// The result of a revocation.
 #[derive(Serialize, ToSchema)]
 struct RevokedChecks {
-    /// How many checks this request ended.
+    /// The number of checks that were revoked.
     count: usize,
 }
 
@@ -120,8 +120,8 @@ fn list_checks(
 
 /// Revoke an in-person check, or all checks by one witness.
 ///
-/// Only the chair may do this. The owners are signed out and their voting sessions end. Ballots that
-/// have been cast stay counted unless you void them.
+/// Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
+/// that have been cast stay counted unless you void them.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/identity-checks/revoke",

@@ -1,4 +1,4 @@
-//! The routes that an owner's browser calls to be checked in person.
+//! Routes through which an owner requests an in-person identity check.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -51,8 +51,8 @@ fn run_step(
 
 /// See which owner is asking to be checked.
 ///
-/// Only a teller or canvasser who could confirm this owner may do this. The access is recorded in
-/// the audit log.
+/// The caller must be a teller or canvasser who is allowed to confirm this owner's identity. The
+/// access is recorded in the audit log.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/check-requests/look",
@@ -67,8 +67,8 @@ fn look_up_check(call: Call, path: PathParams<PollPath>, body: Body<CheckSerial>
 
 /// Confirm an owner's identity in advance.
 ///
-/// Compare the owner's document with the roll first. For 180 days, their browser can then sign in,
-/// and vote with their slip. This replaces the owner's previous check.
+/// Compare the owner's identity document with the roll first. For the next 180 days, the owner can
+/// use the same browser to sign in and to vote with their slip. This replaces their previous check.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/check-requests/confirm",

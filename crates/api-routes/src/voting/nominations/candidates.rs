@@ -47,7 +47,7 @@ impl From<ListedCandidate> for ProposedCandidate {
 /// cannot decide their order.
 #[derive(Serialize, ToSchema)]
 struct StrokeGroup {
-    /// In the proposed order: by strokes as far as they are known, and names without strokes last.
+    /// The candidates in the proposed order. Names whose stroke count is unknown come last.
     members: Vec<ProposedCandidate>,
     /// Why the order of these candidates is undecided.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -64,7 +64,7 @@ struct StrokeGroup {
 /// exactly as given here, and sort the hashes in ascending order.
 #[derive(Serialize, ToSchema)]
 pub(super) struct Lot {
-    /// The number of the draw, from 0.
+    /// The number of the draw, starting at 0.
     number: i64,
     /// The entrants of the draw, as one string per candidate.
     entrants: Vec<String>,
@@ -104,7 +104,7 @@ impl From<CandidateDraw> for Lot {
     }
 }
 
-/// An accepted nomination that the latest roll does not support.
+/// An accepted nomination that conflicts with the latest roll.
 #[derive(Serialize, ToSchema)]
 struct DoubtedCandidate {
     /// The nomination's id.
@@ -229,6 +229,7 @@ fn propose_candidates(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
         let proposal = order::preview_candidate_list(ctx, &access, &path.poll)?;
+
         let to_group = |(members, doubt): (Vec<ListedCandidate>, Option<Doubt>)| {
             let doubt = doubt.map(split_doubt);
             let members = members.into_iter().map(ProposedCandidate::from).collect();
@@ -238,6 +239,7 @@ fn propose_candidates(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
                 character: doubt.and_then(|(_, character)| character),
             }
         };
+
         let view = CandidateProposal {
             groups: proposal.groups.into_iter().map(to_group).collect(),
             undecided: proposal.undecided_count,
@@ -308,7 +310,7 @@ fn enter_seed(call: Call, path: PathParams<PollPath>, body: Body<NewSeed>) -> Pe
         (
             "If-Match" = String,
             Header,
-            description = "The poll's version read last, in quotation marks"
+            description = "The last poll version you read, in quotation marks"
         )
     ),
     request_body = CandidatePublication,
@@ -326,6 +328,7 @@ fn publish_candidates(
         let version = version?;
         let CandidatePublication { rule, order, reason } = body.read()?;
         let mut poll = polls::lock_at_version(ctx, &access, &path.poll, version)?;
+
         let no_reason_error = Refusal::Field { field: "reason", reason: FieldFault::Empty };
         let order_method = match (rule, &order) {
             (OrderRule::Draw, _) => OrderMethod::Draw,
@@ -335,6 +338,7 @@ fn publish_candidates(
                 reason.as_deref().ok_or(no_reason_error)?,
             ))),
         };
+
         nominations::publish(ctx, &access, &mut poll, &order_method)?;
         poll_reply(200, &poll)
     })
@@ -363,11 +367,13 @@ fn strike_candidate(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let CandidateDisqualification { name, cause, reason } = body.read()?;
         let labels = poll.election().ok_or(Refusal::NothingToElect)?.labels();
         if clean_line(labels.get(path.candidate).ok_or(Error::NotFound)?) != clean_line(&name) {
             return Err(Refusal::Field { field: "name", reason: FieldFault::Unknown }.into());
         }
+
         polls::remove_candidate_by_chair(
             ctx,
             &access,

@@ -109,6 +109,7 @@ fn record_nomination(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
+
         let NewNomination { origin, unit, name, id_number, phone, form } = body.read()?;
         let entry = PaperNomination {
             unit: unit.into(),
@@ -133,7 +134,7 @@ fn record_nomination(
     operation_id = "identify",
     params(
         NominationPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     request_body = IdentityCheck,
     responses((
@@ -152,6 +153,7 @@ fn record_identity(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
+
         let version = version?;
         let form = body.read()?.form.map(Into::into);
         nomination_reply(nominations::record_id_check(
@@ -174,7 +176,7 @@ fn record_identity(
     tag = "nominations",
     params(
         NominationPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     request_body(
         content = Vec<u8>,
@@ -224,15 +226,15 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
 
 /// Record a withdrawal that was submitted on paper.
 ///
-/// This is not possible if the nominee was identified by a code. If they sent the form online
-/// without one, the withdrawal takes effect when a second staff member records it.
+/// This is not possible if the nominee was verified by an SMS code. If they submitted the form
+/// online without a code, the withdrawal takes effect when a second staff member records it.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
     tag = "nominations",
     params(
         NominationPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     responses((
         status = 200,

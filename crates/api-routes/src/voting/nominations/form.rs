@@ -132,7 +132,7 @@ pub(super) struct SubmittedForm {
     occupation: Option<String>,
     /// The unit's address, formatted for display.
     unit: String,
-    /// The parts of `unit`.
+    /// The same flat as `unit`, as a structured address.
     address: Address,
     resume: String,
     plans: String,
@@ -176,6 +176,7 @@ impl From<&Form> for SubmittedForm {
 /// Returns the reasons for which a nomination was rejected, without duplicates.
 pub(super) fn rejection_reasons(nomination: &Nomination) -> Vec<Reason> {
     use yepiao_assembly::nomination::review::Verdict;
+
     let mut unique_reasons = Vec::new();
     for review in nomination.reviews() {
         let Verdict::Reject(reasons) = &review.verdict else { continue };

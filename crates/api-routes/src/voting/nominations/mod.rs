@@ -95,7 +95,7 @@ impl From<nominations::NominationCredentials> for CreatedNomination {
     }
 }
 
-/// Builds the reply to an update, which contains the nomination and its new version.
+/// Builds the response to an update, which contains the nomination and its new version.
 fn nomination_reply(stored: StoredNomination) -> Result<Reply> {
     let version = stored.row.version;
     Ok(reply::with_version(reply::json(200, &Nomination::from(stored.row))?, version))

@@ -1,5 +1,5 @@
-//! Routes for nominees, who need no account. Replies do not reveal whether a person is on the roll
-//! until the nominee has entered a code that was sent to the phone number on the roll.
+//! Routes for nominees, who need no account. Responses do not reveal whether a person is on the
+//! roll until the nominee has entered a code that was sent to the phone number on the roll.
 
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
@@ -55,7 +55,7 @@ struct ResendCodeRequest {
     challenge: Zeroizing<String>,
 }
 
-/// The reply to a request for a code. It does not reveal whether the roll has a phone number for
+/// The response to a request for a code. It does not reveal whether the roll has a phone number for
 /// this person.
 #[derive(Serialize, ToSchema)]
 struct CodeSent {
@@ -126,13 +126,13 @@ struct OwnNomination {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     removal: Option<nominations::RemovalCause>,
-    /// Why a reviewer set the unchecked form aside. Missing unless it was dismissed.
+    /// The reviewer's reason for dismissing the form. Missing unless it was dismissed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     dismissal: Option<String>,
-    /// Whether this is a form whose sender no reviewer has seen yet.
+    /// Whether this is an online form whose sender has not yet shown ID to a reviewer.
     is_unchecked_form: bool,
-    /// How many staff members still have to see the nominee and an identity document.
+    /// The number of staff members who still have to check the nominee's ID in person.
     id_checks_needed: usize,
     /// When the form was received.
     #[schema(format = DateTime)]
@@ -165,6 +165,7 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
     let nomination = stored.content.as_ref().map(|content| &content.nomination);
     let rejected_nomination =
         nomination.filter(|_| stored.row.standing == NominationStatus::Rejected);
+
     let view = OwnNomination {
         poll: poll.row.id.clone(),
         form: nomination.map(|nomination| nomination.form().into()),
@@ -189,7 +190,7 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
 
 /// Request an SMS code for a self-nomination.
 ///
-/// The code is sent to the person's phone number on the roll. The reply does not reveal whether
+/// The code is sent to the person's phone number on the roll. The response does not reveal whether
 /// there is such a number.
 #[utoipa::path(
     post,
@@ -199,7 +200,7 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
     security(()),
     params(PublicPollPath),
     request_body = CodeRequest,
-    responses((status = 202, description = "The code's id and limits", body = CodeSent))
+    responses((status = 202, description = "The challenge and its time limits", body = CodeSent))
 )]
 async fn request_code(
     call: Call,
@@ -227,7 +228,7 @@ async fn request_code(
     security(()),
     params(PublicPollPath),
     request_body = ResendCodeRequest,
-    responses((status = 202, description = "The code's id and limits", body = CodeSent))
+    responses((status = 202, description = "The challenge and its time limits", body = CodeSent))
 )]
 async fn request_code_again(
     call: Call,
@@ -264,12 +265,13 @@ async fn nominate_oneself(
     body: Body<SelfNomination>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    // Store the reply for retries. It holds the only copy of the nomination's secret, so it must
+    // Store the response for retries. It holds the only copy of the nomination's secret, so it must
     // not get lost.
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let SelfNomination { unit, name, challenge, code, form } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
         let form = form.into();
+
         let result =
             nominations::self_nominate(ctx, &path.poll, &identity, &challenge, &code, &form)?;
         result.map_or_else(
@@ -280,16 +282,16 @@ async fn nominate_oneself(
     .await
 }
 
-/// Stand as a candidate, with an owner's pass.
+/// Stand as a candidate, using an owner token.
 ///
-/// If somebody has recommended the owner, this is their consent. The pass must come from a code to
-/// the owner's own phone.
+/// If the owner has already been recommended, this counts as their consent. The token must have
+/// been obtained with a code sent to the owner's own phone.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/nominations/own",
     tag = "nominations",
     security(()),
-    params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The owner token")),
     request_body = NominationForm,
     responses((
         status = 201,
@@ -313,7 +315,7 @@ async fn submit_own_nomination(
     call.to_response(Ok(response.await?))
 }
 
-/// Get one's newest nomination in a poll, with an owner's pass.
+/// Get your latest nomination in a poll, using an owner token.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/nominations/own",
@@ -324,7 +326,7 @@ async fn submit_own_nomination(
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The owner's pass; a remembered one will do"
+            description = "The owner token, which may come from a remembered sign-in"
         )
     ),
     responses((
@@ -356,7 +358,7 @@ async fn show_own_nomination(call: Call, path: PathParams<PublicPollPath>) -> An
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The nomination's secret, or its nominee's pass"
+            description = "The nomination's secret, or the nominee's owner token"
         )
     ),
     responses((
@@ -391,9 +393,9 @@ async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The nomination's secret, or its nominee's pass"
+            description = "The nomination's secret, or the nominee's owner token"
         ),
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     request_body = NominationForm,
     responses((
@@ -411,6 +413,7 @@ async fn update_nomination(
     call.check_attempt_limit()?;
     let secret = call.secret();
     let version = call.if_match_version();
+
     let response = call.write_anonymous_value(move |ctx| {
         nominations::find_by_secret(ctx, &path.number, &secret)?;
         let version = version?;
@@ -436,7 +439,7 @@ async fn update_nomination(
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The nomination's secret, or its nominee's pass"
+            description = "The nomination's secret, or the nominee's owner token"
         )
     ),
     request_body(
@@ -460,6 +463,7 @@ async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload
         Ok(nominations::find_by_secret(ctx, &number, &secret_copy).map(drop)?)
     })
     .await?;
+
     let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Visitor).await?;
     let response = call.write_anonymous_value(move |ctx| {
         let (stored, poll) = nominations::upload_photo(ctx, &path.number, &secret, &upload)?;
@@ -483,7 +487,7 @@ async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload
         (
             "Yepiao-Secret" = String,
             Header,
-            description = "The nomination's secret, or its nominee's pass"
+            description = "The nomination's secret, or the nominee's owner token"
         )
     ),
     responses((status = 204, description = "Withdrawn"))
@@ -513,7 +517,7 @@ async fn withdraw_nomination(call: Call, path: PathParams<NumberPath>) -> Answer
             description = "The secret that came with the recommendation"
         )
     ),
-    responses((status = 202, description = "The code's id and limits", body = CodeSent))
+    responses((status = 202, description = "The challenge and its time limits", body = CodeSent))
 )]
 async fn request_consent_code(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
@@ -551,6 +555,7 @@ async fn give_consent(call: Call, path: PathParams<NumberPath>, body: Body<Conse
     let secret = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         nominations::find_by_secret(ctx, &path.number, &secret)?;
+
         let Consent { challenge, code, form } = body.read()?;
         let result = nominations::accept_recommendation(
             ctx,

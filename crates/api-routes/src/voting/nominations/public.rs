@@ -55,7 +55,8 @@ struct CandidateList {
     /// The candidates who have dropped out since this list was published. After the announcement,
     /// see the poll's `struck` instead.
     dropped: Vec<DroppedCandidate>,
-    /// The number of forms that were left out because no reviewer has seen their senders.
+    /// The number of forms that were left out because their senders have not shown ID to a
+    /// reviewer.
     unchecked_forms: i64,
     /// The number of forms that were dismissed without a review.
     dismissed_forms: i64,
@@ -131,7 +132,7 @@ fn list_candidates(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswe
     operation_id = "lots",
     security(()),
     params(PublicPollPath),
-    responses((status = 200, description = "The lots", body = Lots, headers(("ETag" = String))))
+    responses((status = 200, description = "The draws", body = Lots, headers(("ETag" = String))))
 )]
 fn list_lots(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
@@ -161,6 +162,7 @@ async fn download_photo(call: Call, path: PathParams<PublicPhotoPath>) -> Answer
             Ok(nominations::published_photo(ctx, &path.poll, &path.photo)?)
         })
         .await?;
+
     let mut response = actix_web::HttpResponse::Ok();
     response.content_type("image/jpeg");
     response.insert_header((header::CACHE_CONTROL, "public, max-age=60"));

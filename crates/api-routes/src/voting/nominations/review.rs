@@ -120,8 +120,9 @@ struct Nominee {
     /// Whether the nominee's identity was verified with a code sent to the phone number on the
     /// roll.
     identified_by_code: bool,
-    /// When the staff last changed or first gave that number, if it was in the 90 days before the
-    /// nomination or later. Somebody else may then have got the code.
+    /// When staff last added or changed the nominee's phone number on the roll. Present only if
+    /// that was after the nomination or up to 90 days before it, in which case someone else may
+    /// have received the code.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
@@ -129,11 +130,12 @@ struct Nominee {
     identified_by: Vec<String>,
     /// Whether the nominee sent the form online without a code.
     is_sent_without_code: bool,
-    /// Why a reviewer set the unchecked form aside. Missing unless it was dismissed.
+    /// The reviewer's reason for dismissing the form. Missing unless it was dismissed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     dismissal: Option<String>,
-    /// The first of the two accounts that must record such a nominee's written withdrawal.
+    /// The account that first recorded the nominee's written withdrawal. Two staff members must
+    /// record it if the form was sent without a code.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     withdrawal_seen_by: Option<String>,
@@ -178,13 +180,13 @@ struct NominationDetails {
     /// The roles of staff members with the same name as the nominee. The reviewer should check if
     /// it is the same person.
     same_name: Vec<Role>,
-    /// What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot
-    /// be accepted in this by-election. `recalled`, `sold_flat`: left the committee for that
-    /// reason. Missing otherwise.
+    /// The nominee's history on the current committee, if relevant. `sitting` means that they
+    /// already hold a seat and cannot stand in this by-election. `recalled` and `sold_flat` give
+    /// the reason why they left.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     seat: Option<nominations::SeatRemark>,
-    /// Why the latest roll does not support this nomination. Missing if it does.
+    /// How this nomination conflicts with the latest roll. Missing if there is no conflict.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     doubt: Option<nominations::RollDoubt>,
@@ -326,6 +328,7 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
         let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
         let details = nominations::get_details(ctx, &access, &path.poll, &path.nomination)?;
         let version = details.stored.row.version;
+
         let photos =
             details.photos.into_iter().map(|file| StoredPhoto { id: file.id, digest: file.digest });
         let view = NominationDetails {
@@ -384,7 +387,7 @@ async fn show_photo(call: Call, path: PathParams<PhotoPath>) -> Answer {
     operation_id = "review",
     params(
         NominationPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     request_body = NewReview,
     responses((
@@ -404,6 +407,7 @@ fn review_nomination(
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
+
         let NewReview { verdict, reasons, note, saw_document } = body.read()?;
         let accepts = verdict == NewVerdict::Accept;
         let review = ReviewInput { accepts, reasons: &reasons, note: &note, saw_document };
@@ -429,7 +433,7 @@ fn review_nomination(
     operation_id = "reopen",
     params(
         NominationPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     responses((
         status = 200,

@@ -1,4 +1,4 @@
-//! The chair's rulings on a nominee who has died or whom the roll no longer supports.
+//! The chair's rulings on nominees who have died or no longer match the roll.
 
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -47,7 +47,7 @@ pub(super) fn routes(router: &mut Router) {
     tag = "nominations",
     params(
         NominationPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     request_body = NewNomineeRemoval,
     responses((
@@ -91,7 +91,7 @@ fn remove_nominee(
     tag = "nominations",
     params(
         NominationPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     request_body = NomineeMatch,
     responses((

@@ -38,15 +38,19 @@ struct NewUncheckedForm {
     form: NominationForm,
 }
 
-/// A form whose sender no reviewer has seen yet.
+/// An online form whose sender has not yet shown ID to a reviewer.
 #[derive(Serialize, ToSchema)]
 struct UncheckedForm {
     nomination: Nomination,
     /// The flat as the sender entered it.
     address: Address,
-    /// `ready`: the name and flat are on the roll. `bulk`: they are too, but the sender's IP
-    /// address has sent many forms. `unmatched`: they are not. `duplicate`: this owner already has
-    /// a nomination. `dismissed`: a reviewer has set the form aside.
+    /// The result of comparing the form with the roll.
+    ///
+    /// - `ready`: the name and flat are on the roll.
+    /// - `bulk`: they are on the roll, but many forms came from the same IP address.
+    /// - `unmatched`: they are not on the roll.
+    /// - `duplicate`: this owner already has a nomination.
+    /// - `dismissed`: a reviewer has dismissed the form.
     state: FormState,
 }
 
@@ -60,7 +64,7 @@ impl From<ListedForm> for UncheckedForm {
     }
 }
 
-/// Why a form is set aside.
+/// The reason for dismissing a form.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct FormDismissal {
@@ -117,9 +121,10 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Submit a self-nomination without a code.
 ///
-/// Forms are accepted from the publication of the roll until that of the candidates. The response
-/// does not reveal who is on the roll. The sender then shows the number and an identity document to
-/// two reviewers. With the secret, they can read, change and withdraw the form like any nomination.
+/// Forms are accepted after the roll is published and until the candidates are published. The
+/// response does not reveal who is on the roll. The sender then shows the reference number and an
+/// identity document to two reviewers. The secret lets them read, change and withdraw the form like
+/// any other nomination.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/nominations/forms",
@@ -179,15 +184,15 @@ fn list_forms(
 
 /// Dismiss an unchecked form.
 ///
-/// The sender sees the reason, and the published list counts the form. Any reviewer can still
-/// review it.
+/// The sender can see the reason, and the published candidate list shows how many forms were
+/// dismissed. Any reviewer can still review the form later.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss",
     tag = "nominations",
     params(
         NominationPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The last version you read, in quotation marks")
     ),
     request_body = FormDismissal,
     responses((

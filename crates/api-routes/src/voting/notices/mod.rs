@@ -1,5 +1,5 @@
-//! Notices (公告), for staff: draft, change and freeze them. [`postings`] records where they are
-//! posted.
+//! Staff routes for drafting, editing and freezing notices (公告). [`postings`] records where they
+//! are posted.
 
 mod postings;
 mod public;
@@ -45,7 +45,7 @@ struct NewNotice {
     /// `first_committee_meeting`, `filing` or `correction`.
     #[schema(value_type = String, example = "meeting")]
     kind: Kind,
-    /// For a `correction`: the digest of the frozen notice that it corrects.
+    /// The digest of the frozen notice to correct, if `kind` is `correction`.
     #[schema(value_type = Option<String>)]
     corrects: Option<Digest>,
     /// Whether posting the notice counts as delivering ballots to the flats that it lists. The
@@ -80,13 +80,13 @@ struct NoticeDraft {
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct SheetQuery {
-    /// `false` prints the notice without its annexes.
+    /// `false` prints the notice without its attachments.
     annexes: Option<bool>,
 }
 
 impl SheetQuery {
-    /// Returns the audience (staff or public) for which the annexes are printed, or `None` if no
-    /// annexes are wanted.
+    /// Returns the audience (staff or public) for which the attachments are printed, or `None` if
+    /// no attachments are wanted.
     fn annex_audience(&self, reader: Audience) -> Option<Audience> {
         (self.annexes != Some(false)).then_some(reader)
     }
@@ -107,7 +107,7 @@ pub(crate) fn routes(router: &mut Router) {
     public::routes(router);
 }
 
-/// Builds a reply that contains the notice and its version.
+/// Builds a response that contains the notice and its version.
 fn notice_reply(
     ctx: &mut Context<'_>,
     poll: &polls::Poll,
@@ -140,6 +140,7 @@ fn list_notices(
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
+
         let poll = polls::load(ctx, &access, &path.poll)?;
         let items = notices::page(ctx, &poll, &after, limit)?;
         reply::json(
@@ -172,9 +173,11 @@ fn create_notice(call: Call, path: PathParams<PollPath>, body: Body<NewNotice>) 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let NewNotice { kind, corrects, delivery, .. } = body.read()?;
         let request = notices::DraftRequest { kind, corrects, is_delivery: delivery };
         let notice = notices::create(ctx, &access, &poll, request, host(service.public_url()))?;
+
         let location = format!(
             "/api/v1/communities/{}/polls/{}/notices/{}",
             path.community, path.poll, notice.row.id
@@ -185,7 +188,7 @@ fn create_notice(call: Call, path: PathParams<PollPath>, body: Body<NewNotice>) 
 
 /// Get a notice.
 ///
-/// For a draft, the reply lists what is still missing. For a frozen notice, it lists where the
+/// For a draft, the response lists what is still missing. For a frozen notice, it lists where the
 /// notice was posted.
 #[utoipa::path(
     get,
@@ -204,7 +207,7 @@ fn show_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
     })
 }
 
-/// Get a notice as A4 pages to print, with its annexes.
+/// Get a notice as A4 pages to print, with its attachments.
 ///
 /// A draft is marked as a draft. Unlike the public page, this includes the published roll even
 /// after its publication period has ended. Canvassers have no access.
@@ -247,7 +250,7 @@ fn print_sheet(
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
     tag = "notices",
     operation_id = "change",
-    params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = NoticeDraft,
     responses((status = 200, description = "Changed", body = Notice, headers(("ETag" = String))))
 )]
@@ -261,6 +264,7 @@ fn update_notice(
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
+
         let version = version?;
         let NoticeDraft { window, parts, places, .. } = body.read()?;
         let notice = notices::update(
@@ -282,7 +286,7 @@ fn update_notice(
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}",
     tag = "notices",
     operation_id = "discard",
-    params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 204, description = "Deleted"))
 )]
 fn discard_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
@@ -305,7 +309,7 @@ fn discard_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
     path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/freeze",
     tag = "notices",
     operation_id = "freeze",
-    params(NoticePath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(NoticePath, ("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Frozen", body = Notice, headers(("ETag" = String))))
 )]
 fn freeze_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {

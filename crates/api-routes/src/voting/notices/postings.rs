@@ -104,6 +104,7 @@ fn list_postings(
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
+
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         let items = notices::list_postings(ctx, &notice, &after, limit)?;
@@ -171,6 +172,7 @@ async fn record_posting(
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
+
         let observation = notices::PostingCheck { place: place.clone(), seen: status, at };
         reply::json(
             201,
@@ -209,6 +211,7 @@ async fn show_photo(call: Call, path: PathParams<PostingPath>) -> Answer {
         let notice = notices::load(ctx, &poll, &path.notice)?;
         Ok::<_, Failure>(notices::open_photo(ctx, &access, &notice, &path.posting)?)
     });
+
     let (media, bytes) = pending.await?;
     Ok(HttpResponse::Ok()
         .content_type(media.as_str())

@@ -30,7 +30,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List a poll's frozen notices.
 ///
-/// They are listed from the first one on, also while the poll itself is not public yet.
+/// A notice is listed as soon as it is frozen, even if the poll itself is not public yet.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/notices",
@@ -119,8 +119,8 @@ async fn show_text(call: Call, path: PathParams<PublicNoticePath>) -> Answer {
 
 /// Get the notice as A4 pages to print.
 ///
-/// The notice's annexes are appended while they are public. An annex can be the roll by building,
-/// the full texts, the candidates, a sample ballot or the result.
+/// The notice's attachments are appended while they are public. An attachment can be the roll by
+/// building, the full texts, the candidates, a sample ballot or the result.
 #[utoipa::path(
     get,
     path = "/api/v1/public/notices/{digest}/print",
@@ -152,6 +152,7 @@ async fn print_notice(
             query.annex_audience(Audience::Public),
         )?)
     });
+
     let (html, policy) = document.await?.to_html_with_policy();
     Ok(HttpResponse::Ok()
         .content_type("text/html; charset=utf-8")

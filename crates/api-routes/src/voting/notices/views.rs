@@ -30,7 +30,7 @@ pub(super) struct NoticeListItem {
     id: String,
     /// The kind of notice.
     kind: NoticeKind,
-    /// Whether posting it counts as delivering ballots to the flats that it lists (公告送达).
+    /// Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     delivery: bool,
@@ -69,8 +69,8 @@ impl From<InvalidField> for DraftProblem {
 #[derive(Serialize, ToSchema)]
 #[schema(as = Hung)]
 pub(super) struct PostingStatus {
-    /// Since when the notice has been posted at all required places. Omitted if it is not posted at
-    /// one of them.
+    /// The time from which the notice has been on display at all required locations. Omitted if it
+    /// is missing from any of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime, nullable = false)]
     since: Option<String>,
@@ -96,7 +96,7 @@ pub(super) struct Notice {
     id: String,
     poll: String,
     kind: NoticeKind,
-    /// Whether posting it counts as delivering ballots to the flats that it lists (公告送达).
+    /// Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     delivery: bool,
@@ -129,11 +129,11 @@ pub(super) struct Notice {
     missing: Vec<DraftProblem>,
     /// Warnings about periods that are too short, in Chinese and English.
     warnings: Vec<String>,
-    /// For a frozen notice: where it has been posted so far.
+    /// Where the notice has been posted so far. Present only for frozen notices.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     hung: Option<PostingStatus>,
-    /// Present if the signature names another body than the staff's own (代录).
+    /// Present if staff entered the notice on behalf of another organisation (代录).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
@@ -181,6 +181,7 @@ impl Notice {
             .collect();
         let now = ctx.now;
         let posting_status = notices::posting_summary(ctx, &notice, now)?.map(PostingStatus::from);
+
         Ok(Self {
             relayed_by: notice.find_mark(ctx)?,
             delivery: notice.is_delivery(),
@@ -225,7 +226,8 @@ pub(super) struct PublicNotice {
     /// The places where the notice has to be posted.
     places: Vec<String>,
     hung: PostingStatus,
-    /// Present if the estate's staff signed the notice as another body, or beside one (代录).
+    /// Present if the community's staff signed the notice on behalf of another organisation, or
+    /// jointly with one (代录).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,

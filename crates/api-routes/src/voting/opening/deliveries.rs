@@ -50,7 +50,7 @@ struct CreatedDelivery {
     /// The voter's number on the roll.
     number: i64,
     room: String,
-    /// The parts of `room`.
+    /// The same flat as `room`, as a structured address.
     address: Address,
     /// Masked name.
     name: String,
@@ -78,8 +78,8 @@ struct DeliveryMistake {
     because: CorrectionReason,
 }
 
-/// Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery
-/// record sets that state.
+/// The number of voters in a stairwell (单元) by delivery status, according to each slip's latest
+/// valid delivery record.
 #[derive(Serialize, ToSchema)]
 #[schema(as = SlipsOfStair)]
 struct StairSlipCounts {
@@ -249,7 +249,7 @@ fn withdraw_delivery(
     })
 }
 
-/// Count delivered and undelivered slips by building and stair.
+/// Count delivered and undelivered slips by building and stairwell.
 ///
 /// Canvassers get only their assigned buildings.
 #[utoipa::path(
@@ -258,13 +258,14 @@ fn withdraw_delivery(
     tag = "slips",
     operation_id = "by_stair",
     params(PollPath),
-    responses((status = 200, description = "Numbers by stair", body = DeliveriesByStair))
+    responses((status = 200, description = "The counts by stairwell", body = DeliveriesByStair))
 )]
 fn count_deliveries(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let stairs = deliveries::count_slips_by_stair(ctx, &access, &poll)?.into_iter().map(
             |((building, stair), counts)| {
                 let deliveries::StairCounts {
@@ -298,8 +299,8 @@ fn count_deliveries(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 /// List each voter's slip with its delivery records.
 ///
 /// The list shows which slips are still to be delivered, and serves as proof of delivery for the
-/// others. Canvassers get only their assigned buildings. The filter `open` leaves out the homes in
-/// `served`, which got a paper ballot or a public notice.
+/// others. Canvassers get only their assigned buildings. The `open` filter excludes households that
+/// were `served` with a paper ballot or a public notice instead.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list",
@@ -322,6 +323,7 @@ fn list_deliveries(
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let filter = deliveries::Filter {
             building: params.building.as_deref(),
             stair: params.stair.as_deref(),

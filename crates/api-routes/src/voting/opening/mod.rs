@@ -1,4 +1,4 @@
-//! Preparation of the voting: trustees, voters, credentials, slips and deliveries. Creating
+//! Preparation for voting: trustees, voters, credentials, slips and deliveries. Creating
 //! `opening.json` locks this setup.
 
 mod deliveries;
@@ -31,8 +31,8 @@ struct NewOpening {
     /// The latest time to which the voting may be extended. If omitted, it cannot be extended.
     #[schema(format = DateTime, max_length = 40)]
     extend_until: Option<String>,
-    /// Independent parties that are to cosign the public log. The service collects no cosignatures,
-    /// so the audit of its record remarks on each party that is named here.
+    /// Independent parties that are expected to cosign the public log. The service does not collect
+    /// cosignatures, so verifying the record produces a note for each party listed here.
     #[serde(default)]
     #[schema(max_items = 8)]
     cosigners: Vec<NewCosigner>,
@@ -50,7 +50,7 @@ struct NewCosigner {
     key: String,
 }
 
-/// The data that is locked before the voting starts (`opening.json`). Its files are public.
+/// The data that is locked before voting starts (`opening.json`). Its files are public.
 #[derive(Serialize, ToSchema)]
 #[schema(as = OpeningShown)]
 struct OpeningView {
@@ -80,7 +80,7 @@ struct ScheduledStep {
     refused: Option<String>,
 }
 
-/// A request to extend the voting, with the new end time.
+/// A request to extend voting, with the new end time.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewEnd {
@@ -88,7 +88,7 @@ struct NewEnd {
     until: String,
 }
 
-/// The time at which the voting ends.
+/// The time at which voting ends.
 #[derive(Serialize, ToSchema)]
 #[schema(as = EndShown)]
 struct VotingEnd {
@@ -150,6 +150,7 @@ fn prepare_opening(
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let NewOpening { extend_until, cosigners } = body.read()?;
         let options = opening::OpeningOptions {
             host: service.host(),
@@ -161,6 +162,7 @@ fn prepare_opening(
                 .map(|cosigner| (cosigner.name, cosigner.key))
                 .collect(),
         };
+
         let row = opening::prepare(ctx, &access, &poll, &options)?;
         opening_reply(201, &row, schedule::list_timers(ctx, &path.poll)?)
     })
@@ -184,16 +186,16 @@ fn show_opening(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     })
 }
 
-/// Extend the voting (延期).
+/// Extend voting (延期).
 ///
-/// The chair may do this once, before the voting ends, up to the limit set in the opening. It is
+/// The chair may do this once, before voting ends, up to the limit set in the opening. It is
 /// recorded in the public log.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/extend",
     tag = "opening",
     operation_id = "extend",
-    params(PollPath, ("If-Match" = String, Header, description = "The poll's ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The poll's latest ETag")),
     request_body = NewEnd,
     responses((status = 200, description = "Extended", body = VotingEnd))
 )]
@@ -203,6 +205,7 @@ fn extend_voting(call: Call, path: PathParams<PollPath>, body: Body<NewEnd>) -> 
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let mut poll = polls::lock_at_version(ctx, &access, &path.poll, version?)?;
+
         let until = parse_time_field("until", &body.read()?.until)?;
         schedule::extend_voting(ctx, &access, &mut poll, until)?;
         reply::json(200, &VotingEnd { ends: to_rfc3339(until) })
@@ -241,6 +244,7 @@ async fn download_file(call: Call, path: PathParams<OpeningFilePath>) -> Answer 
         Some(list) => readers::authorize_download(&call, &path.poll, list).await?,
         None => true,
     };
+
     call.query_anonymous(move |ctx| {
         polls::load_public(ctx, &path.poll)?;
         let response =

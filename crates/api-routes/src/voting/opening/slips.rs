@@ -106,7 +106,15 @@ struct NewSlip {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, print_slips, print_sheet, reissue_slip, send_slip, void_slip, send_code);
+    add_routes!(
+        router,
+        print_slips,
+        print_sheet,
+        reissue_slip,
+        send_slip,
+        void_slip,
+        download_qr_code
+    );
 }
 
 /// Get slips for printing.
@@ -127,10 +135,12 @@ fn print_slips(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let filter = body.read()?.into();
         let origin = service.web_origin();
         let printed_slips = slips::load_for_printing(ctx, &access, &poll, &filter, &[], origin)?;
-        let slip = |slip: slips::PrintedSlip| SlipView {
+
+        let to_view = |slip: slips::PrintedSlip| SlipView {
             number: slip.number,
             room: slip.unit.to_string(),
             building: slip.unit.building,
@@ -140,7 +150,7 @@ fn print_slips(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -
             serial: slip.serial,
             link: slip.fragment.map(|fragment| format!("{origin}/v/{}#{}", poll.row.id, *fragment)),
         };
-        reply::json(200, &SlipList { slips: printed_slips.into_iter().map(slip).collect() })
+        reply::json(200, &SlipList { slips: printed_slips.into_iter().map(to_view).collect() })
     })
 }
 
@@ -209,8 +219,8 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
         }
 
         let calendar = &poll.rules.rules().calendar.value;
-        // The start date is printed without the year, like the end date. A delayed start has at
-        // most an expected day.
+        // The start date is printed without the year, like the end date. If the start is delayed,
+        // print the expected date instead, when there is one.
         let from = poll
             .course
             .begins()
@@ -285,7 +295,7 @@ fn reissue_slip(call: Call, path: PathParams<VoterPath>, body: Body<NewSlip>) ->
 ///
 /// Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The
 /// new slip cannot be printed. Only the chair may do this, and only if the service generates the
-/// credentials. Between 21:00 and 08:00, sending is delayed until the morning. If the voting ends
+/// credentials. Between 21:00 and 08:00, sending is delayed until the morning. If voting ends
 /// before then, the request is refused.
 #[utoipa::path(
     post,
@@ -317,7 +327,7 @@ fn send_slip(call: Call, path: PathParams<VoterPath>) -> PendingAnswer {
     operation_id = "void",
     params(VoterPath),
     request_body = NewSlip,
-    responses((status = 204, description = "Void"))
+    responses((status = 204, description = "Voided"))
 )]
 fn void_slip(call: Call, path: PathParams<VoterPath>, body: Body<NewSlip>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -352,22 +362,30 @@ fn change_slip(
     tag = "slips",
     operation_id = "code",
     params(VoterPath),
-    responses((status = 200, description = "The code", body = Vec<u8>, content_type = "image/png"))
+    responses((
+        status = 200,
+        description = "The QR code",
+        body = Vec<u8>,
+        content_type = "image/png"
+    ))
 )]
-async fn send_code(call: Call, path: PathParams<VoterPath>) -> Answer {
+async fn download_qr_code(call: Call, path: PathParams<VoterPath>) -> Answer {
     let service = call.shared_service();
     let png = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let filter = VoterFilter { number: Some(path.number), ..VoterFilter::default() };
         let printed =
             slips::load_for_printing(ctx, &access, &poll, &filter, &[], service.web_origin())?;
         let slip = printed.first().ok_or(Error::NotFound)?;
         let fragment = slip.fragment.as_ref().ok_or(Refusal::MadeByAuthority)?;
+
         let link =
             Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, **fragment));
         Ok::<_, Failure>(qr::png(&link).ok_or(Refusal::NoWebOrigin)?)
     });
+
     let png = png.await?;
     Ok(HttpResponse::Ok().content_type("image/png").body(png.to_vec()))
 }

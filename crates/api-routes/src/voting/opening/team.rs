@@ -18,7 +18,7 @@ use yepiao_store::voting::team::Side;
 
 use super::trustees::{TrusteeLink, to_trustee_link};
 
-/// The team to name. The caller is its first member.
+/// The team to appoint. The caller is its first member.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewTeam {
@@ -26,7 +26,7 @@ struct NewTeam {
     #[schema(value_type = Vec<NewTeamMember>, min_items = 2, max_items = 2)]
     colleagues: [NewTeamMember; 2],
     key_holders: KeyHolders,
-    /// Whether keys that were already made may be discarded if the trustees change.
+    /// Whether existing trustee keys may be discarded if the trustees change.
     #[serde(default)]
     anew: bool,
 }
@@ -64,7 +64,7 @@ impl NewTeamMember {
 /// A poll's team.
 #[derive(Serialize, ToSchema)]
 struct Team {
-    /// The chair and the two colleagues, or an empty list if no team has been named.
+    /// The chair and the two colleagues, or an empty list if no team has been appointed.
     members: Vec<TeamMember>,
 }
 
@@ -134,7 +134,7 @@ fn to_invitation(service: &Service, place: i64, link: &InvitationLink) -> TeamIn
     }
 }
 
-/// Name or change the team of three.
+/// Appoint or change the three-person team.
 ///
 /// The two colleagues become members of the community's staff and tellers of this poll. A `side` is
 /// `office` for the subdistrict office or residents' committee, or `owners`.

@@ -1,5 +1,5 @@
-//! Routes that trustees' programs use to get the state of the key ceremony and to submit messages.
-//! The link's secret is sent in the body, never in a path.
+//! Routes through which trustees follow the key ceremony and submit their messages. The link's
+//! secret is sent in the request body, never in a path.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -44,7 +44,7 @@ struct TrusteeView {
     poll: String,
     /// The poll's title.
     title: String,
-    /// The trustee's number, from 1.
+    /// The trustee's number, starting at 1.
     place: i64,
     table: TrusteeTable,
 }

@@ -44,7 +44,7 @@ struct TrusteeLinks {
 /// A trustee's link. Whoever has it can act as this trustee.
 #[derive(Serialize, ToSchema)]
 pub(super) struct TrusteeLink {
-    /// The trustee's number, from 1.
+    /// The trustee's number, starting at 1.
     place: i64,
     name: String,
     link: String,
@@ -72,17 +72,17 @@ pub(super) struct TrusteeTable {
 /// A trustee.
 #[derive(Serialize, ToSchema)]
 struct TrusteeSeat {
-    /// The trustee's number, from 1.
+    /// The trustee's number, starting at 1.
     place: i64,
     name: String,
-    /// The trustee's number among the joint key's holders, from 1. Missing for a trustee with an
-    /// individual key.
+    /// The trustee's number among the joint key's holders, starting at 1. Missing for a trustee
+    /// with an individual key.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     member: Option<i64>,
 }
 
-/// A message from a trustee's program.
+/// A key ceremony message from a trustee.
 #[derive(Serialize, ToSchema)]
 struct TrusteeMessage {
     /// The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of
@@ -105,6 +105,7 @@ impl From<CeremonyState> for TrusteeTable {
             place: message.place,
             message: message.message,
         };
+
         Self {
             threshold: state.ceremony.threshold,
             digest: state
@@ -126,12 +127,12 @@ struct TrusteePath {
     community: String,
     /// The poll's id.
     poll: String,
-    /// The trustee's number, from 1.
+    /// The trustee's number, starting at 1.
     place: i64,
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, name_trustees, show_trustees, replace_link, list_trustees);
+    add_routes!(router, appoint_trustees, show_trustees, replace_link, list_trustees);
 }
 
 pub(super) fn to_trustee_link(service: &Service, link: Link) -> TrusteeLink {
@@ -156,14 +157,23 @@ fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &str) -> Result<Trus
     operation_id = "name",
     params(PollPath),
     request_body = NewTrustees,
-    responses((status = 201, description = "Named; the links are shown once", body = TrusteeLinks))
+    responses((
+        status = 201,
+        description = "The trustees' links, which are shown only once",
+        body = TrusteeLinks
+    ))
 )]
-fn name_trustees(call: Call, path: PathParams<PollPath>, body: Body<NewTrustees>) -> PendingAnswer {
+fn appoint_trustees(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewTrustees>,
+) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let NewTrustees { singles, members, threshold, anew: restart } = body.read()?;
         let links = trustees::appoint(
             ctx,
@@ -171,6 +181,7 @@ fn name_trustees(call: Call, path: PathParams<PollPath>, body: Body<NewTrustees>
             &poll,
             &trustees::TrusteeNames { single_key_holders: singles, members, threshold, restart },
         )?;
+
         let links = links.into_iter().map(|link| to_trustee_link(&service, link)).collect();
         reply::json(201, &TrusteeLinks { links })
     })

@@ -63,8 +63,8 @@ struct VoterListView {
     voters: i64,
     /// Number of voters without a credential.
     waiting: i64,
-    /// Number of voters whose phone number the staff changed or first gave in the 90 days before
-    /// the freeze. It is public.
+    /// The number of voters whose phone number was added or changed by staff in the 90 days before
+    /// the list was frozen. This figure is public.
     changed_phones: i64,
 }
 
@@ -109,8 +109,9 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
             NewVoters::Authority { .. } => CredentialSource::Authority,
             NewVoters::Service { because: reason, .. } => CredentialSource::Service { reason },
         };
-        // Do not return a refusal yet. A retried request must reach the final write, where it gets
-        // its stored reply.
+
+        // Do not return an error yet. A retried request must reach the final write, where it gets
+        // its stored response.
         match voters::prepare_list(ctx, &access, &poll, issuer) {
             Err(Error::Refused(refusal)) => Ok(Err(refusal)),
             prepared => Ok(Ok(prepared?)),
@@ -204,6 +205,7 @@ async fn import_credentials(call: Call, path: PathParams<PollPath>, payload: Pay
         Ok(polls::load(ctx, &access, &path_copy.poll).map(drop)?)
     })
     .await?;
+
     let bytes = call.receive_file(payload, MAX_POINTS_FILE_BYTES).await?;
     let points: Points = serde_json::from_slice(&bytes).map_err(|error| {
         let line = error.line();
@@ -214,6 +216,7 @@ async fn import_credentials(call: Call, path: PathParams<PollPath>, payload: Pay
         ];
         call.problem(Failure::malformed("", expected))
     })?;
+
     call.write_signed_in(bytes, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;

@@ -37,15 +37,16 @@ struct BoxOpening {
 #[derive(Serialize, ToSchema)]
 struct Boxes {
     openings: Vec<BoxOpening>,
-    /// Whether envelopes can still be recorded after the voting. This is no longer possible once
+    /// Whether envelopes can still be recorded after voting ends. This is no longer possible once
     /// the first box is opened.
     takes_entries: bool,
-    /// Whether some boxes are emptied only after the voting. This is the case if papers were issued
-    /// with `boxes: true`.
+    /// Whether some boxes are emptied only after voting ends. This is the case if paper ballots
+    /// were issued with `boxes: true`.
     emptied_afterwards: bool,
-    /// The boxes whose envelopes are recorded after the voting.
+    /// The boxes whose envelopes are recorded after voting ends.
     seals: Vec<BoxSeal>,
-    /// The number of photos of the opening. The filing needs at least one if envelopes came back.
+    /// The number of photos of the box opening. The filing needs at least one if any envelopes were
+    /// returned.
     photos: usize,
 }
 
@@ -57,7 +58,7 @@ struct NewBoxSeal {
     #[serde(rename = "box")]
     #[schema(min_length = 1, max_length = 64, example = "北门活动室")]
     name: String,
-    /// When the box was sealed. Must not be after the end of the voting.
+    /// When the box was sealed. Must not be after the end of voting.
     #[schema(format = DateTime)]
     sealed_at: String,
     /// The number of envelopes in the box. At most this many envelopes from the box can be counted.
@@ -105,6 +106,7 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let openings = boxes::list(ctx, &poll)?.into_iter().map(|opening| {
             let boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
                 opening.content;
@@ -117,6 +119,7 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
                 remark,
             }
         });
+
         let boxes = Boxes {
             openings: openings.collect(),
             takes_entries: offline::envelope_deadline(ctx, &poll)?.is_some(),
@@ -130,7 +133,7 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Confirm when a box was sealed.
 ///
-/// The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once
+/// The poll's tellers may do this after voting ends, while the count is waiting for envelopes. Once
 /// two tellers have entered the same details, the box's envelopes can be recorded with
 /// `…/papers/return`. Until then, entering different details replaces the earlier ones.
 #[utoipa::path(
@@ -146,6 +149,7 @@ fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let NewBoxSeal { name, sealed_at, envelopes } = body.read()?;
         let sealed_at = parse_time_field("sealed_at", &sealed_at)?;
         seals::confirm(ctx, &access, &poll, &seals::BoxSeal { name, sealed_at, envelopes })?;
@@ -155,7 +159,7 @@ fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -
 
 /// Record the opening of ballot boxes.
 ///
-/// The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be
+/// The poll's tellers may do this after voting ends. It cannot be changed, and no envelope can be
 /// recorded afterwards.
 #[utoipa::path(
     post,
@@ -174,6 +178,7 @@ fn record_box_opening(
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =
             body.read()?;
         let opened_at = parse_time_field("opened_at", &opened_at)?;

@@ -1,4 +1,4 @@
-//! Counting paper ballots: two tellers count separately, then both sign the sheet.
+//! Counting paper ballots. Two tellers count separately, then both sign the tally sheet.
 
 use std::collections::BTreeMap;
 
@@ -27,9 +27,9 @@ use yepiao_flows::voting::{paper, polls};
 #[derive(Serialize, ToSchema)]
 struct Papers {
     balance: PaperBalance,
-    /// The number of invalid returned papers for each reason.
+    /// The number of invalid returned paper ballots for each reason.
     reasons: BTreeMap<String, u64>,
-    /// The current round of counting, from 1.
+    /// The current round of counting, starting at 1.
     round: i64,
     /// The tellers who have entered totals in this round. The totals stay hidden until both tellers
     /// agree.
@@ -95,8 +95,8 @@ impl From<paper::PaperProgress> for Papers {
     }
 }
 
-/// The number of papers by state: printed = issued + unused, issued = returned + outstanding,
-/// returned = valid + void + duplicate.
+/// The number of paper ballots by state: printed = issued + unused, issued = returned +
+/// outstanding, returned = valid + void + duplicate.
 #[derive(Serialize, ToSchema)]
 struct PaperBalance {
     printed: u64,
@@ -148,7 +148,7 @@ struct PaperTally {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PaperPile {
-    /// Papers that were printed but not issued.
+    /// Paper ballots that were printed but not issued.
     unused: u64,
     /// The number of valid envelopes. These envelopes were opened.
     valid: u64,
@@ -165,11 +165,11 @@ struct PaperQuestionTotals {
     /// Votes for each answer, in order.
     #[schema(max_items = 200)]
     options: Vec<PaperWeight>,
-    /// Papers with a valid answer, including abstentions (弃权).
+    /// Paper ballots with a valid answer, including abstentions (弃权).
     valid: PaperWeight,
-    /// Papers without an answer.
+    /// Paper ballots without an answer.
     blank: PaperWeight,
-    /// Papers with an invalid answer.
+    /// Paper ballots with an invalid answer.
     invalid: PaperWeight,
 }
 
@@ -223,7 +223,7 @@ struct PaperTotals {
     questions: Vec<PaperQuestionTotals>,
 }
 
-/// Identifies the scan of the count sheet by its digest.
+/// Identifies the scan of the tally sheet by its digest.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PaperScan {
@@ -232,7 +232,7 @@ struct PaperScan {
     scan: String,
 }
 
-/// A sealed sheet.
+/// A sealed tally sheet.
 #[derive(Serialize, ToSchema)]
 #[schema(as = PaperSealed)]
 struct SealedSheet {
@@ -240,10 +240,10 @@ struct SealedSheet {
     sheet: String,
 }
 
-/// The areas printed on the valid papers.
+/// The areas printed on the valid paper ballots.
 #[derive(Serialize, ToSchema)]
 struct PaperAreas {
-    /// The area on each paper in 0.01 m², in ascending order.
+    /// The area on each paper ballot in 0.01 m², in ascending order.
     areas: Vec<u64>,
 }
 
@@ -258,21 +258,21 @@ pub(super) fn routes(router: &mut Router) {
         upload_scan,
         show_scan,
         seal_count,
-        begin_anew
+        restart_count
     );
 }
 
 /// Get the state of a poll's paper ballots.
 ///
-/// Shows the number of papers in each state and the progress of the count, but never the totals.
-/// Canvassers have no access.
+/// Shows the number of paper ballots in each state and the progress of the count, but never the
+/// totals. Canvassers have no access.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers",
     tag = "papers",
     operation_id = "show",
     params(PollPath),
-    responses((status = 200, description = "The papers", body = Papers))
+    responses((status = 200, description = "The paper ballots", body = Papers))
 )]
 fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
@@ -283,7 +283,7 @@ fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     })
 }
 
-/// List the areas of the valid papers.
+/// List the areas of the valid paper ballots.
 ///
 /// A client can use the list to check each area that is typed in. Only the poll's tellers may get
 /// it, during the paper count.
@@ -305,7 +305,7 @@ fn list_areas(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Enter a teller's totals.
 ///
-/// Totals are entered after the voting, by people and by area. If the two tellers' totals differ,
+/// Totals are entered after voting ends, by people and by area. If the two tellers' totals differ,
 /// the tellers see which entries differ and count again. Only the poll's tellers may do this.
 #[utoipa::path(
     post,
@@ -326,6 +326,7 @@ fn submit_totals(
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let PaperTally { pile: PaperPile { unused, valid, void, duplicate }, questions } =
             body.read()?;
         let pile = Pile { unused, valid, void, duplicate };
@@ -339,7 +340,7 @@ fn submit_totals(
 
 /// Get the totals on which both tellers agree.
 ///
-/// The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no
+/// The totals are printed on the tally sheet, which the tellers sign by hand. Canvassers have no
 /// access.
 #[utoipa::path(
     get,
@@ -354,6 +355,7 @@ fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let totals = paper::totals(ctx, &poll)?;
         let view = PaperTotals {
             balance: totals.serials.into(),
@@ -364,7 +366,7 @@ fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     })
 }
 
-/// Get the count sheet as a printable page.
+/// Get the tally sheet as a printable page.
 ///
 /// The page has spaces for both tellers' signatures. Canvassers have no access.
 #[utoipa::path(
@@ -380,6 +382,7 @@ fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let paper::SheetData { serials, tellers, ballot_questions, questions } =
             paper::totals(ctx, &poll)?;
         let tellers: Vec<String> = tellers.into_iter().map(|teller| teller.name).collect();
@@ -388,7 +391,7 @@ fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     })
 }
 
-/// Upload the scan of the signed count sheet.
+/// Upload the scan of the signed tally sheet.
 ///
 /// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
 /// who counted may do this.
@@ -418,6 +421,7 @@ async fn upload_scan(call: Call, path: PathParams<PollPath>, payload: Payload) -
         Ok(polls::load(ctx, &access, &path_copy.poll).map(drop)?)
     })
     .await?;
+
     let scan = call.receive_upload(payload, files::Kind::PaperSheet, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(scan.digest()), move |ctx, caller| {
         let access =
@@ -429,7 +433,7 @@ async fn upload_scan(call: Call, path: PathParams<PollPath>, payload: Payload) -
     .await
 }
 
-/// Download the scan of the count sheet.
+/// Download the scan of the tally sheet.
 ///
 /// The download is recorded in the audit log. Canvassers have no access.
 #[utoipa::path(
@@ -458,6 +462,7 @@ async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
         Ok::<_, Failure>(scan)
     });
     let (media, bytes) = pending.await?;
+
     let mut response = HttpResponse::Ok();
     // PDF files are stored unchanged. These headers stop any script in them from running under this
     // service's origin.
@@ -469,7 +474,7 @@ async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
     Ok(response.content_type(media.as_str()).body(bytes.to_vec()))
 }
 
-/// Seal the count sheet.
+/// Seal the tally sheet.
 ///
 /// The service signs the sheet with the poll's key and records it in the public log. One teller
 /// uploads the scan of the sheet. The other teller checks the scan and then calls this route.
@@ -493,7 +498,7 @@ fn seal_count(call: Call, path: PathParams<PollPath>, body: Body<PaperScan>) -> 
     })
 }
 
-/// Restart the count of the papers.
+/// Restart the paper count.
 ///
 /// Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
 /// tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
@@ -505,9 +510,9 @@ fn seal_count(call: Call, path: PathParams<PollPath>, body: Body<PaperScan>) -> 
     operation_id = "begin_anew",
     params(PollPath),
     request_body = NewPaperRestart,
-    responses((status = 200, description = "The papers, to be counted again", body = Papers))
+    responses((status = 200, description = "The paper ballots, to be counted again", body = Papers))
 )]
-fn begin_anew(
+fn restart_count(
     call: Call,
     path: PathParams<PollPath>,
     body: Body<NewPaperRestart>,

@@ -33,6 +33,7 @@ fn print_forms(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let (package, forms) =
             paper::list_printable_papers(ctx, &access, &poll, &body.read()?.into())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;

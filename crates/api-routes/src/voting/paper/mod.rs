@@ -50,34 +50,35 @@ struct PaperSerials {
     serials: Vec<String>,
 }
 
-/// The voters who get papers: the listed voters, or everybody in a building who has no paper yet.
+/// The recipients of paper ballots, given either as a list of voters or as a building.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewIssue {
     /// The voters who get a paper ballot.
     #[schema(max_items = 500)]
     voters: Option<Vec<PaperRecipient>>,
-    /// Whether voters who already have a paper get a new one, which voids the old one.
+    /// Whether voters who already have a paper ballot get a new one, which voids the old one.
     #[serde(default)]
     again: bool,
-    /// Issue papers to everybody in this building who has none yet. Use either this field or
+    /// Issue paper ballots to everybody in this building who has none yet. Use either this field or
     /// `voters`.
     #[schema(max_length = 40)]
     building: Option<String>,
-    /// Issue papers only to voters in this stair of the building.
+    /// Issue paper ballots only to voters in this stairwell of the building.
     #[schema(max_length = 40)]
     stair: Option<String>,
-    /// Whether the papers are handed to the voters immediately, at the desk where they are issued.
+    /// Whether the paper ballots are handed to the voters immediately, at the desk where they are
+    /// issued.
     #[serde(default)]
     handed: bool,
-    /// Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If
-    /// so, and papers are still outstanding when the voting ends, the count waits up to 48 hours
-    /// for the box opening to be recorded.
+    /// Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
+    /// If so, and paper ballots are still outstanding when voting ends, the count waits up to 48
+    /// hours for the box opening to be recorded.
     #[serde(default)]
     boxes: bool,
 }
 
-/// A voter who gets a paper.
+/// A voter who gets a paper ballot.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = WantedPaper)]
@@ -89,21 +90,21 @@ struct PaperRecipient {
     serial: Option<String>,
 }
 
-/// Issued papers.
+/// Issued paper ballots.
 #[derive(Serialize, ToSchema)]
 #[schema(as = PapersIssued)]
 struct IssuedPaperList {
     papers: Vec<IssuedPaperView>,
 }
 
-/// A paper issued to a voter.
+/// A paper ballot issued to a voter.
 #[derive(Serialize, ToSchema)]
 #[schema(as = PaperIssued)]
 struct IssuedPaperView {
     /// The voter's number on the roll.
     number: i64,
     room: String,
-    /// The parts of `room`.
+    /// The same flat as `room`, as a structured address.
     address: Address,
     /// Masked name.
     name: String,
@@ -120,7 +121,7 @@ impl From<IssuedPaper> for IssuedPaperView {
     }
 }
 
-/// Identifies a paper.
+/// Identifies a paper ballot.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = ThePaper)]
@@ -137,7 +138,7 @@ struct ReturnedPaperBody {
     #[schema(max_length = 64, example = "K7P4-92XD")]
     serial: String,
     envelope: EnvelopeVerdict,
-    /// The box, for an envelope recorded after the voting. Two tellers must have confirmed the box
+    /// The box, for an envelope recorded after voting ends. Two tellers must have confirmed the box
     /// (`…/papers/boxes/seals`).
     #[serde(default, rename = "box")]
     #[schema(max_length = 64)]
@@ -151,16 +152,16 @@ struct ReceivedPaperView {
     /// The voter's number on the roll.
     number: i64,
     room: String,
-    /// The parts of `room`.
+    /// The same flat as `room`, as a structured address.
     address: Address,
-    /// `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope
-    /// stays sealed).
+    /// `valid` (the paper ballot is counted), `void` (it is not counted) or `duplicate` (the
+    /// envelope stays sealed).
     fate: PaperStatus,
-    /// Why the paper is not valid.
+    /// Why the paper ballot is not valid.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     because: Option<InvalidReason>,
-    /// Whether the paper is counted instead of the voter's electronic ballot.
+    /// Whether the paper ballot is counted instead of the voter's electronic ballot.
     replaces_ballot: bool,
     /// What the teller has to do with the envelope.
     said: Instruction,
@@ -191,7 +192,7 @@ impl ListRow for PaperSummary {
         ("void", ["作废", "Void"]),
         ("duplicate", ["重复", "Duplicate"]),
     ];
-    /// The states of papers that were issued but not returned yet.
+    /// The states of paper ballots that were issued but not returned yet.
     const OPEN: &'static [&'static str] = &["issued", "handed_over"];
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("printed"),
@@ -260,10 +261,10 @@ fn create_papers(call: Call, path: PathParams<PollPath>, body: Body<NewPapers>) 
     })
 }
 
-/// Issue papers to voters.
+/// Issue paper ballots to voters.
 ///
-/// Issues papers to the listed voters or to everybody in a building. If no serials are given, the
-/// next unused ones are taken. Only tellers of the poll may do this.
+/// Issues paper ballots to the listed voters or to everybody in a building. If no serials are
+/// given, the next unused ones are taken. Only tellers of the poll may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/issue",
@@ -271,7 +272,11 @@ fn create_papers(call: Call, path: PathParams<PollPath>, body: Body<NewPapers>) 
     operation_id = "issue",
     params(PollPath),
     request_body = NewIssue,
-    responses((status = 200, description = "Issued, as their labels say", body = IssuedPaperList))
+    responses((
+        status = 200,
+        description = "The issued ballots, with the details on their labels",
+        body = IssuedPaperList
+    ))
 )]
 fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
@@ -303,7 +308,7 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
     })
 }
 
-/// Record that a voter received the paper (已送达).
+/// Record that a voter received the paper ballot (已送达).
 ///
 /// Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
 /// buildings.
@@ -314,7 +319,7 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
     operation_id = "hand_over",
     params(PollPath),
     request_body = PaperSerialBody,
-    responses((status = 200, description = "The paper's voter", body = IssuedPaperView))
+    responses((status = 200, description = "The ballot and its voter", body = IssuedPaperView))
 )]
 fn record_handover(
     call: Call,
@@ -339,8 +344,8 @@ fn record_handover(
 /// Record a returned envelope.
 ///
 /// A valid envelope that arrived in time is recorded in the public log. If the voter also voted
-/// electronically, the reply says which vote counts. Only tellers of the poll may do this, but not
-/// the teller who handed out the paper.
+/// electronically, the response says which vote counts. Only tellers of the poll may do this, but
+/// not the teller who handed out the paper ballot.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/return",
@@ -364,6 +369,7 @@ fn receive_paper(
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let ReturnedPaperBody { serial, envelope, ballot_box } = body.read()?;
         let received_paper = match ballot_box {
             None => paper::receive(ctx, &access, &poll, &serial, envelope)?,
@@ -373,10 +379,10 @@ fn receive_paper(
     })
 }
 
-/// List all papers with their state.
+/// List all paper ballots with their state.
 ///
-/// The papers are listed in the order in which they were printed. Only tellers of the poll may do
-/// this.
+/// The paper ballots are listed in the order in which they were printed. Only tellers of the poll
+/// may do this.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/list",
@@ -398,6 +404,7 @@ fn list_papers(
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let total = paper::count_printed(ctx, &poll)?;
         list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {
             Ok(paper::list(ctx, access, &poll, &after, rows)?)

@@ -22,8 +22,8 @@ pub(super) fn routes(router: &mut Router) {
 struct OfflineState {
     /// Whether the tellers have prepared the offline form.
     prepared: bool,
-    /// The deadline for entering envelopes. Present only between the end of the voting and the
-    /// opening of the boxes.
+    /// The deadline for entering envelopes. Present only between the end of voting and the opening
+    /// of the boxes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
@@ -81,6 +81,7 @@ fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let waiting = offline::list_pending_serials(ctx, &access, &poll)?.into_iter();
         let state = OfflineState {
             prepared: offline::is_form_requested(ctx, &poll)?,
@@ -93,8 +94,8 @@ fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Prepare for a network outage.
 ///
-/// Only tellers of the poll may do this, and only before the voting ends. The paper form is at
-/// `…/sheets/offline_form`. After this request, envelopes can still be entered after the voting,
+/// Only tellers of the poll may do this, and only before voting ends. The paper form is at
+/// `…/sheets/offline_form`. After this request, envelopes can still be entered after voting ends,
 /// until the boxes are opened or 48 hours have passed. During that time the count does not start,
 /// and the log shows only hashes.
 #[utoipa::path(
@@ -136,8 +137,10 @@ fn enter_envelope(
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
+
         let NewEnvelopeEntry { serial, envelope, received_at } = body.read()?;
         let received_at = parse_time_field("received_at", &received_at)?;
+
         let result =
             match offline::enter_form_line(ctx, &access, &poll, &serial, envelope, received_at)? {
                 EntryOutcome::Waiting => EnvelopeEntryResult::Waiting,

@@ -6,7 +6,7 @@ use yepiao_election::language::Text;
 use yepiao_flows::voting::paper::Verdict;
 use yepiao_store::voting::paper::InvalidReason;
 
-/// Short table labels for the reasons why a returned paper is invalid.
+/// Short table labels for the reasons why a returned paper ballot is invalid.
 pub(super) const INVALID_REASON_LABELS: &[(&str, Text)] = &[
     ("unsigned", ["信封没有签名", "The envelope is not signed"]),
     ("not_the_voter", ["不是业主本人或代理人交的", "Handed in by someone else"]),

@@ -20,7 +20,7 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/polls/{poll}/contact",
     tag = "polls",
     operation_id = "set",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = PollContact,
     responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
 )]

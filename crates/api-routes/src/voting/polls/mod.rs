@@ -43,8 +43,9 @@ use yepiao_flows::{Context, Right};
 #[serde(deny_unknown_fields)]
 #[schema(as = AboutPoll)]
 struct PollBody {
-    /// Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new
-    /// one gets `preparatory_group`, and `…/next` uses the one that it proposes.
+    /// The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
+    /// its convener, a new poll defaults to `preparatory_group`, and a poll created with `…/next`
+    /// uses the suggested convener.
     #[serde(default)]
     convener: Option<Convener>,
     /// The poll's title, as printed on the ballot.
@@ -57,26 +58,26 @@ struct PollBody {
     /// The questions, in the order of the ballot.
     #[schema(max_items = 50)]
     items: Vec<NewItem>,
-    /// The buildings and stairs that decide alone. Leave it out if the whole estate decides.
+    /// The buildings and stairwells to limit the vote to. Omit this if the whole community votes.
     #[serde(default)]
     extent: Vec<ExtentPart>,
-    /// The annexes of the whole poll.
+    /// The attachments that apply to the whole poll.
     #[serde(default)]
     annexes: Vec<Annex>,
-    /// The id of a petition that was handed in and that this poll answers. Its deadline then shapes
-    /// the proposed days. If omitted, a poll keeps the one that it has.
+    /// The id of the submitted petition that this poll responds to. The suggested dates then take
+    /// the petition's deadline into account. If omitted, the current value is kept.
     #[serde(default)]
     petition: Option<String>,
-    /// Whether this is the estate's first meeting, whose notices cite additional local articles. If
-    /// omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
+    /// Whether this is the community's first meeting, whose notices cite additional local articles.
+    /// If omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
     first_meeting: Option<bool>,
-    /// The number that you appended to make the title unique, as in `（第2次）`, or 1 if you appended
-    /// none. A repeat of the poll replaces only that number. If omitted, a poll keeps its value. By
-    /// default, any such ending is replaced.
+    /// The number that you appended to make the title unique, as in `（第2次）`, or 1 if you did not
+    /// append one. When the poll is repeated, only this number is replaced. If omitted, the current
+    /// value is kept. If it was never set, any suffix of this form is replaced.
     title_number: Option<u32>,
-    /// Whether owners vote only on paper. Slips and ballot sessions then fail with `paper_only`.
-    /// It is fixed when the roll is published. If omitted, a poll keeps its value, which is false
-    /// for a new one.
+    /// Whether owners vote only on paper. Requests for slips and voting sessions then fail with
+    /// `paper_only`. This cannot be changed once the roll is published. If omitted, the current
+    /// value is kept, which is false for a new poll.
     paper_only: Option<bool>,
 
     #[serde(default, rename = "began_from")]
@@ -95,11 +96,12 @@ struct PollBody {
     _struck: IgnoredField,
 }
 
-/// Released clients send the subject as a plain string, so its values are listed in an extension.
-/// An `enum` would change the field's type when they are generated again.
+/// Describes the subject as a plain string, with its values listed in an extension. An `enum` would
+/// change the field's type when existing clients are regenerated.
 fn subject_schema() -> Object {
     let subjects = yepiao_enums::schema::words::<Subject>().enum_values.unwrap_or_default();
-    let description = "The subject according to 民法典 278. It determines the majority. One of \
+    let description = "The legal category under article 278 of the Civil Code (民法典), which \
+                       determines the required majority. One of \
                        `rules_of_procedure`, `management_rules`, `property_company`, \
                        `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or \
                        `other_major`.";
@@ -134,7 +136,7 @@ enum NewItem {
         #[serde(default)]
         alternates: u16,
     },
-    /// A question on any other matter. The possible answers are 同意, 反对 and 弃权.
+    /// A proposal. Voters can vote for it (同意), vote against it (反对) or abstain (弃权).
     Matter {
         #[schema(schema_with = subject_schema)]
         subject: Subject,
@@ -145,18 +147,20 @@ enum NewItem {
         #[serde(default)]
         #[schema(max_length = 200_000)]
         text: String,
-        /// What the matter costs the owners together, in fen.
+        /// The proposal's total cost to the owners, in fen.
         #[schema(minimum = 1)]
         amount: Option<u64>,
         #[serde(default)]
         annexes: Vec<Annex>,
-        /// If omitted, an item keeps its meaning as long as its title and annexes stay the same.
+        /// If omitted, the current value is kept as long as the item's title and attachments are
+        /// unchanged.
         #[serde(default)]
         meaning: ItemMeaning,
         #[serde(default, rename = "effective_meaning")]
         _effective_meaning: IgnoredField,
     },
-    /// A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
+    /// A choice between several options. Voters can pick one, reject them all (都不同意) or abstain
+    /// (弃权).
     Choice {
         #[schema(schema_with = subject_schema)]
         subject: Subject,
@@ -167,17 +171,18 @@ enum NewItem {
         #[serde(default)]
         #[schema(max_length = 200_000)]
         text: String,
-        /// The headings under which the offers are compared, such as price, services and term.
+        /// The headings under which the options are compared, such as price, services and term.
         #[serde(default)]
         #[schema(max_items = 8)]
         columns: Vec<String>,
-        /// The offers; an announcement needs at least two. Their order on the ballot is drawn by
-        /// lot at the announcement.
+        /// The options. At least two are needed to announce the meeting, at which point their order
+        /// on the ballot is drawn at random.
         #[schema(max_items = 9)]
         offers: Vec<NewOffer>,
         #[serde(default)]
         annexes: Vec<Annex>,
-        /// If omitted, an item keeps its meaning as long as its title and annexes stay the same.
+        /// If omitted, the current value is kept as long as the item's title and attachments are
+        /// unchanged.
         #[serde(default)]
         meaning: ItemMeaning,
         #[serde(default, rename = "effective_meaning")]
@@ -240,11 +245,11 @@ impl From<PollBody> for polls::PollContent {
 #[schema(as = PollInList)]
 struct PollListItem {
     id: String,
-    /// The title, followed by the extent if the poll has one.
+    /// The title, followed by the poll's scope if it covers only part of the community.
     title: String,
     /// The poll's state.
     state: Phase,
-    /// Whether the time for voting has passed without its opening. The state stays `announced`
+    /// Whether the voting period passed without voting being opened. The state stays `announced`
     /// until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -334,9 +339,10 @@ fn list_polls(
     })
 }
 
-/// Create a poll under the community's rule set, with the rules that the estate has saved.
+/// Create a poll.
 ///
-/// Only the chair and members may do this.
+/// The poll uses the community's rule set and saved overrides. Only the chair and members may do
+/// this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls",
@@ -388,7 +394,7 @@ fn show_poll(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     path = "/api/v1/communities/{community}/polls/{poll}",
     tag = "polls",
     operation_id = "change",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = PollBody,
     responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String))))
 )]

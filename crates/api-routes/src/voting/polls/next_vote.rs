@@ -1,4 +1,4 @@
-//! Begins a vote from an earlier one.
+//! Creating a poll with the settings of an earlier one.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -15,15 +15,15 @@ use yepiao_flows::{Context, Right};
 use crate::voting::polls::PollBody;
 use crate::voting::polls::rules::EstateRules;
 
-/// What a vote that begins from a poll takes over.
+/// The settings that a new poll inherits from an earlier one.
 #[derive(Serialize, ToSchema)]
 struct Handover {
     /// The title of the earlier poll.
     title: String,
-    /// The owners' committee if the estate has one, the residents' committee after its term,
-    /// otherwise the poll's own convener.
+    /// The suggested convener. This is the owners' committee while it is in office, the residents'
+    /// committee once that term has ended, and otherwise the earlier poll's convener.
     convener: Convener,
-    /// Missing if the estate has no roll.
+    /// Missing if the community has no roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     roll: Option<HandoverRoll>,
@@ -35,16 +35,16 @@ struct Handover {
     notice_places: Vec<String>,
     /// The tellers and canvassers who are appointed again. Empty unless the caller is a chair.
     staff: Vec<HandoverStaff>,
-    /// Only a proposal: trustees are appointed anew and make new keys.
+    /// The suggested trustees. They still have to be appointed again and generate new keys.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     trustees: Option<HandoverTrustees>,
-    /// Whether the poll's personal data were erased, and with them its contact, notices and
+    /// Whether the earlier poll's personal data has been erased, including its contact, notices and
     /// appointments.
     erased: bool,
 }
 
-/// The estate's newest roll, compared with that of the earlier poll.
+/// The community's newest roll, compared with that of the earlier poll.
 #[derive(Serialize, ToSchema)]
 struct HandoverRoll {
     /// The id of the newest version.
@@ -54,8 +54,8 @@ struct HandoverRoll {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     since: Option<String>,
-    /// The number of units that differ between the two. `…/roll/versions/{version}/changes?since=`
-    /// lists them.
+    /// The number of units that differ between the two versions.
+    /// `…/roll/versions/{version}/changes?since=` lists them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     changed_units: Option<usize>,
@@ -73,7 +73,7 @@ struct HandoverStaff {
 #[derive(Serialize, ToSchema)]
 struct HandoverTrustees {
     names: Vec<String>,
-    /// How many of them the count needed.
+    /// The number of trustees who were needed for the count.
     needed: usize,
 }
 
@@ -88,12 +88,14 @@ impl Handover {
             trustees,
             is_erased,
         } = handover;
+
         let to_roll = |roll: next_vote::CurrentRoll| {
             let (since, changed_units) = roll.changed_since.unzip();
             HandoverRoll { version: roll.version, since, changed_units }
         };
         let to_staff =
             |next_vote::StaffMember { account, name, role }| HandoverStaff { account, name, role };
+
         Self {
             title: last.row.title.clone(),
             convener,
@@ -126,7 +128,7 @@ fn load_last_poll(
     Ok((access, polls::load(ctx, &reader, &path.poll)?))
 }
 
-/// Get what a vote that begins from this poll would take over.
+/// Get the settings that a new poll would inherit from this one.
 ///
 /// Only the chair and members may do this.
 #[utoipa::path(
@@ -134,7 +136,7 @@ fn load_last_poll(
     path = "/api/v1/communities/{community}/polls/{poll}/next",
     tag = "polls",
     params(PollPath),
-    responses((status = 200, description = "The arrangements", body = Handover))
+    responses((status = 200, description = "The inherited settings", body = Handover))
 )]
 fn show_handover(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
@@ -143,7 +145,7 @@ fn show_handover(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     })
 }
 
-/// Create a poll with the arrangements of this one.
+/// Create a poll with the same settings as this one.
 ///
 /// The earlier poll may be in any state and does not change. Only the chair and members may do
 /// this.

@@ -1,4 +1,4 @@
-//! Objections (异议): anybody can submit one; the preparatory group answers.
+//! Objections (异议), which anybody can submit and the preparatory group answers.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -54,14 +54,13 @@ impl ObjectionPath {
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct AnsweredQuery {
-    /// `true` lists only answered and withdrawn objections, `false` only those that wait for an
-    /// answer.
+    /// Set to `true` to list only answered and withdrawn objections, or `false` to list only those
+    /// awaiting an answer.
     answered: Option<bool>,
 }
 
-/// An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are
-/// required, and the objector is not looked up on the roll. With a pass they are taken from the
-/// roll.
+/// An objection to be submitted. Without an owner token, `name`, `room` and `contact` are required,
+/// and the objector is not looked up on the roll. With a token, they are taken from the roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewObjection {
@@ -85,7 +84,7 @@ struct NewObjection {
     /// answer.
     #[schema(value_type = String, min_length = 1, max_length = 2000)]
     text: Zeroizing<String>,
-    /// The flat that the objection is about, if it is not named by `room`. Stored encrypted.
+    /// The flat that the objection is about, if different from `room`. Stored encrypted.
     flat: Option<Unit>,
 }
 
@@ -112,8 +111,8 @@ struct PublicObjection {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     answer: Option<AnswerView>,
-    /// When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
-    /// same.
+    /// When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
+    /// anyway, this field is omitted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     withdrawn_at: Option<String>,
@@ -128,7 +127,7 @@ struct ObjectionListItem {
     /// Whether the objection came after the announcement. If so, the answer must state the people
     /// and area it could affect.
     late: bool,
-    /// Whether it waits for its answer and the objector has added to the text.
+    /// Whether the objection is unanswered and the objector has added to its text.
     added_to: bool,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
@@ -158,12 +157,12 @@ struct ObjectionDetails {
     name: String,
     room: String,
     contact: String,
-    /// With the objector's additions.
+    /// The objection's text, including any later additions.
     text: String,
-    /// Whether the objector was signed in as an owner. If not, name, room and contact are as
-    /// somebody typed them.
+    /// Whether the objector was signed in as an owner. If not, `name`, `room` and `contact` are
+    /// unverified.
     signed_in: bool,
-    /// The flat that the objection is about, if the objector named one apart from `room`.
+    /// The flat that the objection is about, if the objector gave one in addition to `room`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     flat: Option<Address>,
@@ -172,35 +171,36 @@ struct ObjectionDetails {
 /// The ballots of the flat that an objection is about.
 #[derive(Serialize, ToSchema)]
 struct ObjectedFlat {
-    /// The flat's voters. Empty if the poll's roll does not have the flat.
+    /// The flat's voters. Empty if the flat is not on the poll's roll.
     voters: Vec<ObjectedVoter>,
 }
 
-/// A voter, and how the ballots in their name came.
+/// A voter and the ballots cast in their name.
 #[derive(Serialize, ToSchema)]
 struct ObjectedVoter {
     voter: RollVoter,
     /// Oldest first.
     ballots: Vec<ObjectedBallot>,
-    /// The signed extract (参加证明), if the result is published and a ballot of this voter was
-    /// counted.
+    /// The signed proof of participation (参加证明). Present if the result is published and a ballot
+    /// from this voter was counted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     extract: Option<String>,
 }
 
-/// When and how a ballot came. Nobody knows its choices.
+/// When and how a ballot was cast. The choices on it remain secret.
 #[derive(Serialize, ToSchema)]
 struct ObjectedBallot {
-    /// To the minute. For a paper, the time at which the tellers entered its envelope.
+    /// When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
+    /// recorded its envelope.
     #[schema(format = DateTime)]
     at: String,
     channel: Channel,
-    /// How the voter was recognised.
+    /// How the voter was identified.
     level: Identification,
-    /// The names of the witnesses. For a paper, the teller who entered it.
+    /// The names of the witnesses. For a paper ballot, the teller who entered it.
     witnesses: Vec<String>,
-    /// False if the ballot is void, or another one took its place.
+    /// Whether the ballot counts. False if it was voided or replaced.
     stands: bool,
 }
 
@@ -285,6 +285,7 @@ impl From<&Objection> for PublicObjection {
             at: to_rfc3339(at),
             disputed: disputed.map(|(people, area)| Weight { people, area }.into()),
         });
+
         Self {
             number: row.number,
             about: row.about,
@@ -438,6 +439,7 @@ fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer 
         let access = access::authorize(ctx, caller, &path.community, Right::SeeObjections)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
+
         let Statement { person, text } = objections::get_details(ctx, &access, &objection)?;
         let details = ObjectionDetails {
             name: person.name.clone(),
@@ -451,11 +453,11 @@ fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer 
     })
 }
 
-/// Get when and how the ballots came that an objection denies.
+/// Find out when and how the disputed ballots were cast.
 ///
-/// They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this,
-/// and the access is recorded in the audit log. For an objection that is not about a ballot, the
-/// response is `404`.
+/// Returns the ballots for the objection's `flat`, or for its `room` if no flat was given. Only
+/// supervisors may do this, and the access is recorded in the audit log. Returns `404` if the
+/// objection is not about a ballot.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
@@ -473,6 +475,7 @@ fn show_objected_ballots(call: Call, path: PathParams<ObjectionPath>) -> Pending
         let access = access::authorize(ctx, caller, &path.community, Right::SeeCastDetails)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
+
         let voters = objections::load_casts_and_log_access(ctx, &access, &poll, &objection)?;
         reply::json(
             200,
@@ -512,6 +515,7 @@ fn answer_objection(
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let number = path.parse_number()?;
         objections::find(ctx, &poll, number)?;
+
         let version = version?;
         let row = objections::answer(ctx, &access, &poll, number, version, &body.read()?.into())?;
         let version = row.version;
@@ -531,7 +535,7 @@ fn answer_objection(
     request_body = BulkAnswerBody,
     responses((
         status = 200,
-        description = "Those that had no answer before",
+        description = "The newly answered objections",
         body = AnsweredObjections
     ))
 )]
@@ -576,6 +580,7 @@ fn list_public_objections(
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
         let rows = page.fetch_limit()?;
         let [after] = page.after_key()?;
+
         let items = objections::page(ctx, &poll, None, parse_cursor_key(&after, 0)?, rows)?;
         let page = Page::new(
             items,
@@ -589,8 +594,8 @@ fn list_public_objections(
 
 /// Object to something that was published for a poll.
 ///
-/// The reply does not reveal whether the person is on the roll. Repeating an unanswered objection
-/// returns its existing number.
+/// The response does not reveal whether the person is on the roll. Repeating an unanswered
+/// objection returns its existing number.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/objections",
@@ -604,7 +609,7 @@ fn list_public_objections(
             "Yepiao-Secret" = Option<String>,
             Header,
             nullable = false,
-            description = "An owner's pass, to raise it as that owner"
+            description = "An owner token, to object as a signed-in owner"
         )
     ),
     responses((status = 201, description = "The objection's number", body = CreatedObjection))

@@ -1,4 +1,4 @@
-//! An owner's own objections to polls: read them, add to them, withdraw them.
+//! Routes through which owners read, add to and withdraw their own objections.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -22,7 +22,7 @@ struct PublicObjectionPath {
     objection: String,
 }
 
-/// An owner's objections to the estate's polls.
+/// An owner's objections to the community's polls.
 #[derive(Serialize, ToSchema)]
 struct OwnObjections {
     /// Newest first.
@@ -33,19 +33,19 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_own_objections, add_to_objection);
 }
 
-/// List your own objections to an estate's polls, as an owner.
+/// List your own objections to a community's polls, as an owner.
 ///
-/// These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
-/// your name and number.
+/// Returns the latest 20 objections submitted with your owner token, and the latest 20 submitted
+/// with your name and phone number.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/owner/objections",
     tag = "public",
     security(()),
-    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
+    params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner token")),
     responses((
         status = 200,
-        description = "The objections, with your own words",
+        description = "The objections, including their full text",
         body = OwnObjections
     ))
 )]
@@ -54,6 +54,7 @@ fn list_own_objections(call: Call, path: PathParams<CommunityPath>) -> PendingAn
     call.query_anonymous(move |ctx| {
         communities::load_public(ctx, &path.community)?;
         let owner = pass::authenticate_remembered(ctx, &path.community, &pass)?;
+
         let items = own_objections::list_own(ctx, &path.community, &owner)?
             .into_iter()
             .map(OwnObjectionView::from)
@@ -64,8 +65,9 @@ fn list_own_objections(call: Call, path: PathParams<CommunityPath>) -> PendingAn
 
 /// Add to your own objection, or withdraw it.
 ///
-/// Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One
-/// that is about a ballot cannot be withdrawn. Somebody else's objection gives `404`.
+/// You can do either until the objection is answered. A withdrawn objection no longer blocks the
+/// poll. Objections about a ballot cannot be withdrawn. Returns `404` if the objection is not
+/// yours.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/objections/{objection}/additions",
@@ -73,7 +75,7 @@ fn list_own_objections(call: Call, path: PathParams<CommunityPath>) -> PendingAn
     security(()),
     params(
         PublicObjectionPath,
-        ("Yepiao-Secret" = String, Header, description = "The owner's pass")
+        ("Yepiao-Secret" = String, Header, description = "The owner token")
     ),
     request_body = NewAddition,
     responses((status = 204, description = "Stored"))

@@ -64,7 +64,7 @@ struct StepPreview {
     kind: Kind,
     /// The notice as it would be drafted after the step.
     notice: Vec<NoticePart>,
-    /// Present if the notice's signature gets the mark 代录.
+    /// Present if the notice would be marked as entered on behalf of another organisation (代录).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
@@ -95,9 +95,13 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/polls/{poll}/preview",
     tag = "polls",
     operation_id = "preview_step",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = PreviewStepBody,
-    responses((status = 200, description = "What would be the case afterwards", body = StepPreview))
+    responses((
+        status = 200,
+        description = "The outcome that the step would have",
+        body = StepPreview
+    ))
 )]
 fn preview_step(
     call: Call,

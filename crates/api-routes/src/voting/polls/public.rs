@@ -46,7 +46,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List the public polls of all communities.
 ///
-/// `q` is searched for in the community's name and the poll's title.
+/// `q` searches community names and poll titles.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls",
@@ -66,6 +66,7 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
         let limit = page.fetch_limit()?;
         let [at, id] = page.after_key()?;
         let at = parse_cursor_key(&at, i64::MAX)?;
+
         let rows = polls::list_all_public_polls(ctx, query.q.as_deref(), (at, &id), limit)?;
         let to_item = |row: poll::PublicPoll| PublicPollListItem {
             id: row.id,
@@ -278,8 +279,8 @@ fn list_voters(
             ),
         };
 
-        // Forbid indexing: the roll is public only for some days, and a search engine would keep it
-        // longer.
+        // Forbid indexing. The roll is public for a limited time, and a search engine would keep it
+        // for longer.
         let response = reply::with_header(
             reply::json(200, &view)?,
             "X-Robots-Tag",
@@ -302,8 +303,7 @@ struct RollCorrections {
 
 /// List the units that were added, corrected or removed since the roll was published.
 ///
-/// This list stays public after the roll's publication period. Returns `410` once the voting has
-/// ended.
+/// This list stays public after the roll's publication period. Returns `410` once voting has ended.
 #[utoipa::path(
     get,
     path = "/api/v1/public/polls/{poll}/roll/corrections",
@@ -313,7 +313,7 @@ struct RollCorrections {
     params(PublicPollPath, PageQuery),
     responses((
         status = 200,
-        description = "A page, by building, stair and room",
+        description = "A page, by building, stairwell and room",
         body = RollCorrections,
         headers(("ETag" = String))
     ))
@@ -327,12 +327,14 @@ fn list_corrections(
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
+
         let list = polls::load_public_corrections(ctx, &path.poll)?;
         let total = list.as_ref().map(|list| Weights::from(list.entitled()));
         let corrections = list.iter().flat_map(|list| list.corrections()).enumerate();
         let rows = corrections.skip(offset).take(usize::try_from(limit).unwrap_or(0)).collect();
         let key = |(position, _): &(usize, &Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(rows, limit, key, |(_, change)| RollChange::from(change.clone()));
+
         let response = reply::json(200, &RollCorrections { total, page })?;
         Ok(reply::with_one_minute_cache(reply::with_header(
             response,

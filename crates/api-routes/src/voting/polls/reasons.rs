@@ -25,8 +25,8 @@ pub(super) struct OverrideReasons {
     /// The reason for shortening the publication period of the result (结果公示期).
     #[schema(max_length = 1000)]
     result_comment: Option<String>,
-    /// The reason for announcing a major matter while the committee is being renewed (换届), in
-    /// places whose law allows none.
+    /// The reason for putting a major proposal to a vote while a new committee is being elected
+    /// (换届), in jurisdictions that prohibit this.
     #[schema(max_length = 1000)]
     renewal: Option<String>,
 }
@@ -45,6 +45,7 @@ pub(super) fn merge_reasons(
         (LegalPeriod::VoteWindow, vote_window),
         (LegalPeriod::ResultComment, result_comment),
     ];
+
     let cleaned_reasons = by_period
         .into_iter()
         .filter_map(|(period, reason)| Some((period, clean_text(&reason?))))

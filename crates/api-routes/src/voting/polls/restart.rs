@@ -13,24 +13,24 @@ use yepiao_flows::voting::{polls, restart};
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct RestartQuery {
-    /// Whether to add a number to a title that owners have seen, so that the notice of the
-    /// cancellation cannot be taken for the new poll's.
+    /// Whether to append a number to the title if owners have already seen it, so that they do not
+    /// think the cancellation notice applies to the new poll.
     new_title: Option<bool>,
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, begin_again);
+    add_routes!(router, restart_poll);
 }
 
-/// Restart a cancelled poll, or ask again what a poll left undecided.
+/// Restart a cancelled poll, or hold a new vote on undecided questions.
 ///
 /// Creates a draft with the same texts, questions, rules and contact, and all nominations that were
 /// neither rejected nor withdrawn. The community's roll is published again, and all periods
 /// restart. Only the chair may do this.
 ///
-/// After a published result, the draft has only the undecided questions, always a title of its own,
-/// and the arrangements that any next vote takes over. The road's `can_repeat` says whether there
-/// are such questions, and no later poll asks them.
+/// If the result has been published, the draft contains only the undecided questions. It always
+/// gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
+/// `can_repeat` field tells you whether there are undecided questions that no later poll covers.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
@@ -44,7 +44,7 @@ pub(super) fn routes(router: &mut Router) {
         headers(("Location" = String), ("ETag" = String))
     ))
 )]
-fn begin_again(
+fn restart_poll(
     call: Call,
     path: PathParams<PollPath>,
     query: QueryParams<RestartQuery>,
@@ -53,6 +53,7 @@ fn begin_again(
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let last = polls::lock(ctx, &access, &path.poll)?;
+
         let poll = restart::restart(ctx, &access, &last, query.new_title == Some(true))?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))

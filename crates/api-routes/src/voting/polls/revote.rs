@@ -32,12 +32,12 @@ fn create_revote(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     })
 }
 
-/// Create a run-off between the leading offers.
+/// Create a run-off between the leading options.
 ///
-/// This is possible once a result is published in which a choice ended with `no_decision`. The
-/// run-off starts as a draft with the offers that the certificate lists in `run_off`; they cannot
-/// be changed. It follows the usual steps and has no run-off of its own. Only the chair may do
-/// this.
+/// This is possible once a published result includes a choice that ended with `no_decision`. The
+/// run-off starts as a draft with the options listed in the certificate's `run_off` field, which
+/// cannot be changed. It follows the usual steps, but cannot lead to another run-off. Only the
+/// chair may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/run-off",

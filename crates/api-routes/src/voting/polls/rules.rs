@@ -1,4 +1,4 @@
-//! The rules of a poll with their sources, and the rules that an estate has adopted.
+//! The rules of a poll with their sources, and the rules that a community has adopted.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -76,7 +76,7 @@ struct RuleOverride {
 #[derive(Clone, Copy, Deserialize, ToSchema)]
 #[schema(as = VariantBasis)]
 enum OverrideBasis {
-    /// The value comes from a source, such as a local rule or 议事规则.
+    /// The value comes from a source, such as a local regulation or the rules of procedure (议事规则).
     S,
     /// The value is an assumption.
     A,
@@ -97,13 +97,13 @@ impl From<RuleOverride> for Adjustment {
     }
 }
 
-/// How the rules from which a new poll starts differ from those of the estate's place.
+/// The community's overrides of its regional rule set, which apply to new polls.
 #[derive(Serialize, ToSchema)]
 pub(super) struct EstateRules {
-    /// Whether the estate has saved rules of its own.
+    /// Whether the community has saved rules of its own.
     saved: bool,
     changes: Vec<Rule>,
-    /// Changes that are left out, because the rules of the place no longer allow them.
+    /// Overrides that are ignored because the regional rule set no longer allows them.
     dropped: Vec<Rule>,
 }
 
@@ -125,6 +125,7 @@ fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
     let rule_set = poll.rules.rules();
     let cited_rules = cited(&poll.row.rules)
         .ok_or(Error::Internal(Fault::Impossible("a poll without a sound rule set")))?;
+
     let to_rule = |cited: Cited| Rule {
         key: cited.key,
         value: cited.value,
@@ -151,7 +152,7 @@ pub(super) fn routes(router: &mut Router) {
     );
 }
 
-/// Get the rules that the estate has adopted.
+/// Get the rules that the community has adopted.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/rules",
@@ -170,10 +171,10 @@ fn show_estate_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnsw
     })
 }
 
-/// Save the rules that the estate has adopted.
+/// Save the rules that the community has adopted.
 ///
-/// Every new poll starts from them; existing polls do not change. The limits are those of a poll's
-/// overrides. `calendar`, and whatever repeats the rules of the place, is not saved. Only the chair
+/// The rules apply to new polls only, and have the same limits as a single poll's overrides. The
+/// `calendar` rule and any values that match the regional rule set are not saved. Only the chair
 /// may do this.
 #[utoipa::path(
     put,
@@ -195,6 +196,7 @@ fn save_estate_rules(
             &access,
             body.read()?.changes.into_iter().map(Adjustment::from).collect(),
         )?;
+
         let community = communities::get(ctx, &access)?;
         reply::json(
             200,
@@ -228,9 +230,14 @@ fn show_rules(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     put,
     path = "/api/v1/communities/{community}/polls/{poll}/rules",
     tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The poll's ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The poll's latest ETag")),
     request_body = RuleOverridesBody,
-    responses((status = 200, description = "Chosen", body = Poll, headers(("ETag" = String))))
+    responses((
+        status = 200,
+        description = "The updated poll",
+        body = Poll,
+        headers(("ETag" = String))
+    ))
 )]
 fn choose_rules(
     call: Call,

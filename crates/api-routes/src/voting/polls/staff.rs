@@ -55,7 +55,7 @@ pub(super) fn routes(router: &mut Router) {
     params(PollPath, PageQuery),
     responses((
         status = 200,
-        description = "A page, ordered by account and office",
+        description = "A page, ordered by account and role",
         body = inline(Page<PollStaffMember>)
     ))
 )]
@@ -67,9 +67,11 @@ fn list_staff(
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
+
         let limit = page.fetch_limit()?;
         let [account, role] = page.after_key()?;
         let records = polls::list_staff(ctx, &poll, (&account, &role), limit)?;
+
         let key = |(row, _): &(Appointment, String)| {
             [row.account_id.clone(), row.role.as_str().to_owned()]
         };
@@ -94,7 +96,7 @@ fn list_staff(
     tag = "polls",
     operation_id = "name",
     params(StaffRolePath),
-    responses((status = 204, description = "Appointed, also if already before"))
+    responses((status = 204, description = "Appointed, or already held the role"))
 )]
 fn appoint_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {

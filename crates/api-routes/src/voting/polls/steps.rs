@@ -1,4 +1,4 @@
-//! State transitions of a poll. If a step is refused, the reply says what is missing. Only the
+//! State transitions of a poll. If a step is refused, the response says what is missing. Only the
 //! chair can override a legal period.
 
 use serde::{Deserialize, Serialize};
@@ -56,10 +56,10 @@ struct PublishRollBody {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct Announcement {
-    /// The start of the voting. It must not be before the end of the notice period.
+    /// The start of voting. It must not be before the end of the notice period.
     #[schema(format = DateTime, example = "2027-03-20T01:00:00Z")]
     opens: String,
-    /// The end of the voting (exclusive).
+    /// The end of voting (exclusive).
     #[schema(format = DateTime, example = "2027-03-27T16:00:00Z")]
     closes: String,
     /// The id of the published roll version. Set it to use that version for the vote even if a
@@ -208,7 +208,7 @@ fn list_steps(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/publish-roll",
     tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = PublishRollBody,
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
 )]
@@ -234,7 +234,7 @@ fn publish_roll(
     path = "/api/v1/communities/{community}/polls/{poll}/announce",
     tag = "polls",
     operation_id = "announce",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = Announcement,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
@@ -246,12 +246,14 @@ fn announce_meeting(
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+
         let Announcement { opens, closes, keep_roll, override_reason, override_reasons } =
             body.read()?;
         let meeting = Meeting {
             opens: parse_time_field("opens", &opens)?,
             closes: parse_time_field("closes", &closes)?,
         };
+
         polls::announce(
             ctx,
             &access,
@@ -271,7 +273,7 @@ fn announce_meeting(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/open-nomination",
     tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = AdvanceBody,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
@@ -288,19 +290,19 @@ fn open_nomination(
     })
 }
 
-/// Open the voting manually (投票开始).
+/// Open voting manually (投票开始).
 ///
-/// The voting begins automatically at the announced time if the meeting notice was posted at all
-/// its places for the whole period. If not, the chair (and nobody else) can open it with a reason
-/// in `override_reasons.notice`. Before the announced time, the poll then stays `announced` and the
-/// voting runs as scheduled. After that time, the voting begins immediately. If fewer days remain
-/// than the rules require, a reason in `override_reasons.vote_window` is needed too.
+/// Voting begins automatically at the announced time if the meeting notice was posted at all its
+/// places for the whole period. If not, the chair (and nobody else) can open it with a reason in
+/// `override_reasons.notice`. Before the announced time, the poll then stays `announced` and voting
+/// runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
+/// rules require, a reason in `override_reasons.vote_window` is needed too.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/open",
     tag = "polls",
     operation_id = "open_voting",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = AdvanceBody,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
@@ -321,7 +323,7 @@ fn open_voting(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) 
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/go-back",
     tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = GoBackBody,
     responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String))))
 )]
@@ -329,6 +331,7 @@ fn go_back(call: Call, path: PathParams<PollPath>, body: Body<GoBackBody>) -> Pe
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+
         let GoBackBody { to, reason } = body.read()?;
         let target_phase = match to {
             EarlierState::Draft => Phase::Draft,
@@ -348,7 +351,7 @@ fn go_back(call: Call, path: PathParams<PollPath>, body: Body<GoBackBody>) -> Pe
     path = "/api/v1/communities/{community}/polls/{poll}/cancel",
     tag = "polls",
     operation_id = "cancel",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = Cancellation,
     responses((status = 200, description = "Cancelled", body = Poll, headers(("ETag" = String))))
 )]
@@ -369,7 +372,7 @@ fn cancel_poll(call: Call, path: PathParams<PollPath>, body: Body<Cancellation>)
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/publish-result",
     tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
 )]
 fn publish_result(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
@@ -389,7 +392,7 @@ fn publish_result(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/publish-result-before-answers",
     tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = EarlyResultBody,
     responses((status = 200, description = "Published", body = Poll, headers(("ETag" = String))))
 )]
@@ -415,7 +418,7 @@ fn publish_result_before_answers(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/make-final",
     tag = "polls",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     request_body = AdvanceBody,
     responses((status = 200, description = "Final", body = Poll, headers(("ETag" = String))))
 )]
@@ -437,7 +440,7 @@ fn make_final(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -
     path = "/api/v1/communities/{community}/polls/{poll}/file",
     tag = "polls",
     operation_id = "file",
-    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(PollPath, ("If-Match" = String, Header, description = "The last ETag you received")),
     responses((status = 200, description = "Filed", body = Poll, headers(("ETag" = String))))
 )]
 fn file_poll(call: Call, path: PathParams<PollPath>) -> PendingAnswer {

@@ -145,7 +145,7 @@ fn enter_seed(call: Call, path: PathParams<PollPath>, body: Body<NewSeed>) -> Pe
     operation_id = "public_lot",
     security(()),
     params(PublicPollPath),
-    responses((status = 200, description = "The lot", body = TieLot))
+    responses((status = 200, description = "The draw", body = TieLot))
 )]
 fn show_lot(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {

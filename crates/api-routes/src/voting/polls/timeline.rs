@@ -1,5 +1,4 @@
-//! A poll's timeline: its state, next step, blockers and deadlines
-//! (现在到哪一步、下一步是什么、还差什么、几号之前).
+//! A poll's timeline, with its current state, next step, blockers and deadlines.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -31,12 +30,11 @@ struct PollTimeline {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     next: Option<NextStep>,
-    /// The current turnout and the turnout required for a valid vote. Present only during the
-    /// voting.
+    /// The current turnout and the turnout required for a valid vote. Present only during voting.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     voting: Option<VotingProgress>,
-    /// The progress of the count. Present only after the voting.
+    /// The progress of the count. Present only after voting ends.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     counting: Option<CountingProgress>,
@@ -48,31 +46,32 @@ struct PollTimeline {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     proposed_voting: Option<ProposedVoting>,
-    /// What the opening can name as `extend_until`: the end after one more day, after two, and so
-    /// on. Present only while the poll is announced, and if its rules allow an extension.
+    /// Possible values for the opening's `extend_until`, in steps of one day. Present only while
+    /// the poll is announced, and only if its rules allow an extension.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     extension_ends: Vec<String>,
-    /// Whether the voting has not begun at its announced time, or will not begin by itself because
-    /// its notice was late.
+    /// Whether voting failed to open at the announced time, or will not open automatically because
+    /// the meeting notice was posted late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
-    /// After a late notice: the day after its period, on which the chair can begin the voting.
+    /// If the meeting notice was posted late, the first day after the notice period. The chair can
+    /// open voting on that day.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     expected_start: Option<String>,
-    /// Whether the published result leaves questions open that `begin-again` would ask, and no
-    /// later poll does.
+    /// Whether the published result has undecided questions that no later poll covers. Use
+    /// `begin-again` to put them to a new vote.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     can_repeat: bool,
-    /// The id of the later poll that asks such a question.
+    /// The id of the later poll that repeats an undecided question from this one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     repeated_by: Option<String>,
-    /// Warnings that block no step, including warnings about overdue duties. Only the chair,
-    /// members and supervisors get them.
+    /// Non-blocking warnings, including those about overdue duties. Only the chair, members and
+    /// supervisors can see them.
     warnings: Vec<StepWarning>,
 }
 
@@ -85,7 +84,7 @@ struct ProposedVoting {
     closes: String,
 }
 
-/// The turnout during the voting.
+/// The turnout during voting.
 #[derive(Serialize, ToSchema)]
 #[schema(as = VotingNow)]
 struct VotingProgress {
@@ -93,8 +92,8 @@ struct VotingProgress {
     entitled: PeopleAndArea,
     /// The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.
     needed: PeopleAndArea,
-    /// The latest end to which the voting can be extended. Missing if no extension is allowed, or
-    /// the only one was made.
+    /// The latest time to which voting can be extended. Missing if extensions are not allowed or
+    /// voting has already been extended.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     extend_until: Option<String>,
@@ -104,7 +103,7 @@ struct VotingProgress {
 #[derive(Serialize, ToSchema)]
 #[schema(as = CountingNow)]
 struct CountingProgress {
-    /// Whether the paper ballots still have to be counted, or their count sheet still has to be
+    /// Whether the paper ballots still have to be counted, or their tally sheet still has to be
     /// sealed.
     papers_open: bool,
     /// The deadline for entering envelopes from ballot boxes. Present only while the count waits
@@ -145,12 +144,12 @@ struct NextStep {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     earliest: Option<String>,
-    /// The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no
-    /// day to post the notice.
+    /// The earliest start of voting if the meeting is announced at `earliest`. Unlike
+    /// `proposed_voting`, this does not allow an extra day for posting the notice.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     opens: Option<String>,
-    /// The earliest end of the voting if the meeting is announced at `earliest`.
+    /// The earliest end of voting if the meeting is announced at `earliest`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     closes: Option<String>,

@@ -91,7 +91,7 @@ pub(super) fn format_decrypting_trustees(
         .join("、"))
 }
 
-/// Builds the sheet 选票在哪里. It explains where the ballots are, because readers may expect a box
+/// Builds the sheet that explains where the ballots are (选票在哪里), because readers may expect a box
 /// of signed paper ballots.
 pub(super) fn build_ballot_location_sheet(
     ctx: &mut Context<'_>,
@@ -105,6 +105,7 @@ pub(super) fn build_ballot_location_sheet(
         .plus(participation.assisted)
         .ok_or(Fault::Impossible("more area than a roll can have"))?;
     sheet.add_text(format!("参加表决的业主共 {}。", format_weight(participation.took_part)));
+
     sheet.add_heading(format!("一、纸质选票：{}", format_weight(participation.paper)));
     sheet.add_text(if participation.paper.people == 0 {
         "本次没有计入的纸质选票。"
@@ -112,6 +113,7 @@ pub(super) fn build_ballot_location_sheet(
         "选票和签了名的信封是原件，可以当面重新清点。两名计票人签字的计票单，在备案包的“计票”里。\n\n\
          原件保管人：＿＿＿＿＿＿＿＿　存放地点：＿＿＿＿＿＿＿＿＿＿＿＿＿＿"
     });
+
     sheet.add_heading(format!("二、网上的票：{}", format_weight(electronic)));
     if source.poll.is_paper_only() {
         sheet.add_text("本次表决只用纸质选票。");
@@ -134,6 +136,7 @@ pub(super) fn build_ballot_location_sheet(
          3. 把页面上的数字同《表决结果汇总表》对一遍。\n\
          不想依靠本系统，可以请技术人员用别人编写的 belenios-tool 核验网上的票，做法见 record.zip 里的 README.zh.txt。"
     ));
+
     sheet.add_heading("四、这个文件不能证明什么");
     sheet.add_text(
         "它不能证明投票的一定是业主本人，也不能证明名册和纸质选票的清点没有错。有疑问，可以按明细表抽几户回访，核对名册，或者重新清点纸质选票。"

@@ -75,11 +75,13 @@ pub(super) fn build_nomination_form() -> Report {
     sheet.add_text("文化程度：＿＿＿＿＿＿　职业或专长：＿＿＿＿＿＿＿＿＿＿　请附一张正面照片。");
     sheet.add_blank_field("简历", BlankSize::Lines);
     sheet.add_blank_field("履职设想（当选后想做什么）", BlankSize::Lines);
+
     sheet.add_heading("请如实回答");
     sheet.add_text(
         "□ 是　□ 否　您在本小区的物业企业任职吗？\n□ 是　□ 否　您欠缴物业费吗？\n□ 是　□ 否　您欠缴维修资金吗？\n\
          □ 是　□ 否　您有违法搭建吗？\n□ 是　□ 否　您是失信被执行人，或受过刑事处罚吗？",
     );
+
     sheet.add_heading("承诺和同意");
     sheet.add_text(
         "□ 我同意参选，并承诺：以上内容属实；当选后遵守法律和管理规约，公正办事，不谋私利。\n\
@@ -99,6 +101,7 @@ pub(super) fn build_objection_form(source: &SheetContext<'_>) -> Report {
     sheet.add_text(
         "\n姓名：＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿　联系电话：＿＿＿＿＿＿＿＿＿＿＿",
     );
+
     let office = source
         .poll
         .contact
@@ -123,6 +126,7 @@ pub(super) fn build_pledge_form(source: &SheetContext<'_>) -> Report {
          三、公正办事，不侵占、挪用业主共有的财产，不收受物业服务企业或其他利害关系人的好处。\n\
          四、不泄露业主的个人信息。\n五、不再符合任职条件时，及时报告；离任时交回保管的资料、印章和财物。",
     );
+
     let lines = source
         .poll
         .election()
@@ -161,6 +165,7 @@ pub(super) fn build_offline_form(source: &SheetContext<'_>) -> Report {
          能上网以后，在“断网补录”上传本表，两人各录一遍。要在开箱以前、截止后 48 小时以内录完。",
         format_end_time(source)
     ));
+
     let checkboxes = Cell::text("□完好 □代签 □未签名 □破损");
     let line = |number| {
         vec![

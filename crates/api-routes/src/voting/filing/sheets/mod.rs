@@ -55,6 +55,7 @@ pub(super) fn build_filing_sheets(
         sheets.push(result::build_adopted_rules(ctx, source, subject)?);
     }
     sheets.push(source.poll.election().map(|_| forms::build_pledge_form(source)));
+
     Ok(sheets
         .into_iter()
         .enumerate()
@@ -84,7 +85,7 @@ impl<'s> SheetContext<'s> {
         Ok(Self { access, poll, community, frame, url: service.public_url().to_owned() })
     }
 
-    /// What the sheets call those who were entitled to vote.
+    /// Returns the label that printouts use for the eligible voters.
     const fn entitled_label(&self) -> &'static str {
         if self.poll.extent.is_empty() { "全体业主" } else { "表决范围内的业主" }
     }

@@ -1,4 +1,4 @@
-//! Reports on the course of the meeting: minutes, ballot boxes, mandates, notices and objections.
+//! Reports on the meeting's proceedings: minutes, ballot boxes, proxies, notices and objections.
 
 use yepiao_api::render::print::count_sheet::ISSUED_NOTE;
 use yepiao_api::render::workbook::Cell;
@@ -23,8 +23,8 @@ use crate::voting::filing::sheets::{Report, SheetContext};
 const DISPLAY_PERIODS: [LegalPeriod; 4] =
     [LegalPeriod::Roll, LegalPeriod::Candidates, LegalPeriod::Notice, LegalPeriod::ResultComment];
 
-/// A period begins later than its step if its notice was hung later, so the steps alone do not show
-/// it.
+/// Describes the public display periods. They cannot be read from the poll's steps alone, because a
+/// period starts later if its notice was posted late.
 fn list_display_periods(source: &SheetContext<'_>) -> Vec<String> {
     let describe = |PeriodDates { period, began, ends }| {
         let (_, end) = ends
@@ -37,6 +37,7 @@ fn list_display_periods(source: &SheetContext<'_>) -> Vec<String> {
             source.format_date(end.saturating_sub(1))
         ))
     };
+
     let periods: String = source.poll.timetable().into_iter().filter_map(describe).collect();
     Vec::from_iter((!periods.is_empty()).then(|| format!("按规则应有的{periods}")))
 }
@@ -78,8 +79,8 @@ pub(super) fn build_minutes_report(
     let columns: &'static [&'static str] =
         if has_reasons { &["时间", "阶段", "公布的理由"] } else { &["时间", "阶段"] };
     let rows = steps.into_iter().map(|step| {
-        // Show the scheduled end of the voting, even if the service was down and recorded the
-        // closing step later.
+        // Show the scheduled end of voting, even if the service was down and recorded the closing
+        // step later.
         let at = poll
             .course
             .ends()
@@ -205,9 +206,9 @@ fn add_paper_count(
         let status_text =
             if tellers.len() > 1 { "确认" } else { "登记，没有第二人确认" };
         let tellers = tellers.join("、");
-        // An envelope that was recorded before it went into the box is not recorded again, so no
-        // box is known for it.
-        let fate = if u32::try_from(valid) == Ok(envelopes) {
+        // Envelopes that were recorded before going into a box are not recorded again, so they are
+        // not attributed to any box.
+        let counted_text = if u32::try_from(valid) == Ok(envelopes) {
             format!("计入 {valid} 个")
         } else {
             format!(
@@ -215,13 +216,13 @@ fn add_paper_count(
             )
         };
         report.add_text(format!(
-            "票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{fate}。{tellers}{status_text}。"
+            "票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{counted_text}。{tellers}{status_text}。"
         ));
     }
 
     let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =
         state.serials;
-    // In the same paragraph, so that it never stands alone at the top of a page.
+    // Keep the note in the same paragraph so that it is never stranded at the top of a page.
     let note = if outstanding > 0 { format!("\n{ISSUED_NOTE}") } else { String::new() };
     report.add_text(format!(
         "纸质选票印制 {printed} = 发出 {issued} + 未用 {unused}\n发出 {issued} = 收回 {returned} + 未收回 {outstanding}\n\
@@ -255,14 +256,14 @@ pub(super) fn build_boxes_report(
     Ok(report.with_signatures(&["计票人", "见证人", "见证人"]))
 }
 
-/// Builds the register of mandates, with full names.
+/// Builds the register of proxies and assisted votes, with full names.
 pub(super) fn build_mandates_report(
     ctx: &mut Context<'_>,
     source: &SheetContext<'_>,
 ) -> Result<Report, Error> {
     let mut report = Report::new("委托与帮扶登记表");
-    // Do not show whether a mandate was used. Agents vote on paper, so this would reveal the
-    // channel, which the 明细表 hides.
+    // Do not show whether an authorisation was used. Proxies vote on paper, so this would reveal
+    // the voting channel, which the participant list (明细表) hides.
     report.add_text(
         "本表只写是否撤回，不写是否已投。本表、委托书和断网登记表只交备案机关，不要公示。",
     );
@@ -316,6 +317,7 @@ pub(super) fn build_postings_report(
         ("gone", ["不见了", "Gone"]),
         ("taken_down", ["撤下", "Taken down"]),
     ];
+
     let mut report = Report::new("公告张贴记录");
     for (number, notice) in
         (1_u32..).zip(notices::public_page(ctx, &source.poll.row.id, "", i64::MAX)?)

@@ -133,7 +133,8 @@ fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
 fn build_item_rows(
     item: &ItemTotals,
     answers: Vec<(Cell, &OptionVotes)>,
-    (label, entitled): (&str, Weight),
+    label: &str,
+    entitled: Weight,
 ) -> Vec<Vec<Cell>> {
     let build_row = |name: Cell, votes: Weight, whole: Weight| {
         let [people, area] = weight_cells(votes);
@@ -192,8 +193,9 @@ pub(super) fn build_summary_report(
     let mut all_rows = Vec::new();
     let mut tables = Vec::new();
     let mut explanations = Vec::new();
-    let mut annex = Vec::new();
-    let entitled = (source.entitled_label(), figures.participation.entitled);
+    let mut appendix = Vec::new();
+    let label = source.entitled_label();
+    let entitled = figures.participation.entitled;
 
     let verdicts = (1_u32..)
         .zip(&figures.items)
@@ -202,17 +204,17 @@ pub(super) fn build_summary_report(
     report.add_text(verdicts.collect::<Vec<_>>().join("\n"));
 
     for (number, item) in (1_u32..).zip(&figures.items) {
-        let rows = build_item_rows(item, list_answers(item), entitled);
+        let rows = build_item_rows(item, list_answers(item), label, entitled);
         let sentences = item.sort_sentences();
         all_rows
             .extend(rows.iter().map(|row| [&[Cell::text(&item.title)], row.as_slice()].concat()));
         tables.push((
             format!("{number}. {}", item.title),
-            (columns.as_slice(), build_item_rows(item, rank_answers(item), entitled)),
+            (columns.as_slice(), build_item_rows(item, rank_answers(item), label, entitled)),
         ));
         explanations.push(format!("{number}. {}\n{}", item.title, sentences.to_text()));
         if !sentences.comparison.is_empty() {
-            annex.push(format!("{number}. {}\n{}", item.title, sentences.comparison.join("\n")));
+            appendix.push(format!("{number}. {}\n{}", item.title, sentences.comparison.join("\n")));
         }
     }
 
@@ -234,9 +236,9 @@ pub(super) fn build_summary_report(
     report.add_page_break();
     report.add_heading("附：逐项说明");
     report.add_notes(explanations);
-    if !annex.is_empty() {
+    if !appendix.is_empty() {
         report.add_heading("附：另一种算法，只作对照，不是结果");
-        report.add_notes(annex);
+        report.add_notes(appendix);
     }
     Ok(report)
 }
@@ -308,15 +310,15 @@ pub(super) fn build_adopted_rules(
             report.add_heading(format!("{}{}", source.community, rules_title(subject)));
             let text =
                 matter.text.strip_prefix(draft_title.as_str()).unwrap_or(matter.text.as_str());
-            // After a paragraph that began on an earlier page, Chromium cuts through the seal
-            // instead of carrying lines over.
+            // Add each line as its own paragraph. After a paragraph that spans pages, Chromium
+            // splits the seal across the page break instead of moving lines to the next page.
             for line in text.lines().filter(|line| !line.trim().is_empty()) {
                 report.add_text(line);
             }
         }
     }
 
-    // Rules can be adopted in a vote that gives the community no committee.
+    // A vote can adopt rules without electing a committee, so there may be no director to sign.
     let poll = source.poll;
     let has_director =
         poll.has_elected_members() || poll.origin.convener == Convener::OwnersCommittee;
