@@ -15,15 +15,15 @@ use yepiao_flows::accounts::{access, communities};
 use yepiao_flows::upkeep::rehearsals;
 use yepiao_store::accounts::community;
 
-/// Which communities are listed.
+/// Query parameters for listing communities.
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct CommunitiesQuery {
-    /// Words of the name or the address.
+    /// Search text for the community's name or address.
     #[param(max_length = 100)]
     q: Option<String>,
-    /// Only those of the street office with this id.
+    /// Returns only the communities of the subdistrict office with this id.
     #[param(max_length = 100)]
     office: Option<String>,
     /// The `next` value from the previous page. Omit it for the first page.
@@ -50,12 +50,12 @@ pub(crate) struct CommunityBody {
     #[schema(example = "jilin-changchun")]
     rules: String,
     /// IANA name of the time zone.
-    #[serde(default = "usual_time_zone")]
+    #[serde(default = "default_time_zone")]
     #[schema(default = "Asia/Shanghai")]
     time_zone: String,
     /// The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the
     /// value is not changed.
-    #[serde(default, deserialize_with = "given")]
+    #[serde(default, deserialize_with = "deserialize_nullable")]
     #[schema(value_type = Option<String>, format = Date)]
     group_formed_on: Option<Option<String>>,
 
@@ -68,11 +68,13 @@ pub(crate) struct CommunityBody {
 }
 
 /// Distinguishes a field that is `null` from one that is missing.
-fn given<'de, D: serde::Deserializer<'de>>(value: D) -> Result<Option<Option<String>>, D::Error> {
+fn deserialize_nullable<'de, D: serde::Deserializer<'de>>(
+    value: D,
+) -> Result<Option<Option<String>>, D::Error> {
     Option::deserialize(value).map(Some)
 }
 
-fn usual_time_zone() -> String {
+fn default_time_zone() -> String {
     "Asia/Shanghai".into()
 }
 
@@ -100,7 +102,7 @@ pub(crate) struct Community {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime, nullable = false)]
     wipe_at: Option<String>,
-    /// The id of its street office.
+    /// The id of its subdistrict office.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     office: Option<String>,
@@ -173,6 +175,7 @@ fn list_communities(call: Call, query: QueryParams<CommunitiesQuery>) -> Pending
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
+
         let search = CommunitySearch {
             words: query.q.as_deref(),
             office: query.office.as_deref(),
@@ -194,7 +197,7 @@ fn list_communities(call: Call, query: QueryParams<CommunitiesQuery>) -> Pending
     request_body = CommunityBody,
     responses((
         status = 201,
-        description = "Entered",
+        description = "Created",
         body = Community,
         headers(("Location" = String), ("ETag" = String))
     ))
@@ -206,7 +209,7 @@ fn create_community(call: Call, body: Body<CommunityBody>) -> PendingAnswer {
     })
 }
 
-/// Create a community that belongs to a street office.
+/// Create a community that belongs to a subdistrict office.
 ///
 /// Operators, the office's staff and those of its district may do this.
 #[utoipa::path(
@@ -217,7 +220,7 @@ fn create_community(call: Call, body: Body<CommunityBody>) -> PendingAnswer {
     request_body = CommunityBody,
     responses((
         status = 201,
-        description = "Entered",
+        description = "Created",
         body = Community,
         headers(("Location" = String), ("ETag" = String))
     ))
@@ -256,13 +259,13 @@ fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 
 /// Change a community's data.
 ///
-/// Only operators, the chair, and the staff of its street office or district may do this.
+/// Only operators, the chair, and the staff of its subdistrict office or district may do this.
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}",
     tag = "communities",
     operation_id = "change",
-    params(CommunityPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(CommunityPath, ("If-Match" = String, Header, description = "The latest ETag")),
     request_body = CommunityBody,
     responses((status = 200, description = "Changed", body = Community, headers(("ETag" = String))))
 )]
@@ -290,7 +293,7 @@ fn update_community(
     params(CommunityPath),
     responses((
         status = 201,
-        description = "Begun",
+        description = "Created",
         body = Community,
         headers(("Location" = String), ("ETag" = String))
     ))

@@ -1,4 +1,4 @@
-//! The holidays of years that were announced after the program was built.
+//! Public holidays that were announced after this version was released.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -11,14 +11,15 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, show_holidays, enter_holidays);
 }
 
-/// Which years of holidays the service has.
+/// The years for which the service has holiday data.
 #[derive(Serialize, ToSchema)]
 struct ServiceHolidays {
-    /// The first year, from the current one on, whose holidays the service lacks.
+    /// The first current or future year without holiday data.
     missing_year: i16,
-    /// Whether it is time to enter that year: from the November before it on.
+    /// Whether `missing_year` should be entered now. This is true from November of the previous
+    /// year.
     is_due: bool,
-    /// The years that an operator has entered and that are not over, earliest first.
+    /// The current and future years that an operator has entered, earliest first.
     entered: Vec<HolidayYear>,
 }
 
@@ -26,11 +27,11 @@ struct ServiceHolidays {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct HolidayYear {
-    /// The current year or one of the next two. Neither the program nor the file of `--holidays`
-    /// may have it.
+    /// The current year or one of the next two. It must not already be built in or listed in the
+    /// `--holidays` file.
     #[schema(minimum = 2000, maximum = 2100)]
     year: i16,
-    /// They must include 1 January, 1 May and 1 October.
+    /// The holiday periods. They must include 1 January, 1 May and 1 October.
     #[schema(max_items = 12)]
     holidays: Vec<HolidayDays>,
     /// The Saturdays and Sundays on which people work (调休上班), such as `2028-01-22`.
@@ -38,11 +39,11 @@ struct HolidayYear {
     working_weekends: Vec<String>,
 }
 
-/// Up to 14 days off in a row. Those of New Year may begin in December.
+/// A holiday of up to 14 consecutive days. The New Year holiday may begin in December.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct HolidayDays {
-    /// One line of at most 20 characters.
+    /// The holiday's name, as a single line of at most 20 characters.
     name: String,
     #[schema(format = Date)]
     from: String,
@@ -51,7 +52,7 @@ struct HolidayDays {
     to: String,
 }
 
-/// Get the years of holidays that were entered, and the next one that is missing.
+/// Get the manually entered holidays and the next year that has none.
 ///
 /// Only operators may do this.
 #[utoipa::path(
@@ -64,6 +65,7 @@ fn show_holidays(call: Call) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         access::require_operator(caller)?;
         let KnownYears { missing, is_due, entered } = holidays::load_known_years(ctx)?;
+
         let to_view = |(year, YearDays { holidays, working_weekends }): (i16, YearDays)| {
             let holidays = holidays
                 .into_iter()
@@ -71,6 +73,7 @@ fn show_holidays(call: Call) -> PendingAnswer {
                 .collect();
             HolidayYear { year, holidays, working_weekends }
         };
+
         reply::json(
             200,
             &ServiceHolidays {
@@ -84,8 +87,8 @@ fn show_holidays(call: Call) -> PendingAnswer {
 
 /// Enter or correct the holidays of a year.
 ///
-/// They apply at once on all instances, to every poll whose roll is not published yet. A poll whose
-/// roll is published keeps its rules and its deadlines. Only operators may do this.
+/// They apply immediately on all instances, to every poll whose roll is not published yet. A poll
+/// whose roll is published keeps its rules and its deadlines. Only operators may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/system/holidays",
@@ -101,6 +104,7 @@ fn enter_holidays(call: Call, body: Body<HolidayYear>) -> PendingAnswer {
             .into_iter()
             .map(|HolidayDays { name, from, to }| DaysOff { name, from, to })
             .collect();
+
         holidays::enter_year(
             ctx,
             caller,

@@ -75,7 +75,7 @@ struct LinkDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     community_name: Option<String>,
-    /// The street office or district whose staff the link's holder joins.
+    /// The subdistrict office or district whose staff the link's holder joins.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     office_name: Option<String>,
@@ -95,11 +95,11 @@ struct LinkDetails {
     name: Option<String>,
     #[schema(format = DateTime)]
     expires_at: String,
-    /// Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove
-    /// a number at its first sign-in.
+    /// Whether signing in requires an SMS code. If so, a new account can omit `phone` and verify a
+    /// number at its first sign-in.
     needs_code: bool,
     /// Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee.
-    /// Missing if not.
+    /// Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     has_committee: bool,
@@ -127,6 +127,7 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
         body.read().map_err(|failure| call.problem(failure))?;
     let password = std::sync::Arc::new(Password::new(password));
     let new_user = NewUser { login, name, phone };
+
     let secret_copy = secret.clone();
     let password_copy = password.clone();
     let user_copy = new_user.clone();
@@ -134,12 +135,14 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
         Ok(join::validate_request(ctx, &secret_copy, Some(&user_copy), &password_copy)?)
     })
     .await?;
+
     let password_hash = call.hash_password(password).await?;
     let account = call
         .write_anonymous_value(move |ctx| {
             Ok(join::create_account(ctx, &secret, new_user.clone(), password_hash.clone())?)
         })
         .await?;
+
     let response =
         reply::json(201, &CreatedAccount { account }).map_err(|failure| call.problem(failure))?;
     Ok(reply::send(response))
@@ -147,7 +150,7 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
 
 /// Set a new password through a link.
 ///
-/// Ends all sessions of the account, forgets its browsers and revokes its tokens.
+/// Ends all sessions of the account, stops trusting its browsers and revokes its tokens.
 #[utoipa::path(
     post,
     path = "/api/v1/invitations/reset",
@@ -161,12 +164,14 @@ async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
     call.check_attempt_limit()?;
     let ResetBody { secret, password } = body.read().map_err(|failure| call.problem(failure))?;
     let password = std::sync::Arc::new(Password::new(password));
+
     let secret_copy = secret.clone();
     let password_copy = password.clone();
     call.query_anonymous_value(move |ctx| {
         Ok(join::validate_request(ctx, &secret_copy, None, &password_copy)?)
     })
     .await?;
+
     let password_hash = call.hash_password(password).await?;
     call.write_anonymous_value(move |ctx| Ok(join::reset_password(ctx, &secret, &password_hash)?))
         .await?;

@@ -23,13 +23,13 @@ struct Me {
     /// Whether this is an operator's account.
     operator: bool,
     roles: Vec<CommunityRole>,
-    /// The communities in which the account answers for the property company. Missing if there are
+    /// The communities in which the account represents the property company. Missing if there are
     /// none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     company_of: Vec<ServedCommunity>,
-    /// The offices on whose staff the account is. It supervises their communities, which `roles`
-    /// does not list.
+    /// The offices that the account works for. The account supervises their communities, but these
+    /// are not listed in `roles`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     offices: Vec<OfficeView>,
@@ -61,17 +61,17 @@ pub(crate) struct Profile {
     /// The name that colleagues see.
     #[schema(min_length = 1, max_length = 40)]
     name: String,
-    /// A mobile number. Leave it out to have none stored, which is refused while the second factor
-    /// is on.
+    /// A mobile number. Omit it to remove the stored number, which is not allowed while two-factor
+    /// authentication is enabled.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
     phone: Option<Zeroizing<String>>,
-    /// To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent
-    /// to the old number, if there is one. It is never in a reply.
+    /// The code that `POST /api/v1/me/codes` sent to the old number. It is required to replace an
+    /// existing `phone` while two-factor authentication is enabled, and is never returned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
     code: Option<Zeroizing<String>>,
-    /// Likewise, the code that it sent to the new number.
+    /// Like `code`, but sent to the new number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
     new_phone_code: Option<Zeroizing<String>>,
@@ -108,9 +108,11 @@ fn show_account(call: Call) -> PendingAnswer {
             role: row.role,
             buildings: row.buildings,
         });
+
         let served = company::list_communities(ctx, caller)?.into_iter();
         let company_of =
             served.map(|row| ServedCommunity { community: row.id, name: row.name }).collect();
+
         let me = Me {
             id: account.id,
             login: account.login,
@@ -124,7 +126,8 @@ fn show_account(call: Call) -> PendingAnswer {
     })
 }
 
-fn profile_reply((me::Profile { name, phone }, version): (me::Profile, i64)) -> Result<Reply> {
+fn profile_reply(profile: me::Profile, version: i64) -> Result<Reply> {
+    let me::Profile { name, phone } = profile;
     Ok(reply::with_version(
         reply::json(200, &Profile { name, phone, code: None, new_phone_code: None })?,
         version,
@@ -144,7 +147,10 @@ fn profile_reply((me::Profile { name, phone }, version): (me::Profile, i64)) -> 
     ))
 )]
 fn show_profile(call: Call) -> PendingAnswer {
-    call.query_signed_in(|ctx, caller| profile_reply(me::get_profile(ctx, caller)?))
+    call.query_signed_in(|ctx, caller| {
+        let (profile, version) = me::get_profile(ctx, caller)?;
+        profile_reply(profile, version)
+    })
 }
 
 /// Change the caller's name and phone number.
@@ -154,7 +160,7 @@ fn show_profile(call: Call) -> PendingAnswer {
     put,
     path = "/api/v1/me/profile",
     tag = "me",
-    params(("If-Match" = String, Header, description = "The ETag read last")),
+    params(("If-Match" = String, Header, description = "The latest ETag")),
     request_body = Profile,
     responses((status = 200, description = "Changed", body = Profile, headers(("ETag" = String))))
 )]
@@ -164,8 +170,12 @@ fn update_profile(call: Call, body: Body<Profile>) -> PendingAnswer {
         let version = version?;
         let Profile { name, phone, code, new_phone_code } = body.read()?;
         let codes = me::PhoneCodes { old: code, new: new_phone_code };
+
         match me::update_profile(ctx, caller, version, &me::Profile { name, phone }, &codes)? {
-            Ok(()) => profile_reply(me::get_profile(ctx, caller)?).map(Ok),
+            Ok(()) => {
+                let (profile, new_version) = me::get_profile(ctx, caller)?;
+                profile_reply(profile, new_version).map(Ok)
+            }
             Err(refusal) => Ok(Err(refusal)),
         }
     })
@@ -173,7 +183,7 @@ fn update_profile(call: Call, body: Body<Profile>) -> PendingAnswer {
 
 /// Change the caller's password.
 ///
-/// Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay
+/// Ends all other sessions of the account and stops trusting its other browsers. API tokens stay
 /// valid.
 #[utoipa::path(
     put,
@@ -187,15 +197,18 @@ async fn change_password(call: Call, body: Body<NewPassword>) -> Answer {
         .write_signed_in_value(|ctx, caller| Ok(access::authenticate(ctx, &caller.session)?.1))
         .await?;
     call.check_attempt_limit()?;
+
     let NewPassword { old, password } = body.read().map_err(|failure| call.problem(failure))?;
     let new_password = Password::new(password);
     new_password.validate(&account.login).map_err(|refusal| call.problem(refusal.into()))?;
+
     let login = account.login.clone();
     let origin = read_origin(&call);
     let attempt = call
         .write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?))
         .await?;
     let is_valid = call.check_password(Password::new(old), attempt.password_hash.clone()).await?;
+
     let new_hash =
         if is_valid { call.hash_password(new_password.into()).await? } else { String::new() };
     let result = call

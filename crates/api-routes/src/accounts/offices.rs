@@ -1,4 +1,4 @@
-//! Street offices (街道) and districts (区), their staff, and which estates belong to them.
+//! Subdistrict offices (街道) and districts (区), their staff, and which communities belong to them.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -16,7 +16,7 @@ use yepiao_flows::accounts::{access, invite};
 use yepiao_flows::base::fields;
 use yepiao_store::accounts::office::{Office, OfficeAccount};
 
-/// Path parameters of an account of an office's staff.
+/// Path parameters of an office staff account.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct OfficeAccountPath {
     /// The office's id.
@@ -34,7 +34,7 @@ struct OfficeInvitationPath {
     invitation: String,
 }
 
-/// A new street office or district.
+/// A new subdistrict office or district.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewOffice {
@@ -43,9 +43,10 @@ struct NewOffice {
     kind: String,
     #[schema(min_length = 1, max_length = 60, example = "湖滨街道")]
     name: String,
-    /// The id of a street office's district.
+    /// The id of a subdistrict office's district.
     district: Option<String>,
-    /// Where it receives owners, in up to 200 characters. The initiators of petitions see it.
+    /// The address where owners can visit the office, up to 200 characters. It is shown to petition
+    /// initiators.
     address: Option<String>,
 }
 
@@ -55,13 +56,15 @@ struct NewOffice {
 struct OfficeUpdate {
     #[schema(min_length = 1, max_length = 60)]
     name: String,
-    /// The id of a street office's district. Without it, the office belongs to none.
+    /// The id of the district that a subdistrict office belongs to. If omitted, the office has no
+    /// district.
     district: Option<String>,
-    /// Up to 200 characters. Without it, the address stays; an empty one removes it.
+    /// The address, up to 200 characters. Omit it to keep the current address, or send an empty
+    /// string to remove it.
     address: Option<String>,
 }
 
-/// An account of an office's staff.
+/// An office staff account.
 #[derive(Serialize, ToSchema)]
 struct OfficeStaffMember {
     /// The account's id.
@@ -70,7 +73,7 @@ struct OfficeStaffMember {
     name: String,
 }
 
-/// An invitation to an office's staff.
+/// An invitation to join an office's staff.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewOfficeInvitation {
@@ -83,15 +86,16 @@ struct NewOfficeInvitation {
 /// The offices whose staff supervise a community.
 #[derive(Serialize, ToSchema)]
 struct OfficesAbove {
-    /// Its street office, then the district of that. Empty if it belongs to none.
+    /// The community's subdistrict office, followed by that office's district. Empty if the
+    /// community has no office.
     offices: Vec<OfficeView>,
 }
 
-/// The street office that a community belongs to.
+/// The subdistrict office that a community belongs to.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct OfficeAssignment {
-    /// The street office's id.
+    /// The subdistrict office's id.
     office: String,
 }
 
@@ -113,8 +117,8 @@ fn office_reply(status: u16, office: &Office) -> Result<Reply> {
 
 /// List offices.
 ///
-/// Returns those on whose staff the caller is, and the street offices of the caller's districts.
-/// Operators get all.
+/// Returns the offices that the caller works for, and the subdistrict offices in the caller's
+/// districts. Operators get all offices.
 #[utoipa::path(
     get,
     path = "/api/v1/offices",
@@ -134,7 +138,7 @@ fn list_offices(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
     })
 }
 
-/// Create a street office or a district.
+/// Create a subdistrict office or a district.
 ///
 /// Only operators may do this.
 #[utoipa::path(
@@ -194,7 +198,7 @@ fn show_office(call: Call, path: PathParams<OfficePath>) -> PendingAnswer {
     put,
     path = "/api/v1/offices/{office}",
     tag = "offices",
-    params(OfficePath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(OfficePath, ("If-Match" = String, Header, description = "The latest ETag")),
     request_body = OfficeUpdate,
     responses((
         status = 200,
@@ -248,9 +252,9 @@ fn list_office_staff(
     })
 }
 
-/// Take an account off an office's staff.
+/// Remove an account from an office's staff.
 ///
-/// This takes effect immediately in all its estates. Only operators may do this.
+/// This takes effect immediately in all its communities. Only operators may do this.
 #[utoipa::path(
     delete,
     path = "/api/v1/offices/{office}/staff/{account}",
@@ -266,7 +270,7 @@ fn remove_office_staff(call: Call, path: PathParams<OfficeAccountPath>) -> Pendi
     })
 }
 
-/// Create a password reset link for somebody of an office's staff.
+/// Create a password reset link for an office staff member.
 ///
 /// Only operators may do this.
 #[utoipa::path(
@@ -289,9 +293,10 @@ async fn create_office_reset_link(call: Call, path: PathParams<OfficeAccountPath
     staff_sms::send_reset_link(&call, link.await?, account).await
 }
 
-/// Invite somebody to an office's staff.
+/// Invite somebody to join an office's staff.
 ///
-/// They become a supervisor of all its estates, also of later ones. Only operators may do this.
+/// They become a supervisor of all the office's communities, including those added later. Only
+/// operators may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/offices/{office}/invitations",
@@ -381,7 +386,7 @@ fn list_offices_above(call: Call, path: PathParams<CommunityPath>) -> PendingAns
     })
 }
 
-/// Put a community into a street office.
+/// Assign a community to a subdistrict office.
 ///
 /// The staff of its earlier office lose their access immediately. Only operators may do this.
 #[utoipa::path(
@@ -405,7 +410,7 @@ fn assign_office(
     })
 }
 
-/// Take a community out of its street office.
+/// Remove a community from its subdistrict office.
 ///
 /// Only operators may do this.
 #[utoipa::path(

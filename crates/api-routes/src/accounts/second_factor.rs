@@ -1,4 +1,5 @@
-//! The second factor of staff accounts: codes for whoever is signed in, and the operator's switch.
+//! Two-factor authentication for staff: verification codes for signed-in users, and the operator's
+//! setting that enables it.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -13,47 +14,48 @@ use yepiao_flows::accounts::{access, second_factor, session};
 use yepiao_flows::{Context, FieldFault, Refusal};
 use zeroize::Zeroizing;
 
-/// The longest `code`, as the document says.
+/// The maximum length of `code`. It must match the OpenAPI document.
 const MAX_CODE_LEN: usize = 40;
 
-/// How the caller's account is protected.
+/// The security status of the caller's account.
 #[derive(Serialize, ToSchema)]
 struct AccountSecurity {
-    /// Whether the second factor is on. Then a new browser, a new phone number and a new token each
-    /// need a code.
+    /// Whether two-factor authentication is enabled. If so, a code is required to use a new
+    /// browser, change the phone number or create a token.
     needs_code: bool,
     /// How many other sessions the account has.
     other_sessions: i64,
 }
 
-/// Where a code is to go.
+/// A request for a verification code.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct OwnCodeRequest {
-    /// The number that is to replace the account's. Leave it out for a code to the number that the
-    /// account has.
+    /// The new phone number to verify. Omit it to send the code to the account's current number.
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     phone: Option<Zeroizing<String>>,
 }
 
-/// The state of the second factor.
+/// The status of two-factor authentication.
 #[derive(Serialize, ToSchema)]
 struct SecondFactorState {
-    /// Whether staff need a code on a browser that is new to their account.
+    /// Whether staff need a code to sign in from a new browser.
     is_on: bool,
-    /// Why no code can be sent with the service's settings, and what to do. Missing if one can.
+    /// The configuration problem that prevents sending codes, and how to fix it. Missing if codes
+    /// can be sent.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     obstacle: Option<BilingualText>,
-    /// How many accounts have no phone. While it is on, each names one at its next sign-in.
+    /// The number of accounts without a phone number. If two-factor authentication is enabled, they
+    /// must provide one at their next sign-in.
     accounts_without_phone: i64,
-    /// The logins that a program has used with a password in the last 30 days, and that have no
-    /// token. At most 50.
+    /// The logins of up to 50 accounts that have no token, but that an API client has used with a
+    /// password in the last 30 days.
     programs: Vec<String>,
 }
 
-/// Turns the second factor on or off.
+/// A request to enable or disable two-factor authentication.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct SecondFactorSwitch {
@@ -68,7 +70,7 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, show_security, send_own_code, show_second_factor, switch_second_factor);
 }
 
-/// Get how the caller's account is protected.
+/// Get the security status of the caller's account.
 #[utoipa::path(
     get,
     path = "/api/v1/me/security",
@@ -85,8 +87,9 @@ fn show_security(call: Call) -> PendingAnswer {
 
 /// Send the caller a code.
 ///
-/// While the second factor is on, a new phone number and a new token need one. An operator also
-/// needs one to turn it on or off. A phone gets one code a minute and ten a day.
+/// If two-factor authentication is enabled, a code is required to change the phone number or create
+/// a token. Operators also need a code to change that setting. Each phone number is limited to one
+/// code a minute and ten a day.
 #[utoipa::path(
     post,
     path = "/api/v1/me/codes",
@@ -99,6 +102,7 @@ async fn send_own_code(call: Call, body: Body<OwnCodeRequest>) -> Answer {
     if let Some(stored_reply) = call.find_stored_reply(bytes.clone()).await? {
         return Ok(reply::send(stored_reply));
     }
+
     let recipient = call
         .query_signed_in_value(move |ctx, caller| {
             let OwnCodeRequest { phone } = body.read()?;
@@ -109,6 +113,7 @@ async fn send_own_code(call: Call, body: Body<OwnCodeRequest>) -> Answer {
             )?)
         })
         .await?;
+
     let sent = staff_sms::send_code(&call, recipient).await?;
     call.write_signed_in(bytes, move |_, _| reply::json(201, &sent)).await
 }
@@ -121,7 +126,7 @@ fn state_reply(ctx: &mut Context<'_>, service: &Service) -> Result<Reply> {
     reply::json(200, &SecondFactorState { is_on, obstacle, accounts_without_phone, programs })
 }
 
-/// Get the state of the second factor.
+/// Get the status of two-factor authentication.
 ///
 /// Only operators may do this.
 #[utoipa::path(
@@ -138,10 +143,10 @@ fn show_second_factor(call: Call) -> PendingAnswer {
     })
 }
 
-/// Turn the second factor on or off.
+/// Enable or disable two-factor authentication.
 ///
-/// It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go
-/// on. Only operators may do this.
+/// This requires a code sent to the operator's own phone, so that they cannot lock themselves out.
+/// Existing sessions stay valid. Only operators may do this.
 #[utoipa::path(
     put,
     path = "/api/v1/system/second-factor",
@@ -153,6 +158,7 @@ fn switch_second_factor(call: Call, body: Body<SecondFactorSwitch>) -> PendingAn
     let service = call.shared_service();
     call.write_signed_in_or_refuse(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
+
         let SecondFactorSwitch { is_on, code } = body.read()?;
         if code.as_ref().is_some_and(|code| code.chars().count() > MAX_CODE_LEN) {
             return Err(Refusal::Field { field: "code", reason: FieldFault::Long }.into());
@@ -160,6 +166,7 @@ fn switch_second_factor(call: Call, body: Body<SecondFactorSwitch>) -> PendingAn
         if is_on && service.sms().check_can_send(StaffText::Code).is_err() {
             return Err(Refusal::StaffCodeNotSent.into());
         }
+
         match second_factor::switch(ctx, caller, is_on, code.as_deref().map(String::as_str))? {
             Ok(()) => state_reply(ctx, &service).map(Ok),
             Err(refusal) => Ok(Err(refusal)),

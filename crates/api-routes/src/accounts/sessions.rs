@@ -29,23 +29,25 @@ pub(crate) struct SignIn {
     /// The login name. It is case-insensitive.
     #[schema(value_type = String, max_length = 100)]
     login: Zeroizing<String>,
-    /// The password, or a program's token from `POST /api/v1/me/tokens`.
+    /// The password, or an API token from `POST /api/v1/me/tokens`.
     #[schema(value_type = String, format = Password, max_length = 1024)]
     password: Zeroizing<String>,
-    /// The code from `POST /api/v1/sessions/codes`, or one that the operator made.
+    /// The code from `POST /api/v1/sessions/codes`, or one issued by the operator.
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     code: Option<Zeroizing<String>>,
-    /// For an account without a phone: the number that got the code. It becomes the account's.
+    /// The number that received the code, if the account has no phone number yet. It is saved to
+    /// the account.
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     phone: Option<Zeroizing<String>>,
-    /// Whether a second cookie spares this browser the code for 30 days. By default it does.
+    /// Whether to set a second cookie that lets this browser skip the code for 30 days. The default
+    /// is true.
     #[serde(default)]
     remember: Option<bool>,
 }
 
-/// Who asks for a code to sign in with.
+/// A request for a sign-in code.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct SignInCodeRequest {
@@ -53,7 +55,7 @@ struct SignInCodeRequest {
     login: Zeroizing<String>,
     #[schema(value_type = String, format = Password, max_length = 1024)]
     password: Zeroizing<String>,
-    /// Where the code goes if the account has no phone. Otherwise it is ignored.
+    /// The number to send the code to. It is ignored if the account already has a phone number.
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     phone: Option<Zeroizing<String>>,
@@ -63,7 +65,7 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, create_session, send_sign_in_code, refresh_session, end_session);
 }
 
-/// Counts an attempt, and returns it with whether the password is right.
+/// Records a sign-in attempt. Returns the attempt and whether the password is correct.
 async fn try_password(
     call: &Call,
     login: Zeroizing<String>,
@@ -72,6 +74,7 @@ async fn try_password(
     if login.chars().count() > 100 {
         return Err(call.problem(Refusal::SignInFailed.into()));
     }
+
     let origin = read_origin(call);
     let attempt = call
         .write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?))
@@ -83,10 +86,10 @@ async fn try_password(
 
 /// Sign in.
 ///
-/// If the operator has turned the second factor on, the right password on a browser that is new to
-/// the account gets 403 `sign_in_code_required`, or `phone_required` if the account has no phone.
-/// Ask for a code then, and repeat the request with it. A program sends its token as the password,
-/// and needs no code.
+/// If two-factor authentication is enabled, signing in from a new browser with the correct password
+/// returns 403 `sign_in_code_required`, or `phone_required` if the account has no phone number. In
+/// that case, request a code and repeat the request with it. API clients send their token as the
+/// password and do not need a code.
 #[utoipa::path(
     post,
     path = "/api/v1/sessions",
@@ -134,10 +137,10 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
     Ok(response)
 }
 
-/// Send a code to sign in with.
+/// Send a sign-in code.
 ///
-/// It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and
-/// ten a day.
+/// The code is sent to the account's phone and is valid for ten minutes. Each phone number is
+/// limited to one code a minute and ten a day.
 #[utoipa::path(
     post,
     path = "/api/v1/sessions/codes",
@@ -150,6 +153,7 @@ async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer 
     call.check_attempt_limit()?;
     let SignInCodeRequest { login, password, phone } =
         body.read().map_err(|failure| call.problem(failure))?;
+
     let (attempt, is_valid) = try_password(&call, login, password).await?;
     let recipient = call
         .write_anonymous_value(move |ctx| {
@@ -161,6 +165,7 @@ async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer 
             )?)
         })
         .await?;
+
     let sent =
         staff_sms::send_code(&call, recipient.map_err(|refusal| call.problem(refusal.into()))?)
             .await?;
@@ -186,21 +191,23 @@ async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer 
             "Yepiao-Attempt" = Option<String>,
             Header,
             nullable = false,
-            description = "A random text that stays the same until an answer has arrived. With it, a request whose answer was lost can be repeated"
+            description = "A random string. Reuse it to retry a request whose response was lost"
         )
     ),
-    responses((status = 201, description = "Continued", body = Session))
+    responses((status = 201, description = "Refreshed", body = Session))
 )]
 async fn refresh_session(call: Call) -> Answer {
     if call.header("yepiao-session") != Some("refresh") {
         return Err(call.problem(Code::NoRefreshHeader.into()));
     }
     call.check_attempt_limit()?;
+
     let Some(secret) = call.cookie(COOKIE_NAME) else {
         return Err(call.problem(Refusal::SessionEnded.into()));
     };
     let secret = Zeroizing::new(secret);
     let key = call.header("yepiao-attempt").filter(|key| !key.is_empty()).map(str::to_owned);
+
     let tokens = call
         .write_anonymous_value(move |ctx| Ok(session::refresh(ctx, &secret, key.as_deref())?))
         .await?;

@@ -1,4 +1,4 @@
-//! The log of sign-ins, and ending one's other sessions.
+//! Routes for reading the sign-in log and ending the caller's other sessions.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -12,16 +12,16 @@ use yepiao_flows::accounts::sign_in_log::{self, LoggedSignIn, Origin, SignInEven
 use yepiao_flows::accounts::{access, session};
 use yepiao_flows::base::fields;
 
-/// An entry of the log of sign-ins.
+/// An entry in the sign-in log.
 #[derive(Serialize, ToSchema)]
 struct SignInEntry {
     id: String,
     #[schema(format = DateTime)]
     at: String,
-    /// What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
-    /// may be added later.
+    /// The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+    /// More kinds may be added later.
     event: SignInEvent,
-    /// Missing if no account has the login that was typed.
+    /// The login name. Missing if it did not match any account.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     login: Option<String>,
@@ -33,7 +33,7 @@ struct SignInEntry {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     client: Option<String>,
-    /// Whether it opened the caller's session.
+    /// Whether this sign-in started the caller's current session.
     current: bool,
 }
 
@@ -84,8 +84,8 @@ fn list_own_sign_ins(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer
 
 /// End the caller's other sessions.
 ///
-/// The account's other browsers are forgotten too, so they need a code again. Tokens of programs
-/// stay valid.
+/// The account's other browsers are no longer trusted, so they need a code again. API tokens stay
+/// valid.
 #[utoipa::path(
     delete,
     path = "/api/v1/me/other-sessions",
@@ -101,7 +101,7 @@ fn end_other_sessions(call: Call) -> PendingAnswer {
 
 /// List the sign-ins, failures and lock-outs of all accounts.
 ///
-/// With `q`, only those of the account that has exactly this login. Only operators may do this.
+/// Use `q` to filter by exact login name. Only operators may do this.
 #[utoipa::path(
     get,
     path = "/api/v1/system/sign-ins",

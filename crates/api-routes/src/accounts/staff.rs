@@ -82,10 +82,10 @@ struct RoleView {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewInvitation {
-    /// The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`,
-    /// `canvasser` or `auditor`, or somebody of the `property_company`, who sees only the issues
-    /// assigned to it. The staff of the community's office can invite a `chair`, unless it has a
-    /// committee that is able to work.
+    /// The role. Operators can invite a `chair` or `supervisor`. The chair can invite a `member`,
+    /// `teller`, `canvasser` or `auditor`, or a `property_company` employee, who sees only the
+    /// issues assigned to the company. Office staff can invite a `chair`, unless the community has
+    /// a functioning committee.
     #[schema(example = "canvasser")]
     role: String,
     /// The buildings to assign if the role is `canvasser`.
@@ -170,6 +170,7 @@ fn list_staff(
         let limit = page.fetch_limit()?;
         let [account, role] = page.after_key()?;
         let records = staff::page(ctx, &access, (&account, &role), limit)?;
+
         let to_item = |row: StaffRow| StaffMember {
             account: row.membership.account_id,
             login: row.login,
@@ -196,7 +197,7 @@ fn list_staff(
     operation_id = "assign",
     params(
         RolePath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The latest version, in quotation marks")
     ),
     request_body = Assignment,
     responses((status = 200, description = "Assigned", body = RoleView, headers(("ETag" = String))))
@@ -233,7 +234,7 @@ fn assign_buildings(
     operation_id = "remove",
     params(
         RolePath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The latest version, in quotation marks")
     ),
     responses((status = 204, description = "Removed"))
 )]
@@ -269,8 +270,8 @@ fn show_phone(call: Call, path: PathParams<AccountPath>, body: Body<Purpose>) ->
 
 /// Create a password reset link for a staff member.
 ///
-/// The caller must be allowed to grant every role that the account has. With the fourth set of
-/// templates, its phone is told.
+/// The caller must be allowed to grant every role that the account has. If the service uses SMS
+/// template set 4, the account holder is notified by SMS.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/staff/{account}/reset",
@@ -311,6 +312,7 @@ fn create_invitation(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
         let NewInvitation { role, buildings, property_staff, name } = body.read()?;
+
         let invitation = if Grant::parse(&role) == Some(Grant::PropertyCompany) {
             invite::create_for_company(ctx, &access, &buildings, name)?
         } else {

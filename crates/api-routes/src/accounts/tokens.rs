@@ -1,4 +1,4 @@
-//! Tokens with which programs sign in.
+//! API tokens, which let clients sign in without a password.
 
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
@@ -22,17 +22,17 @@ struct TokenPath {
     token: String,
 }
 
-/// What a new token is for, and the proof that the account's owner asks for it.
+/// A request to create a token, with the account holder's credentials.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewProgramToken {
-    /// Which program gets it.
+    /// The name of the API client that will use the token.
     #[schema(min_length = 1, max_length = 40)]
     name: String,
     /// The account's password.
     #[schema(value_type = String, format = Password, max_length = 1024)]
     password: Zeroizing<String>,
-    /// The code from `POST /api/v1/me/codes`, while the second factor is on.
+    /// The code from `POST /api/v1/me/codes`. Required if two-factor authentication is enabled.
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     code: Option<Zeroizing<String>>,
@@ -42,8 +42,7 @@ struct NewProgramToken {
 #[derive(Serialize, ToSchema)]
 struct CreatedProgramToken {
     id: String,
-    /// The program sends this as the `password` of `POST /api/v1/sessions`, with the account's
-    /// login.
+    /// The token. Send it as the `password` of `POST /api/v1/sessions`, with the account's login.
     token: String,
 }
 
@@ -51,13 +50,13 @@ struct CreatedProgramToken {
 #[derive(Serialize, ToSchema)]
 struct ProgramToken {
     id: String,
-    /// Which program has it.
+    /// The name of the API client that uses the token.
     name: String,
-    /// The login of its account.
+    /// The login of the account that owns the token.
     login: String,
     #[schema(format = DateTime)]
     created_at: String,
-    /// When a program last signed in with it. Missing if none has.
+    /// When the token was last used to sign in. Missing if it has never been used.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     used_at: Option<String>,
@@ -82,11 +81,11 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
     )
 }
 
-/// Make a token for a program.
+/// Create an API token.
 ///
-/// The program signs in with it in the place of the password, needs no code, and has the rights of
-/// the caller's account. A token is valid until it is revoked, or until the password is set through
-/// a reset link.
+/// A client signs in with the token instead of the password. It needs no code and has the same
+/// permissions as the caller's account. A token is valid until it is revoked, or until the password
+/// is set through a reset link.
 #[utoipa::path(
     post,
     path = "/api/v1/me/tokens",
@@ -178,8 +177,8 @@ fn list_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
 
 /// Revoke a token.
 ///
-/// The sessions that it opened end at once. Everybody may revoke their own, and operators
-/// anybody's.
+/// Sessions that were started with the token end immediately. Users may revoke their own tokens,
+/// and operators may revoke any token.
 #[utoipa::path(
     delete,
     path = "/api/v1/tokens/{token}",

@@ -1,4 +1,4 @@
-//! The accounts of a community that its supervisors should ask about.
+//! Warnings about staff accounts that a community's supervisors should review.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -7,23 +7,23 @@ use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_rou
 use yepiao_flows::Right;
 use yepiao_flows::accounts::{access, warnings};
 
-/// Who is behind the tasks `many_looks` and `accounts_outlived`.
+/// The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
 #[derive(Serialize, ToSchema)]
 struct AccountWarnings {
-    /// Those who looked at phone numbers 30 times within 24 hours, in the last seven days. The
-    /// caller is left out.
+    /// Staff other than the caller who viewed phone numbers 30 times within 24 hours during the
+    /// last seven days.
     many_looks: Vec<ManyLooks>,
     /// The names of the chairs and members whose term has ended.
     outlived: Vec<String>,
 }
 
-/// Somebody who looked at many people's data.
+/// A staff member who viewed an unusual amount of personal data.
 #[derive(Serialize, ToSchema)]
 struct ManyLooks {
     name: String,
-    /// Their looks in the last seven days.
+    /// The number of times they viewed personal data in the last seven days.
     count: i64,
-    /// When the 24 hours began.
+    /// The start of the 24-hour period that triggered the warning.
     #[schema(format = DateTime)]
     began_at: String,
 }
@@ -32,7 +32,7 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, show_account_warnings);
 }
 
-/// Get the accounts that looked at many people's data, or that outlived their term.
+/// List accounts with frequent access to personal data or an expired term.
 ///
 /// Only supervisors may do this.
 #[utoipa::path(

@@ -1,4 +1,4 @@
-//! Takes public texts down (撤下), and lets supervisors read the copies.
+//! Routes for taking down (撤下) public content, and for supervisors to read the retained copies.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -38,7 +38,7 @@ struct TakeDownPath {
     take_down: String,
 }
 
-/// Path parameters of an annex that was taken down.
+/// Path parameters of an attachment that was taken down.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct TakenDownFilePath {
     /// The community's id.
@@ -62,12 +62,13 @@ struct NewTakeDown {
     id: String,
     /// The number of the comment, or the position of the reply, from 1.
     number: Option<u32>,
-    /// `text` is the default, and includes the annexes. An entry and a list also take `files`, for
-    /// the annexes alone. A list also takes `everything`, for its title and questions too.
+    /// The parts to take down. The default is `text`, which includes the attachments. For an entry
+    /// or a list, `files` takes down only the attachments. For a list, `everything` also takes down
+    /// the title and questions.
     scope: Option<Scope>,
-    /// The reason that everybody sees.
+    /// The publicly visible reason.
     ground: Option<Ground>,
-    /// The reason in words. Only supervisors read it.
+    /// A free-text explanation. Only supervisors can read it.
     #[serde(default)]
     #[schema(max_length = 500)]
     reason: String,
@@ -76,7 +77,8 @@ struct NewTakeDown {
 /// The result of a take-down.
 #[derive(Serialize, ToSchema)]
 struct TakeDownDone {
-    /// The annexes that another entry, list or poll names too. They can still be opened there.
+    /// The attachments that are still accessible because another entry, list or poll also uses
+    /// them.
     still_named: Vec<Annex>,
 }
 
@@ -87,8 +89,7 @@ struct TakeDownItem {
     subject: Subject,
     /// The id of the entry, list, petition or issue.
     subject_id: String,
-    /// The title or summary of the subject, as far as it is public. Empty for an entry whose text
-    /// is down.
+    /// The subject's public title or summary. Empty for an entry whose text was taken down.
     title: String,
     /// The number of an entry or an issue.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -107,9 +108,10 @@ struct TakeDownItem {
     erase_at: Option<String>,
 }
 
-impl From<(Mark, SubjectName)> for TakeDownItem {
-    fn from((mark, SubjectName { number, kind, title }): (Mark, SubjectName)) -> Self {
-        let (mark, row) = (TakeDownMark::from(&mark), mark.row);
+impl TakeDownItem {
+    fn new(take_down: Mark, SubjectName { number, kind, title }: SubjectName) -> Self {
+        let mark = TakeDownMark::from(&take_down);
+        let row = take_down.row;
         let erase_at = row.erase_at.map(to_rfc3339);
         Self {
             id: row.id,
@@ -125,7 +127,7 @@ impl From<(Mark, SubjectName)> for TakeDownItem {
     }
 }
 
-/// The text that is public again if a take-down is undone.
+/// The text that undoing a take-down would restore.
 #[derive(Serialize, ToSchema)]
 struct TextToPutBack {
     title: String,
@@ -145,7 +147,7 @@ struct TakenDownText {
     frozen: Option<String>,
     /// The name of the person who took it down.
     taken_by: String,
-    /// Empty if none was given.
+    /// The reason for the take-down. Empty if none was given.
     reason: String,
     /// Everybody who has read this copy, including the caller.
     readers: Vec<TakenDownReader>,
@@ -162,8 +164,9 @@ struct TakenDownReader {
 
 /// Take a public text down.
 ///
-/// The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors
-/// can read it for three years, and during a hold. Figures and results stay public.
+/// The text is hidden immediately. The time, the caller's role and the `ground` are public.
+/// Supervisors can read the text for three years, or longer during a legal hold. Figures and
+/// results stay public.
 ///
 /// The chair, members, supervisors and the operator may do this. A petition's text, a list's title
 /// and a notice about the committee's members need a supervisor or operator who is not on the
@@ -186,11 +189,13 @@ fn take_text_down(
         let NewTakeDown { subject, id, number, scope, ground, reason } = body.read()?;
         let part = number.map_or(0, i64::from);
         let scope = scope.unwrap_or(Scope::Text);
+
         let annexes = take_downs::take_down(
             ctx,
             &access,
             &Request { subject, id, part, scope, ground, reason },
         )?;
+
         let still_named = files::list_still_named(ctx, access.community(), annexes)?;
         reply::json(200, &TakeDownDone { still_named: convert_all(&still_named) })
     })
@@ -198,19 +203,19 @@ fn take_text_down(
 
 /// Undo a take-down.
 ///
-/// The text and its annexes are public again, and its mark says who put them back and when. The
-/// chair and members may undo what one of them took down, for 7 days. A supervisor who is not on
-/// the committee may undo all but the operator's, and the operator only those. Otherwise the status
-/// is `403`.
+/// The text and its attachments become public again, with a note of who restored them and when. The
+/// chair and members may undo their own and each other's take-downs within 7 days. A supervisor who
+/// is not on the committee may undo any take-down except an operator's. Operators may undo only
+/// take-downs by an operator. Other attempts return `403`.
 ///
-/// Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is
-/// erased, the status is `410`.
+/// If a text has several take-downs, undo the newest first, or the status is `409`. Once the copy
+/// is erased, the status is `410`.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/take-downs/{take_down}/undo",
     tag = "notices",
     params(TakeDownPath),
-    responses((status = 204, description = "The text is back"))
+    responses((status = 204, description = "Restored"))
 )]
 fn undo_take_down(call: Call, path: PathParams<TakeDownPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
@@ -220,10 +225,10 @@ fn undo_take_down(call: Call, path: PathParams<TakeDownPath>) -> PendingAnswer {
     })
 }
 
-/// Read the text that undoing a take-down would put back.
+/// Read the text that undoing a take-down would restore.
 ///
-/// It is refused whenever undoing would be, and with `409` once the take-down is undone. The access
-/// is recorded with the copy, and in the audit log unless the text is a petition's.
+/// The same restrictions apply as for undoing the take-down. If it is already undone, the status is
+/// `409`. The access is recorded with the copy and, except for petitions, in the audit log.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/take-downs/{take_down}/text",
@@ -241,7 +246,7 @@ async fn read_text_to_put_back(call: Call, path: PathParams<TakeDownPath>) -> An
     Ok(reply::send(reply_future.await?))
 }
 
-/// List what was taken down, as a supervisor.
+/// List take-downs, as a supervisor.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/take-downs",
@@ -265,7 +270,12 @@ fn list_take_downs(
         let rows = listing::list_page(ctx, &access, &before, limit)?;
         reply::json(
             200,
-            &Page::new(rows, limit, |(mark, _)| [mark.row.id.clone()], TakeDownItem::from),
+            &Page::new(
+                rows,
+                limit,
+                |(mark, _)| [mark.row.id.clone()],
+                |(mark, name)| TakeDownItem::new(mark, name),
+            ),
         )
     })
 }
@@ -313,7 +323,7 @@ async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Ans
     Ok(reply::send(reply_future.await?))
 }
 
-/// Download an annex that was taken down, as a supervisor.
+/// Download an attachment that was taken down, as a supervisor.
 ///
 /// The access is recorded in the audit log.
 #[utoipa::path(

@@ -1,4 +1,4 @@
-//! The addresses on an estate's roll, for the field in which an owner picks their flat.
+//! The addresses on a community's roll, for the field in which an owner picks their flat.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -12,16 +12,17 @@ use yepiao_flows::owners::rolls::flats;
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct FlatsQuery {
-    /// One of `buildings`, spelled as there. It is empty where the roll names no building.
+    /// A value from `buildings`, spelled exactly the same. Use an empty string for units that have
+    /// no building on the roll.
     building: Option<String>,
 }
 
-/// Addresses on the newest roll. They say nothing about who owns a unit.
+/// Addresses on the newest roll, without any information about the owners.
 #[derive(Serialize, ToSchema)]
 struct EstateFlats {
-    /// Empty without a roll.
+    /// The building names. Empty if there is no roll.
     buildings: Vec<String>,
-    /// The first 2,000 units of the building that was asked for.
+    /// The first 2,000 units of the requested building.
     flats: Vec<Address>,
 }
 
@@ -29,7 +30,7 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_flats);
 }
 
-/// List an estate's buildings, and the units of one.
+/// List a community's buildings and the units in one building.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/flats",

@@ -99,7 +99,7 @@ pub(crate) struct Reports {
     reports: Vec<DeliveryReport>,
 }
 
-/// The report on one message.
+/// The delivery report for one message.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = OneReport)]
@@ -155,7 +155,7 @@ fn list_messages(
 
 /// Send a test message to the caller's own phone.
 ///
-/// Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an
+/// Between 21:00 and 08:00, sending is delayed until the morning. A community can send five in an
 /// hour. Only the chair and operators may do this.
 #[utoipa::path(
     post,
@@ -201,12 +201,14 @@ async fn report_deliveries(call: Call, body: Body<Reports>) -> Answer {
     if !call.service().sms().is_report_authentic(&report, call.service().now()) {
         return Err(call.problem(Code::BadSignature.into()));
     }
+
     let Reports { reports } = body.read().map_err(|failure| call.problem(failure))?;
     if reports.is_empty() || reports.len() > MAX_REPORTS {
         let expected =
             [format!("应有 1 到 {MAX_REPORTS} 条"), format!("Expected 1 to {MAX_REPORTS} reports")];
         return Err(call.problem(Failure::malformed("/reports", expected)));
     }
+
     call.write_anonymous_value(move |ctx| {
         for DeliveryReport { id, state } in &reports {
             sending::record_delivery_report(ctx, id, *state == DeliveryState::Delivered, "")?;

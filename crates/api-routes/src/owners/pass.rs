@@ -1,5 +1,5 @@
-//! An owner's pass for the estate's page. Until the code is entered, no reply reveals whether
-//! somebody is on the roll.
+//! Owner sign-in for the community page, which issues a short-lived token called a pass. Until the
+//! SMS code is entered, no reply reveals whether somebody is on the roll.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -53,8 +53,8 @@ struct OwnerCodeSent {
     /// The earliest time at which the code can be resent. It can be resent only once.
     #[schema(format = DateTime)]
     again_at: String,
-    /// No code was sent, because the phone has had too many. Ask again at this time. It is present
-    /// only if the cookie `yepiao_owner` remembers this owner.
+    /// When to try again, if no code was sent because the phone number has reached its limit.
+    /// Present only if the `yepiao_owner` cookie remembers this owner.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     limited_until: Option<String>,
@@ -85,12 +85,12 @@ struct OwnerProof {
     /// The six-digit code from the SMS.
     #[schema(value_type = String, max_length = 20)]
     code: Zeroizing<String>,
-    /// Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is
-    /// not remembered.
+    /// Whether to set a cookie that keeps the owner signed in for 180 days. It is ignored for
+    /// former owners.
     remember: Option<bool>,
 }
 
-/// A pass with which an owner acts on the estate's page.
+/// A short-lived token that authenticates an owner on the community page.
 #[derive(Serialize, ToSchema)]
 struct OwnerPass {
     /// Send this value in the header `Yepiao-Secret`.
@@ -98,11 +98,11 @@ struct OwnerPass {
     secret: Zeroizing<String>,
     #[schema(format = DateTime)]
     expires_at: String,
-    /// Tells the owners in one browser apart.
+    /// An id that distinguishes owners who share a browser.
     id: String,
-    /// The name as the roll has it.
+    /// The name as written on the roll.
     name: String,
-    /// The flat that the owner named, as the roll spells it.
+    /// The flat that the owner signed in with, as written on the roll.
     unit: Address,
     /// The in-person check with which the owner signed in, if they did not use a code.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -124,8 +124,9 @@ impl OwnerPass {
     }
 }
 
-/// Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
-/// has them for the flat, or they were signed out. After an in-person check, `check` has details.
+/// The reason why a remembered sign-in ended: staff changed the owner's number, the newest roll no
+/// longer lists them for the flat, or they were signed out. If they signed in through an in-person
+/// check, see `check` for details.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum SignInEnd {
@@ -134,14 +135,14 @@ enum SignInEnd {
     SignedOut,
 }
 
-/// An owner in the cookie who has to enter a code again.
+/// A remembered owner who must sign in with a new code.
 #[derive(Serialize, ToSchema)]
 struct EndedSignIn {
     id: String,
     name: String,
     unit: Address,
     reason: SignInEnd,
-    /// When the number was last changed. Only with `number_changed`.
+    /// When the number was last changed. Present only if `reason` is `number_changed`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     changed_at: Option<String>,
@@ -170,21 +171,23 @@ impl EndedSignIn {
     }
 }
 
-/// The owners in a browser's cookie, at most four, the newest first.
+/// The owners stored in a browser's cookie (at most four), newest first.
 #[derive(Serialize, ToSchema)]
 struct RememberedOwners {
     owners: Vec<OwnerPass>,
     ended: Vec<EndedSignIn>,
 }
 
-/// Whom to sign out.
+/// A request to sign out.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct OwnerSignOut {
-    /// The `id` of the owner whom this browser is to forget. Without it, the browser forgets all.
+    /// The `id` of the owner to sign out of this browser. If omitted, all owners are signed out of
+    /// it.
     id: Option<String>,
-    /// Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
-    /// must be for a code. This includes access to petitions that were started with their number.
+    /// Whether to also revoke the authenticated owner's passes and cookies in every browser,
+    /// including access to petitions that were started with their number. This requires a pass
+    /// obtained with an SMS code.
     everywhere: Option<bool>,
 }
 
@@ -201,9 +204,9 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// Request an SMS code, as an owner.
 ///
-/// The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
-/// too, to see their lines. The reply does not reveal whether there is such a number. A browser
-/// that remembers the owner has its own allowance of codes.
+/// The code is sent to the owner's phone number on the roll. Former owners of the flat can also get
+/// a code, so that they can see their past responses. The reply does not reveal whether there is
+/// such a number. A browser that remembers the owner has a separate rate limit.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/code",
@@ -220,6 +223,7 @@ async fn request_owner_code(
 ) -> Answer {
     call.check_attempt_limit()?;
     let cookie = VisitorCookie::of_owner(&call);
+
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerCodeRequest { unit, name } = body.read()?;
         let sent = pass::send_code(
@@ -234,7 +238,7 @@ async fn request_owner_code(
     .await
 }
 
-/// Request an owner's code again.
+/// Resend an owner's SMS code.
 ///
 /// This is possible only once, and at least a minute after the first request.
 #[utoipa::path(
@@ -253,6 +257,7 @@ async fn request_owner_code_again(
 ) -> Answer {
     call.check_attempt_limit()?;
     let cookie = VisitorCookie::of_owner(&call);
+
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerResendRequest { unit, name, challenge } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
@@ -270,8 +275,8 @@ async fn request_owner_code_again(
 
 /// Exchange the SMS code for an owner's pass.
 ///
-/// The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's
-/// phone number. With `remember`, the reply also sets the cookie `yepiao_owner`.
+/// The pass is valid for one hour, and only in this community. It is revoked if staff change the
+/// owner's phone number. If `remember` is true, the reply also sets the `yepiao_owner` cookie.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/pass",
@@ -288,6 +293,7 @@ async fn create_owner_pass(
 ) -> Answer {
     call.check_attempt_limit()?;
     let cookie = VisitorCookie::of_owner(&call);
+
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let OwnerProof { unit, name, challenge, code, remember } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
@@ -295,17 +301,19 @@ async fn create_owner_pass(
             Ok(issued) => issued,
             Err(refusal) => return Ok(Err(refusal)),
         };
+
         let response = reply::json(201, &OwnerPass::new(ctx, &path.community, &issued)?)?;
         if remember != Some(true) {
             return Ok(Ok(response));
         }
+
         let new_cookie = remembered::remember(ctx, &path.community, &cookie.value, &issued)?;
         Ok(Ok(cookie.set(response, &path.community, &new_cookie, ctx.now)))
     })
     .await
 }
 
-/// Exchange the cookie `yepiao_owner` for a pass for each owner whom it remembers.
+/// Get a pass for each owner remembered in the `yepiao_owner` cookie.
 ///
 /// Such a pass is valid for an hour. Routes that need a fresh code refuse it with
 /// `owner_code_needed`. Without a cookie, both lists are empty.
@@ -321,6 +329,7 @@ fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_owner(&call);
     call.query_anonymous(move |ctx| {
         let resumed = remembered::resume(ctx, &path.community, &cookie.value)?;
+
         let owners = resumed
             .passes
             .iter()
@@ -335,7 +344,7 @@ fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     })
 }
 
-/// Make this browser forget an owner, or sign them out everywhere.
+/// Sign an owner out of this browser or out of all browsers.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/owner/leave",
@@ -360,8 +369,9 @@ async fn sign_owner_out(
 ) -> Answer {
     let cookie = VisitorCookie::of_owner(&call);
     let secret = call.secret();
-    // The reply has the cookie of those who stay, so only the same browser may get it again by an
-    // `Idempotency-Key`.
+
+    // The reply contains the cookie of the owners who stay signed in, so only the same browser may
+    // replay it with an `Idempotency-Key`.
     let request = [body.raw_bytes().as_ref(), cookie.value.as_bytes()].concat();
     call.write_anonymous(request.into(), move |ctx| {
         let OwnerSignOut { id, everywhere } = body.read()?;

@@ -1,4 +1,4 @@
-//! Whether SMS get through. It is said of the whole service, so it is the same for every visitor.
+//! The SMS delivery status. It applies to the whole service, so it is the same for every visitor.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -7,17 +7,18 @@ use yepiao_api::{Call, PendingAnswer, Router, add_routes};
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::owners::sms_health;
 
-/// Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault
-/// ends within their ten minutes.
+/// The kinds of one-time codes that are affected by an outage. Codes can still be requested, and
+/// are sent if the outage ends within ten minutes.
 #[derive(Serialize, ToSchema)]
 struct SmsState {
-    /// The codes with which owners vote.
+    /// Whether voting codes are affected.
     voting_codes_out: bool,
-    /// The codes for a nomination and for the download of a record.
+    /// Whether codes for nominations and record downloads are affected.
     nomination_codes_out: bool,
-    /// The codes for lists, petitions and issues.
+    /// Whether codes for lists, petitions and issues are affected.
     estate_codes_out: bool,
-    /// Whether the signature is not filed with some carrier, whose phones may then get no messages.
+    /// Whether the sender signature is unregistered with a carrier. That carrier's customers may
+    /// not receive messages.
     signature_unfiled: bool,
 }
 
@@ -25,7 +26,7 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, show_sms_state);
 }
 
-/// Get whether SMS are out.
+/// Check for an SMS outage.
 #[utoipa::path(
     get,
     path = "/api/v1/public/sms",
@@ -37,11 +38,11 @@ fn show_sms_state(call: Call) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
         let outage = sms_health::read_outage(ctx)?;
-        let are_out = |code_use| service.sms().are_codes_out(code_use, &outage);
+        let is_affected = |code_use| service.sms().are_codes_out(code_use, &outage);
         let state = SmsState {
-            voting_codes_out: are_out(CodeUse::Voting),
-            nomination_codes_out: are_out(CodeUse::Nomination),
-            estate_codes_out: are_out(CodeUse::Estate),
+            voting_codes_out: is_affected(CodeUse::Voting),
+            nomination_codes_out: is_affected(CodeUse::Nomination),
+            estate_codes_out: is_affected(CodeUse::Estate),
             signature_unfiled: outage.is_signature_unfiled,
         };
         reply::json(200, &state)

@@ -24,7 +24,7 @@ struct ClockState {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ClockConfirmation {
-    /// It must be within ten minutes of the service's clock.
+    /// The current time. It must be within ten minutes of the service's clock.
     #[schema(format = DateTime)]
     now: String,
 }
@@ -33,7 +33,7 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, show_clock, confirm_clock);
 }
 
-/// Get whether the time has to be confirmed.
+/// Check whether the time needs to be confirmed.
 #[utoipa::path(
     get,
     path = "/api/v1/system/clock",

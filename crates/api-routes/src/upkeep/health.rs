@@ -29,7 +29,7 @@ pub(crate) fn routes(router: &mut Router) {
     tag = "health",
     operation_id = "live",
     security(()),
-    responses((status = 200, description = "The service runs", body = Health))
+    responses((status = 200, description = "The service is running", body = Health))
 )]
 async fn check_live(_call: Call) -> Answer {
     Ok(HttpResponse::Ok().json(Health { status: "up" }))
@@ -38,7 +38,8 @@ async fn check_live(_call: Call) -> Answer {
 /// Check that the database is reachable, writable and up to date, that its disk has free space, and
 /// that the clock is plausible.
 ///
-/// An empty database beside the backups of another one is taken for lost, and is not ready.
+/// If the database is empty but backups of another database exist, the service assumes data loss
+/// and reports that it is not ready.
 #[utoipa::path(
     get,
     path = "/health/ready",
@@ -104,14 +105,17 @@ async fn show_metrics(call: Call) -> Answer {
     Ok(HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text))
 }
 
-/// Measures the disks and the last backup, and renders all metrics. It makes no statement.
+/// Measures free disk space and the age of the last backup, and renders all metrics. It does not
+/// query the database.
 fn render_metrics(service: &Service) -> String {
     let metrics = service.metrics();
     let folder = service.backup_folder();
     let now = service.now();
     metrics.set_version(service.version());
+
     if let Some(folder) = folder {
-        // Without a backup the age counts from 1970, so that one rule finds both faults.
+        // If there is no backup, count the age from 1970, so that one alert rule catches both
+        // missing and stale backups.
         let made_at = folder
             .list_past_backups(now)
             .unwrap_or_default()
@@ -119,6 +123,7 @@ fn render_metrics(service: &Service) -> String {
             .map_or(0, |backup| backup.made_at);
         metrics.set_backup_age(now.saturating_sub(made_at));
     }
+
     for (name, disk) in [
         ("database", DiskSpace::for_database(service.database_url())),
         ("temporary", DiskSpace::for_temp_files()),
@@ -128,5 +133,6 @@ fn render_metrics(service: &Service) -> String {
             metrics.set_free_bytes(name, disk.free_bytes);
         }
     }
+
     metrics.render(service.pool(), service.caches())
 }

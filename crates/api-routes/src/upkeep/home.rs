@@ -1,4 +1,4 @@
-//! 我家: an owner's own page.
+//! An owner's personal page, My Home (我家).
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -20,26 +20,26 @@ use yepiao_flows::owners::phone_changes::removal;
 use yepiao_flows::owners::{pass, rolls};
 use yepiao_flows::upkeep::home::{self, Home};
 
-/// What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed
-/// or opened a petition.
+/// An owner's personal overview. It does not reveal whether they have cast a secret ballot, or
+/// signed or opened a petition.
 #[derive(Serialize, ToSchema)]
 struct OwnerHome {
     /// The owner's masked number. Missing if the roll has none.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     phone: Option<String>,
-    /// When the number was last changed, or given after the estate's first roll.
+    /// When the phone number was last changed or added after the community's first roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
-    /// The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's
-    /// phone, only the one that was named at the sign-in.
+    /// The owner's units on the newest roll. If the roll has no ID number for the owner, or they
+    /// used a co-owner's phone, only the unit that they signed in with is listed.
     units: Vec<HomeUnit>,
     /// The ids of the polls that cover one of these units, from the publication of the roll until
-    /// the voting ends.
+    /// voting ends.
     polls: Vec<String>,
-    /// The lists that ask the owner now, and those with a response for their flats. Of the ended
-    /// lists, the newest 20 are searched.
+    /// The lists that the owner can respond to now, and those with a response for their flats. Only
+    /// the 20 newest ended lists are searched.
     lists: Vec<HomeList>,
     issues: Vec<OwnIssueView>,
     objections: Vec<OwnObjectionView>,
@@ -86,13 +86,13 @@ impl From<home::HomeUnit> for HomeUnit {
     }
 }
 
-/// A list, as it concerns one owner.
+/// A list and the owner's response to it.
 #[derive(Serialize, ToSchema)]
 struct HomeList {
     id: String,
     title: String,
     purpose: Purpose,
-    /// Whether an owner can answer now.
+    /// Whether the list is open for responses.
     takes_lines: bool,
     /// Whether the flats have co-owners, who may have given the response.
     shared: bool,
@@ -117,7 +117,7 @@ impl From<home::HomeList> for HomeList {
     }
 }
 
-/// The latest response for an owner's flats, in brief.
+/// A summary of the latest response for an owner's flats.
 #[derive(Serialize, ToSchema)]
 struct HomeResponse {
     #[schema(format = DateTime)]
@@ -125,11 +125,11 @@ struct HomeResponse {
     /// Whether the staff entered it.
     entered: bool,
     withdrawn: bool,
-    /// Whether the owner was taken off the list's roll, so that it does not count.
+    /// Whether the response does not count because the owner was removed from the list's roll.
     left_out: bool,
-    /// Whether the list's route `own` gives a receipt for it.
+    /// Whether a receipt is available from the list's `…/own` endpoint.
     has_receipt: bool,
-    /// The options that were chosen in a survey. Always empty for a signed vote.
+    /// The options that were chosen in a survey. Always empty for a recorded vote.
     chosen: Vec<String>,
     /// The number of comments on a draft.
     comments: usize,
@@ -156,9 +156,9 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, show_owner_home, remove_owner_phone);
 }
 
-/// Get your flats, what waits for you and what you did, as an owner.
+/// Get your flats, pending actions and past activity, as an owner.
 ///
-/// A remembered pass is enough. A former owner of the flat is refused.
+/// A pass from a remembered sign-in is sufficient. Former owners of the flat are refused.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/owner/home",
@@ -178,9 +178,9 @@ fn show_owner_home(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 
 /// Remove your mobile numbers from the roll, as an owner.
 ///
-/// It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the
-/// numbers that they have frozen, and a roll file that lists the number brings it back. Nothing
-/// happens if the roll has no number of this owner.
+/// This requires a pass obtained with an SMS code, and revokes all of the owner's passes. Polls and
+/// petitions keep their frozen copies of the numbers, and importing a roll file that lists a number
+/// restores it. Nothing happens if the roll has no number for this owner.
 #[utoipa::path(
     delete,
     path = "/api/v1/public/communities/{community}/owner/phone",
@@ -193,10 +193,13 @@ async fn remove_owner_phone(call: Call, path: PathParams<CommunityPath>) -> Answ
     let secret = call.secret();
     let removed = call.write_anonymous_value(move |ctx| {
         communities::load_public(ctx, &path.community)?;
-        // A stranger must not take the lock, and the number may change until it is taken.
+
+        // Authenticate before locking, so that strangers cannot take the lock. Check again
+        // afterwards, because the number may have changed in between.
         pass::authenticate(ctx, &path.community, &secret)?;
         rolls::lock_latest_version(ctx, &path.community)?;
         let owner = pass::authenticate(ctx, &path.community, &secret)?;
+
         removal::remove_own_number(ctx, &path.community, &owner)?;
         Ok(reply::no_content())
     });

@@ -1,4 +1,4 @@
-//! The overview of an office's estates.
+//! The overview of an office's communities.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -21,34 +21,34 @@ use yepiao_store::TextEnum as _;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_list};
 
-/// The summary includes `figures` by default only up to this number of estates, because it must
-/// load every estate.
+/// The summary includes `figures` by default only up to this number of communities, because it must
+/// load every community.
 const MAX_ESTATES_FOR_DEFAULT_FIGURES: i64 = 200;
 
-/// The status of one estate in an office's overview.
+/// The status of one community in an office's overview.
 #[derive(Serialize, ToSchema)]
 struct OverviewRow {
     /// The community's id.
     community: String,
     name: String,
-    /// The name of the estate's street office.
+    /// The name of the community's subdistrict office.
     street: String,
     /// The number of owners on the newest roll. Missing if there is no roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     owners: Option<u64>,
     has_chair: bool,
-    /// The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the
-    /// phone, and logs the look.
+    /// The account of the most recently appointed chair. `POST …/staff/{account}/contact` returns
+    /// their phone number and logs the access.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     chair: Option<String>,
-    /// Whether a chair has a valid invitation but has not joined yet. False if the estate has a
+    /// Whether a chair has a valid invitation but has not joined yet. False if the community has a
     /// chair.
     chair_invited: bool,
     /// Whether there is a submitted petition that the supervisors have not marked as handled.
     has_petition: bool,
-    /// Whether a change of the committee waits for a supervisor to confirm it. Missing if not.
+    /// Whether a committee change is awaiting a supervisor's confirmation. Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     has_term_proposal: bool,
@@ -77,9 +77,9 @@ struct OverviewRow {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     term_ends_on: Option<String>,
-    /// The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or
-    /// from its result, objections, issues, and a missing chair or roll.
-    /// `GET /api/v1/communities/{community}/tasks` has all of them.
+    /// The community's main tasks, most urgent first. They cover legal duties, anything that blocks
+    /// a poll's opening or result, objections, issues, and a missing chair or roll. For the full
+    /// list, use `GET /api/v1/communities/{community}/tasks`.
     tasks: Vec<EstateTask>,
 }
 
@@ -89,7 +89,7 @@ struct OverviewPoll {
     id: String,
     title: String,
     state: Phase,
-    /// How many of its `stages` it has reached, as in the estate's tasks.
+    /// The poll's current stage number, out of `stages`, as in the community's task list.
     stage: usize,
     stages: usize,
     /// Whether the count has left every question undecided.
@@ -127,30 +127,30 @@ struct OverviewDate {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct SummaryQuery {
-    /// Whether to compute `figures` even if the office has more than 200 estates.
+    /// Whether to compute `figures` even if the office has more than 200 communities.
     #[serde(default)]
     #[param(required = false)]
     complete: bool,
 }
 
-/// Statistics of an office's estates.
+/// Statistics of an office's communities.
 #[derive(Serialize, ToSchema)]
 struct OverviewSummary {
     estates: i64,
-    /// Missing for more than 200 estates, unless `complete=true` was sent.
+    /// Missing for more than 200 communities, unless `complete=true` was sent.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     figures: Option<OverviewFigures>,
 }
 
-/// Totals for all estates of an office.
+/// Totals for all communities of an office.
 #[derive(Serialize, ToSchema)]
 struct OverviewFigures {
     owners: u64,
     /// The number of polls that are neither filed nor cancelled.
     polls: usize,
-    /// The number of estates that the overview lists for `state=attention`. The fields `overdue`,
-    /// `waiting` and `voting` count the other states in the same way.
+    /// The number of communities that the overview lists for `state=attention`. The fields
+    /// `overdue`, `waiting` and `voting` count the other states in the same way.
     attention: usize,
     overdue: usize,
     waiting: usize,
@@ -287,8 +287,8 @@ fn kind_cell(deadline: Option<&Deadline>) -> Cell {
     Cell::from_option(deadline, |deadline| Cell::Label(describe_deadline_kind(deadline.kind).1))
 }
 
-/// The cells for what is overdue longest, and its day. An estate can be late with a task that is no
-/// deadline.
+/// Returns the label and due date of the longest overdue item. If no deadline is overdue, it falls
+/// back to overdue tasks.
 fn describe_overdue(row: &EstateOverview) -> (Cell, Cell) {
     let deadline = row.overdue_deadlines().next();
     match row.overdue_tasks().filter_map(|task| task.due).min().filter(|_| deadline.is_none()) {
@@ -388,11 +388,11 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_overview, show_summary);
 }
 
-/// List the status of each estate of an office.
+/// List the status of each community of an office.
 ///
-/// Only staff of the office or of its district may do this. `q` searches the estate's name and
-/// address. The time for a default page does not depend on the number of estates. Filtering by
-/// state, sorting in another order or requesting a count loads all estates, and is slower.
+/// Only staff of the office or of its district may do this. `q` searches the community's name and
+/// address. The time for a default page does not depend on the number of communities. Filtering by
+/// state, sorting in another order or requesting a count loads all communities, and is slower.
 #[utoipa::path(
     get,
     path = "/api/v1/offices/{office}/overview",
@@ -400,7 +400,7 @@ pub(crate) fn routes(router: &mut Router) {
     params(OfficePath, ListQuery<EstateOverview>),
     responses((
         status = 200,
-        description = "A page of estates",
+        description = "A page of communities",
         body = inline(ListPage<OverviewRow>)
     ))
 )]
@@ -418,7 +418,7 @@ fn list_overview(
     })
 }
 
-/// Get statistics of an office's estates.
+/// Get statistics of an office's communities.
 ///
 /// Only staff of the office or of its district may do this.
 #[utoipa::path(
@@ -436,6 +436,7 @@ fn show_summary(
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
         access.require_staff()?;
+
         let estates = offices::count_estates(ctx, &access)?;
         let includes_figures = query.complete || estates <= MAX_ESTATES_FOR_DEFAULT_FIGURES;
         let rows = includes_figures

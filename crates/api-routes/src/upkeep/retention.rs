@@ -25,8 +25,8 @@ struct DataRetention {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     hold: Option<ErasureHold>,
-    /// Whether the caller is a supervisor who is not on the committee. A hold that they place is a
-    /// supervisor's hold.
+    /// Whether the caller is a supervisor who is not on the committee. If so, only a supervisor can
+    /// lift a hold that the caller places.
     acts_as_supervisor: bool,
 }
 

@@ -1,5 +1,5 @@
-//! Information about the service itself. Pages show it, so that nobody mistakes a demo for a real
-//! vote.
+//! Information about the service itself. The web app shows it, so that nobody mistakes a demo for a
+//! real vote.
 
 use actix_web::HttpResponse;
 use serde::Serialize;
@@ -46,12 +46,13 @@ struct SmsInfo {
     codes_only: bool,
     /// Whether the message with a slip's serial number includes a link to the page for entering it.
     slip_has_link: bool,
-    /// How many old numbers of an estate are told in a day that imports, or corrections, have
-    /// replaced them. 0 if the provider or the registered templates cannot carry that notice.
+    /// The daily limit per community on notifications to phone numbers that were replaced by
+    /// imports or by corrections. It is 0 if the provider or the registered templates do not
+    /// support these notifications.
     phone_change_notices: i64,
-    /// Whether owners are told of the decision on a claim, a nomination or an objection to a poll.
+    /// Whether owners are notified of decisions on claims, nominations and objections to a poll.
     tells_decisions: bool,
-    /// Whether owners are told of a reply to an issue or a request.
+    /// Whether owners are notified of replies to issues and requests.
     tells_replies: bool,
 }
 

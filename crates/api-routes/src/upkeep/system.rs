@@ -92,10 +92,12 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
     call.query_signed_in_value(|_, caller| Ok(access::require_operator(caller)?)).await?;
+
     let service = call.shared_service();
     let must_be_new = query.fresh == Some(true);
     let Report { checked_at, findings } =
         call.wait_for(move || checks::report(&service, must_be_new)).await?;
+
     let findings = findings.into_iter().map(SystemFinding::from).collect();
     let version = call.service().version().to_owned();
     call.to_response(reply::json(
@@ -135,6 +137,7 @@ async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
 
     // Write the audit entry first, so that no message is sent without being logged.
     call.write_signed_in_value(|ctx, caller| Ok(system::record_test_message(ctx, caller)?)).await?;
+
     let service = call.shared_service();
     let spent_at = call.service().now();
     let result = match call.wait_for(move || service.send_test_sms(&phone)).await? {

@@ -1,4 +1,4 @@
-//! The one list of an estate's tasks.
+//! A community's combined task list.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -14,23 +14,24 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::upkeep::tasks;
 use yepiao_store::TextEnum as _;
 
-/// What has to be done in an estate, and what is under way.
+/// A community's pending tasks and ongoing activities.
 #[derive(Serialize, ToSchema)]
 struct EstateTasks {
-    /// The day in the estate's time zone.
+    /// Today's date in the community's time zone.
     #[schema(format = Date)]
     today: String,
     /// The caller's own tasks, most urgent first, and then those of others in the same order.
     tasks: Vec<EstateTask>,
-    /// The polls that are neither filed nor cancelled: first those that are being voted on or
-    /// counted, then the oldest.
+    /// The polls that are neither filed nor cancelled. Polls in voting or counting come first,
+    /// followed by the rest, oldest first.
     polls: Vec<RunningPoll>,
-    /// The named lists that are announced or take answers.
+    /// The named lists that are announced or open for responses.
     lists: Vec<RunningList>,
-    /// The committee's meetings that are still to be held, the next one first. Empty if the caller
-    /// may not see the committee.
+    /// The upcoming committee meetings, earliest first. Empty if the caller may not see the
+    /// committee.
     meetings: Vec<RunningMeeting>,
-    /// The 20 duties that the caller's side has marked as done last, newest first.
+    /// The last 20 duties marked as done by the caller's side (the committee or the supervisors),
+    /// newest first.
     done: Vec<DoneTask>,
     /// The newest committee. Missing if there is none, or if the caller may not see it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,18 +43,19 @@ struct EstateTasks {
     voting_years: Option<VotingYears>,
 }
 
-/// The year in which the owners would vote on a poll that is begun today, for its title.
+/// The year in which voting would take place for a poll created today. It is used in the poll's
+/// title.
 #[derive(Serialize, ToSchema)]
 struct VotingYears {
     election: i16,
     other: i16,
 }
 
-/// An estate's newest committee.
+/// A community's newest committee.
 #[derive(Serialize, ToSchema)]
 struct CommitteeInBrief {
     name: BilingualText,
-    /// Whether its term has not ended.
+    /// Whether the committee is still in office.
     in_office: bool,
 }
 
@@ -61,23 +63,23 @@ struct CommitteeInBrief {
 #[derive(Serialize, ToSchema)]
 struct RunningPoll {
     id: String,
-    /// The title, with the buildings that vote if they are not the whole estate.
+    /// The title, followed by the participating buildings if only part of the community votes.
     title: String,
     state: Phase,
-    /// Whether the preparatory group convenes it.
+    /// Whether the poll is convened by the preparatory group.
     is_first: bool,
-    /// The id of the petition that it answers.
+    /// The id of the petition that led to the poll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     petition: Option<String>,
-    /// How many of its `stages` it has reached.
+    /// The poll's current stage number, out of `stages`.
     stage: usize,
     stages: usize,
-    /// Its state in a word or two.
+    /// A short status label.
     tag: BilingualText,
-    /// What it waits for, in a line.
+    /// A one-line description of what the poll is waiting for.
     note: BilingualText,
-    /// Present only during the voting, and not for auditors.
+    /// Present only during voting, and not for auditors.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     turnout: Option<RunningTurnout>,
@@ -88,7 +90,7 @@ struct RunningPoll {
 struct RunningTurnout {
     took_part: PeopleAndArea,
     entitled: PeopleAndArea,
-    /// The least that makes the vote valid.
+    /// The minimum turnout for a valid vote.
     needed: PeopleAndArea,
 }
 
@@ -99,19 +101,19 @@ struct RunningList {
     title: String,
     /// The list's `purpose`.
     kind: Purpose,
-    /// How many answers have come and when it ends, in a line.
+    /// A one-line summary of the response count and the deadline.
     note: BilingualText,
 }
 
-/// A meeting of the committee that is still to be held.
+/// An upcoming committee meeting.
 #[derive(Serialize, ToSchema)]
 struct RunningMeeting {
     id: String,
-    /// The title, with its day.
+    /// The title, including the date.
     title: String,
-    /// Whether its agenda is posted.
+    /// A label that says whether the agenda has been posted.
     tag: BilingualText,
-    /// Its hour and place.
+    /// The time and place of the meeting.
     note: String,
 }
 
@@ -122,7 +124,7 @@ struct DoneTask {
     kind: &'static str,
     subject: String,
     title: BilingualText,
-    /// When it was marked.
+    /// When the duty was marked as done.
     #[schema(format = DateTime)]
     at: String,
 }
@@ -179,6 +181,7 @@ impl From<tasks::EstateTasks> for EstateTasks {
             title: done.title.into(),
             at: to_rfc3339(done.at),
         };
+
         Self {
             today: today.to_string(),
             tasks: tasks.into_iter().map(|task| EstateTask::new(task, today)).collect(),
@@ -187,8 +190,8 @@ impl From<tasks::EstateTasks> for EstateTasks {
             meetings: meetings.into_iter().map(to_meeting).collect(),
             done: done.into_iter().map(to_done).collect(),
             voting_years: voting_years.map(|(election, other)| VotingYears { election, other }),
-            // Its number is left out, because the estate may have had committees that the service
-            // does not know.
+            // Omit the term's number, because the community may have had earlier committees that
+            // are not recorded here.
             committee: term.map(|stored_term| CommitteeInBrief {
                 name: ["本届业委会", "The committee"].into(),
                 in_office: !stored_term.term.has_ended(today),
@@ -201,10 +204,10 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_tasks);
 }
 
-/// List everything that has to be done in an estate, most urgent first.
+/// List a community's tasks, most urgent first.
 ///
-/// Each task stands once, has at most one date, and can be done now. Chairs, members and
-/// supervisors also get each other's tasks; other roles and operators get only their own.
+/// Each task appears once, has at most one deadline, and can be done now. Chairs, members and
+/// supervisors also get each other's tasks. Other roles and operators get only their own.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/tasks",

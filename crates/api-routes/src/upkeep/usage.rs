@@ -1,4 +1,4 @@
-//! Who uses how many SMS and how much of the disk, and their limits.
+//! SMS and disk usage, and the limits on both.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -25,54 +25,55 @@ const TOTAL_KEY: &str = "total";
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct MonthQuery {
-    /// A month in China, such as `2027-03`; by default the current one.
+    /// A month in China Standard Time, such as `2027-03`. The default is the current month.
     #[param(pattern = "^[0-9]{4}-[0-9]{2}$")]
     month: Option<String>,
 }
 
-/// What the whole service uses.
+/// Resource usage for the whole service.
 #[derive(Serialize, ToSchema)]
 struct ServiceUsage {
     /// The month, such as `2027-03`.
     month: String,
-    /// All messages that the provider took in the month, with those of petitions and those of no
-    /// estate.
+    /// The number of messages that the provider accepted in the month, including petition messages
+    /// and messages not tied to a community.
     sent_in_month: i64,
-    /// Today's messages, by part of the budget. More parts may be added later.
+    /// Today's message counts by quota category. More categories may be added later.
     today: Vec<ShareUsage>,
     /// The daily limit of the service.
     sms_per_day: i64,
-    /// The daily limit of an estate that has none of its own.
+    /// The default daily SMS limit per community.
     sms_per_estate: i64,
-    /// The quota of files of an estate that has none of its own, in MiB.
+    /// The default storage quota per community, in MiB.
     estate_mib: i64,
-    /// The size that the database may reach, in MiB, if one is set.
+    /// The maximum database size in MiB, if one is set.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     database_mib: Option<i64>,
-    /// The limits that an operator has set. The others come from options.
+    /// The limits that an operator has overridden. The others come from the service's
+    /// configuration.
     own_limits: Vec<LimitName>,
-    /// The room that the database has left. Missing if its disk cannot be measured and
+    /// The free space available to the database. Missing if its disk cannot be measured and
     /// `database_mib` is not set.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     free_bytes: Option<u64>,
-    /// The room that is kept for voting. Uploads are refused before they take it.
+    /// The space reserved for voting. Uploads that would use it are refused.
     reserved_bytes: u64,
 }
 
-/// Today's messages from one part of the budget.
+/// Today's message count for one quota category.
 #[derive(Serialize, ToSchema)]
 struct ShareUsage {
     share: Share,
     sent: i64,
-    /// Missing if this part has no limit.
+    /// The daily limit. Missing if this category is unlimited.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     limit: Option<i64>,
 }
 
-/// What an estate and its rehearsal use. Messages of petitions are left out.
+/// Resource usage for a community and its rehearsal, excluding petition messages.
 #[derive(Serialize, ToSchema)]
 struct EstateUsage {
     /// The community's id.
@@ -80,12 +81,12 @@ struct EstateUsage {
     name: String,
     sent_in_month: i64,
     sent_today: i64,
-    /// The estate's daily limit.
+    /// The community's daily limit.
     sms_per_day: i64,
     /// The size of its files, photos and open imports.
     stored_bytes: i64,
     quota_bytes: i64,
-    /// The limits that were set for this estate alone.
+    /// The limits that were set for this community alone.
     own_limits: Vec<LimitName>,
 }
 
@@ -93,18 +94,19 @@ struct EstateUsage {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct LimitInput {
-    /// Which limit. `sms_per_estate` and `estate_mib` can be set for one estate.
+    /// The limit to set. `sms_per_estate` and `estate_mib` can be set for an individual community.
     #[schema(value_type = LimitName)]
     limit: String,
-    /// The id of the one estate that the limit is for.
+    /// The community's id, if the limit applies to only one community.
     #[schema(max_length = 100)]
     community: Option<String>,
-    /// Messages a day, or MiB. Without it, the limit for all estates or the option applies again.
+    /// The limit, in messages per day or MiB. Omit it to revert to the service-wide limit or the
+    /// configured default.
     #[schema(minimum = 1, maximum = 100_000_000)]
     amount: Option<i64>,
 }
 
-/// A row of the list of estates. Only the spreadsheet ends with the service's total.
+/// A row of the list of communities. Only the spreadsheet ends with the service's total.
 struct UsageRow {
     month: Month,
     sent_in_month: i64,
@@ -173,7 +175,7 @@ impl ListRow for UsageRow {
         vec![self.estate.as_ref().map_or(TOTAL_KEY, |estate| estate.id.as_str()).to_owned()]
     }
 
-    /// The database has searched already.
+    /// Always true, because the database query has already applied the search.
     fn matches(&self, _: &Search) -> bool {
         true
     }
@@ -183,7 +185,7 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, show_usage, list_estate_usage, set_limit);
 }
 
-/// Get the SMS and the disk that the service uses, with their limits.
+/// Get the service's SMS and disk usage and limits.
 ///
 /// Only operators may do this.
 #[utoipa::path(
@@ -191,7 +193,7 @@ pub(crate) fn routes(router: &mut Router) {
     path = "/api/v1/system/usage",
     tag = "system",
     params(MonthQuery),
-    responses((status = 200, description = "Use and limits", body = ServiceUsage))
+    responses((status = 200, description = "Usage and limits", body = ServiceUsage))
 )]
 fn show_usage(call: Call, query: QueryParams<MonthQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
@@ -199,6 +201,7 @@ fn show_usage(call: Call, query: QueryParams<MonthQuery>) -> PendingAnswer {
         let month = Month::parse(query.month.as_deref(), ctx.now)?;
         let ServiceUse { sent_in_month, today, limits, own_limits, room } =
             usage::load_service_use(ctx, caller, month)?;
+
         let view = ServiceUsage {
             month: month.to_string(),
             sent_in_month,
@@ -218,11 +221,12 @@ fn show_usage(call: Call, query: QueryParams<MonthQuery>) -> PendingAnswer {
     })
 }
 
-/// List the SMS and the files of each estate.
+/// List each community's SMS and storage usage.
 ///
-/// Only operators may do this. `q` searches the estate's name and address. Messages of petitions
-/// are left out; the spreadsheet has a row with the service's total. The time for a default page
-/// does not depend on the number of estates. Another order or a count loads all estates.
+/// Only operators may do this. `q` searches the community's name and address. Petition messages are
+/// excluded, but the spreadsheet has a row with the service's total. With the default options, the
+/// response time does not depend on the number of communities. Sorting in another order or
+/// requesting a count loads all communities.
 #[utoipa::path(
     get,
     path = "/api/v1/system/usage/communities",
@@ -230,7 +234,7 @@ fn show_usage(call: Call, query: QueryParams<MonthQuery>) -> PendingAnswer {
     params(MonthQuery, ListQuery<UsageRow>),
     responses((
         status = 200,
-        description = "A page of estates",
+        description = "A page of communities",
         body = inline(ListPage<EstateUsage>)
     ))
 )]
@@ -278,8 +282,8 @@ fn list_estate_usage(
 
 /// Set a limit on SMS or files.
 ///
-/// It applies at once on all instances, and goes before the option of the same name. Only operators
-/// may do this.
+/// The limit applies immediately on all instances, and overrides the option of the same name. Only
+/// operators may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/system/limits",

@@ -1,4 +1,4 @@
-//! What waits for the caller in all communities and polls, as counts.
+//! Counts of the caller's pending tasks across all communities and polls.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -82,13 +82,13 @@ struct CommunityWork {
     rehearsal_until: Option<String>,
     /// The caller's roles in the community. Empty if the caller is only an operator.
     roles: Vec<Role>,
-    /// Whether the caller is on the staff of the community's street office or district. Missing if
-    /// not.
+    /// Whether the caller is on the staff of the community's subdistrict office or district.
+    /// Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     office_staff: bool,
-    /// Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not
-    /// as 组长 and 成员. Missing if not.
+    /// Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee, rather
+    /// than the leader (组长) and a member (成员) of the preparatory group. Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     has_committee: bool,
@@ -151,8 +151,8 @@ struct PollWork {
     title: String,
     /// The poll's state.
     state: Phase,
-    /// Whether the count has left every question undecided. Such a poll becomes final too, but has
-    /// nothing to file.
+    /// Whether the count has left every question undecided. Such a poll still becomes final, but
+    /// there is no result to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     decided_nothing: bool,
@@ -175,8 +175,8 @@ struct OpeningBlocker {
     words: BilingualText,
 }
 
-impl From<(Refusal, Option<Explanation>)> for OpeningBlocker {
-    fn from((refusal, explanation): (Refusal, Option<Explanation>)) -> Self {
+impl OpeningBlocker {
+    fn new(refusal: Refusal, explanation: Option<Explanation>) -> Self {
         let (code, messages) = problem::describe_refusal(refusal);
         Self {
             code,
@@ -219,8 +219,12 @@ impl From<PollBacklogs> for PollWork {
         let title = poll.title_with_extent();
         let state = poll.phase();
         let until = until.map(to_rfc3339);
-        let blockers = blockers.into_iter().map(OpeningBlocker::from).collect();
+        let blockers = blockers
+            .into_iter()
+            .map(|(refusal, explanation)| OpeningBlocker::new(refusal, explanation))
+            .collect();
         let decided_nothing = poll.has_decided_nothing();
+
         Self {
             poll: poll.row.id,
             title,
@@ -246,6 +250,7 @@ impl From<EstateBacklogs> for CommunityWork {
             duties,
             polls,
         } = summary;
+
         Self {
             community: community.id,
             name: community.name,
@@ -270,8 +275,8 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// List the caller's pending tasks in all communities and polls.
 ///
-/// These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their
-/// words, dates and order.
+/// This returns only counts. Use `GET /api/v1/communities/{community}/tasks` to get one community's
+/// tasks in order, with descriptions and dates.
 #[utoipa::path(
     get,
     path = "/api/v1/work",
@@ -292,6 +297,7 @@ fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
         );
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
+
         let search = CommunitySearch {
             words: query.q.as_deref(),
             community: query.community.as_deref(),
@@ -300,6 +306,7 @@ fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
         let (estates, next_cursor) =
             Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();
+
         let communities =
             backlogs::list(ctx, caller, estates)?.into_iter().map(CommunityWork::from).collect();
         reply::json(200, &PendingWork { communities, next: next_cursor })

@@ -21,18 +21,18 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_board_checkpoint, show_board_log, download_entry_evidence);
 }
 
-/// The signed head of an estate's board. `docs/spec/evidence.md` has the formats.
+/// A signed checkpoint of a community's notice board. The formats are specified in
+/// `docs/spec/evidence.md`.
 #[derive(Serialize, ToSchema)]
 struct BoardCheckpoint {
-    /// The estate's public key. It also signs the receipts and the ends of lists.
+    /// The community's public key. It also verifies the receipts and signed tallies of lists.
     key: String,
-    /// The key's fingerprint (小区印记), as it is printed on notices and on the poster for the
-    /// stairs.
+    /// The key's fingerprint (小区印记), as printed on notices and on the stairwell poster.
     #[schema(example = "3f2a 91c0 77be 04d1 a9e5")]
     fingerprint: String,
-    /// A signed note.
+    /// The checkpoint, in signed note format.
     checkpoint: String,
-    /// From when on the board is proved. Older entries joined the log at this time.
+    /// When the signed log began. Older entries were added to the log at this time.
     #[schema(format = DateTime)]
     proved_from: String,
 }
@@ -49,22 +49,22 @@ impl BoardCheckpoint {
     }
 }
 
-/// The whole log of an estate's board.
+/// The whole log of a community's board.
 #[derive(Serialize, ToSchema)]
 struct BoardLeaves {
     head: BoardCheckpoint,
-    /// The canonical JSON of each leaf that the checkpoint counts, oldest first.
+    /// The canonical JSON of each leaf that the checkpoint covers, oldest first.
     leaves: Vec<String>,
 }
 
-/// Get the estate's key and the newest checkpoint of its board.
+/// Get the community's key and the newest checkpoint of its board.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/checkpoint",
     tag = "public",
     security(()),
     params(CommunityPath),
-    responses((status = 200, description = "The signed head", body = BoardCheckpoint))
+    responses((status = 200, description = "The signed checkpoint", body = BoardCheckpoint))
 )]
 fn show_board_checkpoint(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
@@ -76,7 +76,7 @@ fn show_board_checkpoint(call: Call, path: PathParams<CommunityPath>) -> Pending
 
 /// Get all leaves of the board's log, with their checkpoint.
 ///
-/// An older checkpoint, such as the one on a printed notice, must follow from the first leaves.
+/// An older checkpoint, such as the one on a printed notice, must match a prefix of these leaves.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/log",
@@ -101,8 +101,9 @@ fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 
 /// Download the public `evidence.zip` of an entry.
 ///
-/// It has the entry and the board's signed log. For the result of a named list it also has the
-/// list's signed end and the hashes of its lines. `yepiao verify` and `/verify` check it.
+/// The file contains the entry and the board's signed log. For the result of a named list, it also
+/// contains the signed tally and the hashes of the responses. Check it with `yepiao verify` or at
+/// `/verify`.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/evidence",
@@ -111,7 +112,7 @@ fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
     params(EntryPath),
     responses((
         status = 200,
-        description = "A zip",
+        description = "A ZIP archive",
         body = Vec<u8>,
         content_type = "application/zip"
     ))
@@ -127,6 +128,7 @@ async fn download_entry_evidence(call: Call, path: PathParams<EntryPath>) -> Ans
         {
             return Ok(file);
         }
+
         let files = evidence::load_board_files(ctx, &community, &path.entry)?;
         Ok(evidence::pack(ctx, &community, Contents { board: Some(files), list: None })?)
     });

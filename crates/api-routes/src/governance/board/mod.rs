@@ -1,4 +1,4 @@
-//! Staff routes for the estate's notice board (公告栏).
+//! Staff routes for the community's notice board (公告栏).
 
 mod log;
 mod public;
@@ -47,7 +47,7 @@ pub(crate) fn routes(router: &mut Router) {
         print_entry,
         take_entry_down
     );
-    // First, because `checkpoint` and `log` would also match an entry's id.
+    // Register these routes first, because `checkpoint` and `log` would also match as entry ids.
     log::routes(router);
     public::routes(router);
 }
@@ -65,13 +65,13 @@ struct NewBoardEntry {
     #[serde(default)]
     #[schema(max_length = 20000)]
     text: String,
-    /// The body that signs the entry. The default is the owners' committee. For another body than
-    /// the caller's, the entry is marked 代录.
+    /// The body that signs the entry. The default is the owners' committee. If the caller does not
+    /// represent that body, the entry is marked as entered on its behalf (代录).
     #[schema(value_type = Option<Convener>)]
     signer: Option<String>,
     /// The period that the entry covers. Required for the kind `accounts`.
     period: Option<BoardPeriod>,
-    /// Files that were uploaded as annexes. The kind `accounts` needs at least one.
+    /// Files that were uploaded as attachments. The kind `accounts` needs at least one.
     #[serde(default)]
     annexes: Vec<Annex>,
     /// The id of an entry of the same kind that this one replaces. The result of a named list
@@ -83,9 +83,9 @@ struct NewBoardEntry {
     /// Only for the kind `fund`: the final cost of a project that the owners approved. The entry
     /// then shows each unit's share.
     final_sum: Option<NewFinalCost>,
-    /// The cancellations and delays that the entry announces, which completes the tasks to tell the
-    /// owners. By default, these are the polls whose titles it quotes in 《》, if it also contains
-    /// 取消 (cancelled) or 推迟 (delayed).
+    /// The cancellations and delays that the entry announces. Posting it completes the
+    /// corresponding tasks to notify the owners. The default is the polls whose titles the entry
+    /// quotes in 《》, if it also contains 取消 (cancelled) or 推迟 (delayed).
     #[schema(max_items = 20)]
     poll_news: Option<Vec<NewPollNews>>,
 }
@@ -117,8 +117,8 @@ struct NewFinalCost {
     item: u16,
     /// The final cost in fen (0.01 yuan). It can exceed the approved amount only with `above_vote`.
     amount: u64,
-    /// Set to true to post a cost above the approved amount. The entry and its shares then say by
-    /// how much.
+    /// Set to true to post a cost above the approved amount. The entry and its cost shares then
+    /// show the excess.
     #[serde(default)]
     above_vote: bool,
 }
@@ -146,15 +146,15 @@ impl NewBoardEntry {
     }
 }
 
-/// The words of an entry that is not posted yet.
+/// A draft entry to check before posting.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct BoardWords {
-    /// Its title and its text.
+    /// The entry's title and text.
     text: String,
 }
 
-/// What its author should look at before posting an entry.
+/// Details that the author should review before posting an entry.
 #[derive(Serialize, ToSchema)]
 struct BoardPreview {
     /// The first 10 phone, ID and bank card numbers in the text, as they are written there.
@@ -167,9 +167,9 @@ struct BoardPreview {
 struct BoardTakeDown {
     /// If true, only the files are taken down and the text stays public.
     only_files: bool,
-    /// The reason that everybody sees.
+    /// The publicly visible reason.
     ground: Option<Ground>,
-    /// The reason in words. Only supervisors read it.
+    /// A free-text explanation. Only supervisors can read it.
     #[serde(default)]
     #[schema(max_length = 500)]
     reason: String,
@@ -189,23 +189,24 @@ struct BoardDefaults {
     due_accounts: Option<BoardPeriod>,
     /// The approved projects whose final cost can be split between the units.
     works: Vec<ApprovedProject>,
-    /// The signers that the caller does not speak for.
+    /// The signers that the caller does not represent.
     relayed: Vec<RelayedSigner>,
-    /// The name with which the street office signs.
+    /// The subdistrict office's name as it appears in a signature.
     street_signature: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     adopted_rules: Option<AdoptedRules>,
 }
 
-/// The rules that polls have adopted since rules were last posted, as one entry.
+/// A draft entry with all rules that polls have adopted since the rules were last posted.
 #[derive(Serialize, ToSchema)]
 struct AdoptedRules {
     title: String,
     text: String,
 }
 
-/// A signer whose entries are marked 代录, with the role that the mark names.
+/// A signer on whose behalf the caller would post (代录), and the caller's role as shown on the
+/// entry.
 #[derive(Serialize, ToSchema)]
 struct RelayedSigner {
     signer: Convener,
@@ -220,13 +221,13 @@ struct ApprovedProject {
     poll_title: String,
     /// The index of the item on the poll's agenda, from 0.
     item: usize,
-    /// The title of the agenda item, or the name of the winning offer.
+    /// The title of the agenda item, or the name of the winning bid.
     name: String,
     /// The approved amount in fen (0.01 yuan).
     voted_sum: u64,
 }
 
-/// List the entries of the notice board, including the notices of the estate's polls.
+/// List the entries of the notice board, including the notices of the community's polls.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/board",
@@ -251,7 +252,7 @@ fn list_board(
 
 /// Post an entry on the board.
 ///
-/// The entry is public at once and cannot be edited. To correct it, post a new entry with
+/// The entry is public immediately and cannot be edited. To correct it, post a new entry with
 /// `corrects`.
 #[utoipa::path(
     post,
@@ -285,8 +286,8 @@ fn post_entry(
 
 /// Find the phone, ID and bank card numbers in a text before it is posted.
 ///
-/// Nothing is stored. Posting is never refused for them, because a notice may give an office's
-/// phone.
+/// Nothing is stored. These numbers never prevent posting, because a notice may legitimately
+/// include an office's phone number.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/board/preview",
@@ -365,7 +366,7 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
     })
 }
 
-/// Get a poster for the stairwells, with the QR code of the estate's page and the fingerprint of
+/// Get a poster for the stairwells, with the QR code of the community's page and the fingerprint of
 /// its key.
 #[utoipa::path(
     get,
@@ -424,9 +425,9 @@ fn print_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 
 /// Take down an entry or its files.
 ///
-/// This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date
-/// and figures, and says that it was taken down. Supervisors can read it for three years. The
-/// result of a named list cannot be taken down.
+/// This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
+/// number, kind, date and figures, and says that it was taken down. Supervisors can read it for
+/// three years. The result of a named list cannot be taken down.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/board/{entry}/take-down",
@@ -445,11 +446,13 @@ fn take_entry_down(
         let BoardTakeDown { only_files, ground, reason } = body.read()?;
         let id = path.entry.clone();
         let scope = if only_files { Scope::Files } else { Scope::Text };
+
         take_downs::take_down(
             ctx,
             &access,
             &Request { subject: Subject::Entry, id, part: 0, scope, ground, reason },
         )?;
+
         let entry = board::load_entry(ctx, access.community(), &path.entry)?;
         reply::json(200, &BoardEntry::new(ctx, entry)?)
     })

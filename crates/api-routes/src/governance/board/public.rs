@@ -1,5 +1,5 @@
-//! Public routes for an estate's page and notice board. Every estate has a public page, except
-//! rehearsal estates.
+//! Public routes for a community's page and notice board. Every community has a public page, except
+//! rehearsal communities.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -37,7 +37,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, print_public_entry, list_final_shares, download_entry_annex);
 }
 
-/// Path parameters of an entry's annex.
+/// Path parameters of an entry's attachment.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct EntryAnnexPath {
     /// The community's id.
@@ -48,7 +48,7 @@ struct EntryAnnexPath {
     sha256: String,
 }
 
-/// An estate in the public list of estates.
+/// A community in the public list of communities.
 #[derive(Serialize, ToSchema)]
 struct EstateInList {
     id: String,
@@ -56,37 +56,38 @@ struct EstateInList {
     address: String,
 }
 
-/// The overview at the top of an estate's public page.
+/// The overview at the top of a community's public page.
 #[derive(Serialize, ToSchema)]
 struct PublicEstate {
     id: String,
     name: String,
     address: String,
-    /// The number of owners on the newest roll. Missing without a roll.
+    /// The number of owners on the newest roll. Missing if there is no roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     owners: Option<u64>,
-    /// The number of buildings on the newest roll. Missing without a roll.
+    /// The number of buildings on the newest roll. Missing if there is no roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     buildings: Option<usize>,
-    /// The estate's public polls, newest first.
+    /// The community's public polls, newest first.
     polls: Vec<EstatePoll>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     last_accounts: Option<LastAccounts>,
-    /// The restores of the last year, oldest first. Missing if there was none.
+    /// The periods lost to backup restores in the last year, oldest first. Missing if there were
+    /// none.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     lost_periods: Option<Vec<LostPeriod>>,
-    /// The day by which the staff answer a change of number that is asked for now.
+    /// The deadline for staff to answer a phone number change that is requested now.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     phone_change_due: Option<String>,
 }
 
-/// The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and
-/// entries of the board from this time may be lost.
+/// The period between a backup and its restore. List responses, signatures, withdrawals, issues and
+/// board entries from this period may be lost.
 #[derive(Serialize, ToSchema)]
 struct LostPeriod {
     #[schema(format = DateTime)]
@@ -107,45 +108,46 @@ impl From<lost_periods::LostPeriod> for LostPeriod {
     }
 }
 
-/// A public poll of an estate.
+/// A public poll of a community.
 #[derive(Serialize, ToSchema)]
 struct EstatePoll {
     id: String,
-    /// The poll's title. If only some buildings or stairs vote, their names follow.
+    /// The poll's title. If only some buildings or stairwells vote, their names follow.
     title: String,
     state: Phase,
-    /// When the voting begins. Missing until the date is announced.
+    /// When voting begins. Missing until the date is announced.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     opens: Option<String>,
-    /// When the voting ends. Missing until the date is announced.
+    /// When voting ends. Missing until the date is announced.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     closes: Option<String>,
-    /// Whether the time for voting has passed without its opening. The state stays `announced`
+    /// Whether the voting period passed without the poll being opened. The state stays `announced`
     /// until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     never_began: bool,
-    /// Whether the voting has not begun at its announced time, or will not begin by itself because
-    /// its notice was late.
+    /// Whether voting did not begin at the announced time, or will not begin automatically because
+    /// the notice was posted late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
-    /// After a late notice: the day after its period, on which the chair can begin the voting.
+    /// The day after the notice period ends, when the chair can open voting. Present only if the
+    /// notice was posted late.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     expected_start: Option<String>,
-    /// Whether the count has left every question undecided. Such a poll becomes final too, but has
-    /// nothing to file.
+    /// Whether the count has left every question undecided. Such a poll still becomes final, but
+    /// there is no result to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     decided_nothing: bool,
 }
 
-/// List the estates of this service.
+/// List the communities of this service.
 ///
-/// Owners can find their estate here even if its committee has published nothing. `q` searches
+/// Owners can find their community here even if its committee has published nothing. `q` searches
 /// names and addresses.
 #[utoipa::path(
     get,
@@ -164,6 +166,7 @@ fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
         let page = query.page();
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
+
         let to_view = |Community { id, name, address, .. }| EstateInList { id, name, address };
         let rows = communities::public_page(ctx, query.q.as_deref(), &after, limit)?;
         let page = Page::new(rows, limit, |estate| [estate.id.clone()], to_view);
@@ -171,14 +174,14 @@ fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     })
 }
 
-/// Get an estate with its public polls and its latest accounts.
+/// Get a community with its public polls and its latest accounts.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}",
     tag = "public",
     security(()),
     params(CommunityPath),
-    responses((status = 200, description = "The estate", body = PublicEstate))
+    responses((status = 200, description = "The community", body = PublicEstate))
 )]
 fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
@@ -225,7 +228,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     })
 }
 
-/// List the entries of an estate's notice board, including the notices of its polls.
+/// List the entries of a community's notice board, including the notices of its polls.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board",
@@ -249,7 +252,7 @@ fn list_public_board(
     })
 }
 
-/// Get an entry of an estate's board.
+/// Get an entry of a community's board.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}",
@@ -321,7 +324,11 @@ fn print_public_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer 
     tag = "public",
     security(()),
     params(EntryPath, VotersQuery),
-    responses((status = 200, description = "A page, by building, stair and room", body = Shares))
+    responses((
+        status = 200,
+        description = "A page, ordered by building, stairwell and room",
+        body = Shares
+    ))
 )]
 fn list_final_shares(
     call: Call,
@@ -353,7 +360,7 @@ fn list_final_shares(
     })
 }
 
-/// Download an annex of an entry.
+/// Download an attachment of an entry.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}",

@@ -74,7 +74,7 @@ impl BoardQuery {
     }
 }
 
-/// An item on the notice board: either a board entry or a notice of one of the estate's polls.
+/// An item on the notice board: either a board entry or a notice of one of the community's polls.
 #[derive(Serialize, ToSchema)]
 #[schema(as = BoardLine)]
 pub(super) struct BoardFeedItem {
@@ -88,13 +88,13 @@ pub(super) struct BoardFeedItem {
     poll: Option<String>,
     kind: EntryKind,
     state: EntryState,
-    /// Empty if the entry was taken down, unless the service wrote it.
+    /// The title. Empty if the entry was taken down, unless the service generated it.
     title: String,
     /// For a poll's notice, the poll's title. Present with `poll`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     poll_title: Option<String>,
-    /// Whether it is the notice of a poll's result, or a correction of that.
+    /// Whether this item announces or corrects a poll's result.
     poll_result: bool,
     /// Whether the entry reports a final cost above the approved amount.
     above_vote: bool,
@@ -107,13 +107,13 @@ pub(super) struct BoardFeedItem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     origin: Option<Origin>,
-    /// The role that entered it in the name of another body (代录).
+    /// The role of the person who entered the item on behalf of another body (代录).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
-    /// Whether the staff typed an entry that reads like the result of a vote.
+    /// Whether this is a manually written entry that resembles the result of a vote.
     typed_result: bool,
-    /// The body that signs a typed entry with `relayed_by`.
+    /// The signing body. Present only for a manually written entry that has `relayed_by`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signer: Option<String>,
@@ -133,6 +133,7 @@ impl From<FeedItem> for BoardFeedItem {
             signer,
             source,
         } = item;
+
         let origin = if let FeedSource::Entry(row) = &source { Some(row.origin) } else { None };
         let typed_result = matches!(&source, FeedSource::Entry(row) if row.resembles_result());
         let (id, poll, state, digest) = match source {
@@ -140,6 +141,7 @@ impl From<FeedItem> for BoardFeedItem {
             FeedSource::Notice { digest, poll } => (None, poll, EntryState::Posted, digest),
         };
         let posted_at = to_rfc3339(at);
+
         Self {
             id,
             poll,
@@ -160,7 +162,7 @@ impl From<FeedItem> for BoardFeedItem {
     }
 }
 
-/// A range of dates in the estate's time zone. Both ends are included.
+/// A range of dates in the community's time zone. Both ends are included.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardPeriod {
@@ -188,6 +190,7 @@ impl BoardPeriod {
                 )
             })
         };
+
         Ok(Window {
             from: parse_day("/period/from", &self.from)?,
             until: parse_day("/period/until", &self.until)?,
@@ -200,11 +203,11 @@ impl BoardPeriod {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct BoardAccounts {
-    /// Below 0 for a deficit.
+    /// The opening balance, which is negative for a deficit.
     opening: i64,
     income: u64,
     spent: u64,
-    /// Below 0 for a deficit.
+    /// The closing balance, which is negative for a deficit.
     closing: i64,
 }
 
@@ -227,7 +230,7 @@ pub(super) struct LastAccounts {
     entry: String,
     period: BoardPeriod,
     accounts: BoardAccounts,
-    /// Whether the entry is a correction with other figures than were first posted.
+    /// Whether the entry is a correction whose figures differ from the original.
     changed: bool,
 }
 
@@ -248,7 +251,7 @@ struct BoardSettlement {
     poll: String,
     /// The index of the item on the poll's agenda, from 0.
     item: u16,
-    /// The title of the agenda item, or the name of the winning offer.
+    /// The title of the agenda item, or the name of the winning bid.
     name: String,
     voted_sum: u64,
     final_sum: u64,
@@ -266,7 +269,7 @@ struct BoardContent {
     title: String,
     /// The text, with one paragraph per line.
     text: String,
-    /// The body that signs, followed by the mark 代录 if the entry has it.
+    /// The signing body, followed by 代录 if somebody else posted the entry on its behalf.
     signature: String,
     /// The posting date, formatted for printing.
     date: String,
@@ -277,7 +280,7 @@ struct BoardContent {
     annexes: Vec<Annex>,
     /// The digests of the documents that the entry refers to.
     names: Vec<String>,
-    /// A route on the estate's page that shows more details, without the leading `#/`.
+    /// A route on the community's page that shows more details, without the leading `#/`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     link: Option<String>,
@@ -316,17 +319,17 @@ impl BoardContent {
     }
 }
 
-/// The figures of an entry, without anything that the staff wrote in words.
+/// The figures of an entry, without any text written by staff.
 #[derive(Serialize, ToSchema)]
 struct BoardFigures {
-    /// Empty unless the service wrote it.
+    /// The title. Empty unless the service generated it.
     title: String,
     /// The totals of a named list, or the votes of a meeting. Otherwise empty.
     text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     period: Option<BoardPeriod>,
-    /// A route on the estate's page that shows more details, without the leading `#/`.
+    /// A route on the community's page that shows more details, without the leading `#/`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     link: Option<String>,
@@ -354,11 +357,11 @@ impl BoardFigures {
     }
 }
 
-/// An entry of the estate's board (公告栏).
+/// An entry of the community's board (公告栏).
 #[derive(Serialize, ToSchema)]
 pub(super) struct BoardEntry {
     id: String,
-    /// The entry's number. Each estate counts from 1, and skips numbers only after a restore.
+    /// The entry's number. Each community counts from 1, and skips numbers only after a restore.
     number: i64,
     kind: EntryKind,
     state: EntryState,
@@ -381,25 +384,24 @@ pub(super) struct BoardEntry {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     content: Option<BoardContent>,
-    /// Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be
-    /// neither corrected nor taken down.
+    /// Whether staff wrote the entry (`typed`) or the service generated it. A `result` or `setting`
+    /// entry cannot be corrected or taken down.
     origin: Origin,
-    /// The role that entered it in the name of another body (代录).
+    /// The role of the person who posted the entry on behalf of another body (代录).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
-    /// Whether the staff typed an entry that reads like the result of a vote.
+    /// Whether this is a manually written entry that resembles the result of a vote.
     typed_result: bool,
     /// Present if the entry or its files were taken down.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
-    /// What stays public of an entry that was taken down.
+    /// The parts of the entry that stay public after a take-down.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     remainder: Option<BoardFigures>,
-    /// The accounts or the final cost as they were first posted, if this correction has other
-    /// figures.
+    /// The originally posted accounts or final cost, if this correction changes the figures.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     first_figures: Option<BoardFigures>,
@@ -411,6 +413,7 @@ impl BoardEntry {
         let first_figures =
             board::find_first_figures(ctx, &entry)?.map(|figures| BoardFigures::new(figures, None));
         let remainder = entry.figures()?.filter(|_| entry.content.is_none());
+
         let PostedEntry { row, content, corrected_by } = entry;
         Ok(Self {
             typed_result: row.resembles_result(),

@@ -102,10 +102,10 @@ struct IssueDetails {
     name: String,
     room: String,
     contact: String,
-    /// With the reporter's additions.
+    /// The issue's text, including anything that the reporter added later.
     text: String,
-    /// Whether the reporter was signed in as an owner. If not, name, room and contact are as
-    /// somebody typed them.
+    /// Whether the reporter was signed in as an owner. If not, `name`, `room` and `contact` are
+    /// unverified.
     signed_in: bool,
     /// The details that the reporter agreed to share with the property company.
     shares: Vec<ReporterDetail>,
@@ -147,15 +147,15 @@ struct IssueAssignment {
     _withdrawn_at: IgnoredField,
 }
 
-/// A progress report or the final answer. It is published at once.
+/// A progress report or the final answer. It is published immediately.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewIssueReply {
     #[schema(min_length = 1, max_length = 2000)]
     text: String,
     /// The party that gives the reply. The default is the responsible party. The property company
-    /// can reply only in its own name. A reply that the staff enter for another party than their
-    /// own is marked 代录.
+    /// can reply only in its own name. If staff enter a reply on behalf of another party, it is
+    /// marked as relayed (代录).
     party: Option<String>,
     /// Whether this reply closes the issue. For an objection to a list, closed means answered.
     #[serde(default)]
@@ -223,6 +223,7 @@ fn list_issues(
         if let Some(list) = query.list.as_deref().filter(|_| !access.is_company()) {
             links::check_list_exists(ctx, access.community(), list)?;
         }
+
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
@@ -234,6 +235,7 @@ fn list_issues(
             parse_cursor_key(&before, i64::MAX)?,
             limit,
         )?;
+
         let page = build_issue_page(ctx, rows, limit, |issue| to_staff_issue(&access, issue))?;
         reply::json(200, &StaffIssuePage { page, count: count.into() })
     })
@@ -276,6 +278,7 @@ fn look_at_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
         let access = access::authorize_issues(ctx, caller, &path.community)?;
         let handle::IssueDetails { statement, shares, photos, disclosure_due } =
             handle::load_details_and_log_access(ctx, &access, parse_number(&path.issue)?)?;
+
         let details = IssueDetails {
             name: statement.person.name.clone(),
             room: statement.person.room.clone(),
@@ -351,6 +354,7 @@ fn assign_issue(
         let access = IssueAccess::from(&staff);
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
         let version = version?;
+
         let IssueAssignment { summary, party, due, .. } = body.read()?;
         let row =
             handle::assign_issue(ctx, &staff, row, version, &Assignment { summary, party, due })?;
@@ -360,8 +364,8 @@ fn assign_issue(
 
 /// Publish a progress report or the answer to an issue.
 ///
-/// If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was
-/// withdrawn. The reporter is told by SMS, where the registered templates allow it.
+/// If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
+/// withdrawn. The reporter is notified by SMS if a suitable template is registered.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/issues/{issue}/replies",
@@ -391,8 +395,8 @@ fn reply_to_issue(
 
 /// Take down a reply's text.
 ///
-/// This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list
-/// without its text. Only the chair, members and supervisors may do this.
+/// This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
+/// public list without its text. Only the chair, members and supervisors may do this.
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/issues/{issue}/replies/{reply}",
@@ -434,6 +438,7 @@ fn link_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewIssueLink>)
         let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
         let access = IssueAccess::from(&staff);
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
+
         let NewIssueLink { kind, id } = body.read()?;
         let row = links::add_link(
             ctx,

@@ -1,6 +1,7 @@
-//! Issues (议事厅) and objections to named lists: for visitors ([`public`]), their raisers
-//! ([`own`]), the staff and the property company ([`handle`]). [`company`] lists and removes the
-//! company's accounts.
+//! Routes for issues (议事厅) and objections to named lists.
+//!
+//! [`public`] serves visitors, [`own`] serves reporters, and [`handle`] serves staff and the
+//! property company. [`company`] lists and removes the company's accounts.
 
 mod company;
 mod handle;
@@ -53,7 +54,7 @@ struct PublicIssue {
     /// `new` until the staff accept the issue. An objection to a list is unresolved until it is
     /// `closed`.
     state: IssueState,
-    /// When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+    /// When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
     /// `party` if it was never accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
@@ -79,8 +80,8 @@ struct PublicIssue {
     #[schema(nullable = false, format = Date)]
     first_due: Option<String>,
     overdue: bool,
-    /// Whether it still waits for its answer after `first_due`. Moving the deadline does not end
-    /// that.
+    /// Whether the issue is still unanswered after `first_due`. Extending the deadline does not
+    /// reset this flag.
     past_first_due: bool,
     /// Progress reports and answers, oldest first.
     replies: Vec<IssueReply>,
@@ -95,7 +96,7 @@ struct IssueReply {
     #[schema(format = DateTime)]
     at: String,
     party: Party,
-    /// Whether the staff entered the reply on behalf of a party that they do not speak for (代录).
+    /// Whether staff entered the reply on behalf of another party (代录).
     relayed: bool,
     /// The role that entered a relayed reply.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -136,8 +137,7 @@ struct IssueCounts {
     /// The number of issues that the staff have not accepted yet. `open` includes them.
     waiting: i64,
     closed: i64,
-    /// Among the objections to one list, the number that were withdrawn, if any. `closed` includes
-    /// them.
+    /// The number of withdrawn objections to the list, if any. `closed` includes them.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     withdrawn: Option<i64>,
@@ -162,6 +162,7 @@ impl From<IssueProgress> for PublicIssue {
             links,
             ..
         } = progress;
+
         let find_mark = |part: i64| take_downs.get(&part).map(TakeDownMark::from);
         let to_reply =
             |(position, PublishedReply { at, party, is_relayed, relayed_by, text, closes })| {
@@ -175,6 +176,7 @@ impl From<IssueProgress> for PublicIssue {
                     closes,
                 }
             };
+
         Self {
             number: row.number,
             list: row.list_id,

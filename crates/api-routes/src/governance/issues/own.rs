@@ -35,7 +35,11 @@ pub(super) fn routes(router: &mut Router) {
     tag = "issues",
     security(()),
     params(CommunityPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
-    responses((status = 200, description = "The issues, with your own words", body = OwnIssues))
+    responses((
+        status = 200,
+        description = "The issues, including your original text",
+        body = OwnIssues
+    ))
 )]
 fn list_own_issues(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let pass = call.secret();
@@ -70,8 +74,9 @@ async fn add_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewAdd
         let addition = Addition::from(body.read()?);
         let owner = addition.authenticate(ctx, &path.community, &pass)?;
         own::add_to_issue(ctx, &path.community, &owner, parse_number(&path.issue)?, &addition)?;
-        // On PostgreSQL the number can be changed back between two statements, so the pass is
-        // checked again.
+
+        // Check the pass again, because on PostgreSQL the phone number can be changed back between
+        // two statements.
         addition.authenticate(ctx, &path.community, &pass)?;
         Ok(Ok(reply::no_content()))
     })

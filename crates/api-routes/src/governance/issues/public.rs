@@ -28,8 +28,8 @@ use crate::governance::issues::{
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct PublicIssueQuery {
-    /// The id of a named list, to get the objections to it. If omitted, the estate's general issues
-    /// are returned.
+    /// The id of a named list, to get the objections to it. If omitted, the community's general
+    /// issues are returned.
     list: Option<String>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
@@ -93,7 +93,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_public_issues, raise_issue, show_public_issue, add_issue_photo);
 }
 
-/// List an estate's issues, or the objections to a named list.
+/// List a community's issues, or the objections to a named list.
 ///
 /// Issues that the staff have not accepted yet are counted but not listed.
 #[utoipa::path(
@@ -176,6 +176,7 @@ async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<Iss
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Issue);
     let pass = call.secret();
+
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let IssueBody { list, name, room, contact, text, shares, .. } = body.read()?;
         let mut statement = Statement::new(&name, &room, &contact, text);
@@ -208,6 +209,7 @@ async fn add_issue_photo(call: Call, path: PathParams<IssuePath>, payload: Paylo
     call.check_attempt_limit()?;
     let path = path.into_inner();
     let secret = call.secret();
+
     let path_copy = path.clone();
     let secret_copy = secret.clone();
     let number = call
@@ -221,6 +223,7 @@ async fn add_issue_photo(call: Call, path: PathParams<IssuePath>, payload: Paylo
             .number)
         })
         .await?;
+
     let upload = call.receive_upload(payload, Kind::Issue, Uploader::Visitor).await?;
     call.write_anonymous_value(move |ctx| {
         Ok(raise::add_photo(ctx, &path.community, number, &secret, &upload)?)

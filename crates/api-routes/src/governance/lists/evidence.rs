@@ -1,4 +1,4 @@
-//! The `evidence.zip` of a list, and the place of a kept receipt.
+//! Routes for downloading a list's `evidence.zip` and checking a saved receipt.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -13,8 +13,8 @@ use yepiao_flows::governance::lists::{self, evidence};
 
 use crate::governance::lists::close_due_lists;
 
-/// What the service has in the place that a receipt names: from its rows while the list runs, and
-/// then from the signed end.
+/// The hashes that the service has stored for a receipt. They come from the database while the list
+/// is open, and from the signed tally afterwards.
 #[derive(Serialize, ToSchema)]
 struct ListReceiptStatus {
     title: String,
@@ -25,26 +25,26 @@ struct ListReceiptStatus {
     has_public_file: bool,
     /// The hash of leaf 0, in hexadecimal.
     opening: String,
-    /// The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such
-    /// line.
+    /// The hash of the response with the receipt's number, in hexadecimal. Missing if there is no
+    /// such response.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     line: Option<String>,
-    /// Whether another response or a withdrawal of the same voter stands in place of this one.
-    /// Missing after the list has ended, or if the service does not have the receipt's line.
+    /// Whether another response or a withdrawal from the same voter has replaced this one. Missing
+    /// after the list has ended, or if the service does not have the response.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     is_replaced: Option<bool>,
     restores: Vec<ListRestore>,
 }
 
-/// A restore from a backup while the list ran.
+/// A backup restore that happened while the list was open.
 #[derive(Serialize, ToSchema)]
 struct ListRestore {
-    /// When, in milliseconds since 1970, as in the signed end.
+    /// The time of the restore in milliseconds since 1970, as in the signed tally.
     at: i64,
-    /// The number of the last line in the backup. Those that came between the backup and `at` are
-    /// lost.
+    /// The number of the last response in the backup. Responses received between the backup and
+    /// `at` are lost.
     kept: i64,
 }
 
@@ -54,8 +54,9 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Download the public `evidence.zip` of a list that has ended.
 ///
-/// It has the signed end and the salted hashes of the lines, and with a result also its entry and
-/// the board's log. It shows whether a kept receipt is included, and no name or answer.
+/// The file contains the signed tally and the salted hashes of the responses. If the list has a
+/// result, it also contains the board entry and the board's log. It lets you check that a receipt
+/// is included, without revealing any names or answers.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/evidence.zip",
@@ -64,7 +65,7 @@ pub(super) fn routes(router: &mut Router) {
     params(ListPath),
     responses((
         status = 200,
-        description = "A zip",
+        description = "A ZIP archive",
         body = Vec<u8>,
         content_type = "application/zip"
     ))
@@ -80,8 +81,9 @@ async fn download_public_evidence(call: Call, path: PathParams<ListPath>) -> Ans
 
 /// Download the full `evidence.zip` of a list that has ended.
 ///
-/// It also has the lines with names and answers, the voters and the table, so the verifiers count
-/// it again. The download is recorded in the audit log.
+/// In addition to the public data, the file contains the responses with names and answers, the
+/// voters and the table, so that verifiers can recount the result. The download is recorded in the
+/// audit log.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}/evidence.zip",
@@ -89,7 +91,7 @@ async fn download_public_evidence(call: Call, path: PathParams<ListPath>) -> Ans
     params(ListPath),
     responses((
         status = 200,
-        description = "A zip",
+        description = "A ZIP archive",
         body = Vec<u8>,
         content_type = "application/zip"
     ))
@@ -103,10 +105,10 @@ async fn download_full_evidence(call: Call, path: PathParams<ListPath>) -> Answe
     Ok(reply::file("application/zip", "evidence.zip", &file_future.await?))
 }
 
-/// Look up the line that a receipt names.
+/// Look up the response that a receipt refers to.
 ///
-/// This works for lists and petitions, also while they run. Compare the two hashes with those in
-/// the receipt.
+/// This works for lists and petitions, even while they are open. Compare the two hashes with those
+/// in the receipt.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/receipt-status",
@@ -122,7 +124,7 @@ async fn download_full_evidence(call: Call, path: PathParams<ListPath>) -> Answe
     ),
     responses((
         status = 200,
-        description = "The hashes in the receipt's place",
+        description = "The stored hashes for the receipt",
         body = ListReceiptStatus
     ))
 )]
@@ -131,6 +133,7 @@ fn show_receipt_status(call: Call, path: PathParams<CommunityPath>) -> PendingAn
     call.query_anonymous(move |ctx| {
         let ReceiptPlace { list, opening, line, is_replaced, restores } =
             receipts::find_place(ctx, &path.community, &encoded_note)?;
+
         let status = ListReceiptStatus {
             purpose: list.row.purpose,
             state: list.state(ctx.now),

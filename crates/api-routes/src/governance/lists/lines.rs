@@ -66,25 +66,25 @@ struct NewListLine {
     /// For each question, the index of the chosen option (from 0), or `null` for no answer.
     #[serde(default)]
     answers: Vec<Option<usize>>,
-    /// In place of `answers`: for each question, the indexes of all chosen options. Several need a
-    /// question with `multiple`.
+    /// The indexes of all chosen options for each question, as an alternative to `answers`. Only
+    /// questions with `multiple` accept more than one option.
     #[serde(default)]
     choices: Vec<Vec<usize>>,
     comment: Option<ListRemark>,
     /// Set to true if the owner withdraws their earlier response.
     #[serde(default)]
     withdraw: bool,
-    /// Set to true if the voter's latest line was entered wrongly. That line then stops counting,
-    /// even if it was signed later than this one. Only `paper` and `mandate` lines can be
-    /// corrected, also withdrawals; comments on a draft cannot.
+    /// Set to true if the voter's latest response was entered incorrectly. That response then stops
+    /// counting, even if it was signed later than this one. Only `paper` and `mandate` responses,
+    /// including withdrawals, can be corrected. Comments on a draft cannot be corrected.
     #[serde(default)]
     corrects: bool,
-    /// When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a
-    /// future time is treated as now.
+    /// When the owner signed. A voter's most recently signed response is the one that counts. If
+    /// omitted or in the future, the current time is used.
     #[schema(format = DateTime, max_length = 40)]
     at: Option<String>,
-    /// Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
-    /// It needs a stroke.
+    /// The touch screen signature, as an SVG path with at least one stroke in a 600 × 300 box.
+    /// Required for `door`.
     #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", example = "M20 150L580 160")]
     signature: Option<String>,
     /// Required for `paper` and `mandate`: the id of the scan.
@@ -103,7 +103,7 @@ struct NewListLine {
 }
 
 impl NewListLine {
-    /// Returns the voter's key and the line.
+    /// Returns the voter's key and the response.
     fn parse(self, now: Millis) -> Result<(String, NewLine), Error> {
         let Self {
             id,
@@ -119,11 +119,13 @@ impl NewListLine {
             agent,
             ..
         } = self;
+
         let at = at.map_or(Ok(now), |at| parse_time_field("at", &at))?;
         let answers = parse_answers(answers, choices)?;
         let statement =
             Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
         let evidence = Evidence { signature, scan, agent };
+
         Ok((
             voter,
             NewLine {
@@ -168,7 +170,7 @@ struct ListHousehold {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     at: Option<String>,
-    /// How the withdrawal was collected, if the voter's last line is one.
+    /// How the withdrawal was collected, if the voter's latest response is a withdrawal.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     withdrawn: Option<Way>,
@@ -183,6 +185,7 @@ impl From<Household> for ListHousehold {
         let (way, at) = answered.map(|(way, at)| (way, to_rfc3339(at))).unzip();
         let units = convert_all(units);
         let answered = answered.is_some();
+
         Self {
             voter: key,
             building,
@@ -204,8 +207,8 @@ impl From<Household> for ListHousehold {
 #[derive(Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct HouseholdQuery {
-    /// Returns only the voters of this flat, or of this building, stair or room, in any spelling:
-    /// `3-1-0501`, `三栋一单元`, `501`.
+    /// Returns only the voters of this flat, or of this building, stairwell or room, in any
+    /// spelling: `3-1-0501`, `三栋一单元`, `501`.
     #[param(max_length = 100)]
     q: Option<String>,
 }
@@ -225,7 +228,7 @@ struct ListHouseholds {
 struct LineEntryResult {
     /// The id that the client sent.
     id: String,
-    /// Whether this line counts. False if the owner has a line that was signed later.
+    /// Whether this response counts. False if the owner has signed a later one.
     counts: bool,
     /// Whether this request queued an SMS to the owner.
     told: bool,
@@ -242,7 +245,7 @@ struct ListLine {
     id: String,
     /// The voter's key.
     voter: String,
-    /// The voter's flats at the time when the service received the line.
+    /// The voter's flats at the time when the response was received.
     units: Vec<Address>,
     name: String,
     /// The area in 0.01 m².
@@ -250,12 +253,12 @@ struct ListLine {
     /// For each question, the index of the chosen option, or `null` for no answer. Empty for a
     /// withdrawal.
     answers: Vec<Option<usize>>,
-    /// For each question, the indexes of all chosen options. Of several, `answers` has only the
-    /// first.
+    /// The indexes of all chosen options for each question. `answers` contains only the first
+    /// option.
     choices: Vec<Vec<usize>>,
-    /// Whether the line is a withdrawal, also if another line has replaced it.
+    /// Whether this is a withdrawal, even if another response has replaced it.
     withdraws: bool,
-    /// Whether the staff have corrected the line as a typing mistake.
+    /// Whether staff have corrected this response because of a data entry error.
     mistyped: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -264,11 +267,11 @@ struct ListLine {
     /// When the owner signed.
     #[schema(format = DateTime)]
     at: String,
-    /// When the service received the line.
+    /// When the service received the response.
     #[schema(format = DateTime)]
     recorded_at: String,
-    /// Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer
-    /// no longer owns the flat.
+    /// Whether the response counts. `replaced` means that another response from the voter counts
+    /// instead. `lapsed` means that the signer no longer owns the flat.
     status: Status,
     marks: Vec<LineMark>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -281,7 +284,7 @@ struct ListLine {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     agent: Option<String>,
-    /// The name of the staff member who entered the line.
+    /// The name of the staff member who entered the response.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     entered_by: Option<String>,
@@ -299,6 +302,7 @@ impl From<LineDetails> for ListLine {
         } = line;
         let (answers, choices) = to_answer_fields(&statement.answers);
         let Evidence { signature, scan, agent } = evidence;
+
         Self {
             id: row.id,
             voter: voter_key,
@@ -323,13 +327,13 @@ impl From<LineDetails> for ListLine {
     }
 }
 
-/// All lines of a list, in the order of arrival.
+/// All responses to a list, in order of arrival.
 #[derive(Serialize, ToSchema)]
 struct ListLines {
     items: Vec<ListLine>,
 }
 
-/// A scan of a signed sheet or of a proxy's mandate.
+/// A scan of a signed form or a proxy authorisation.
 #[derive(Serialize, ToSchema)]
 struct ListScan {
     id: String,
@@ -423,18 +427,20 @@ fn list_households(
     tag = "lists",
     params(ListPath),
     request_body = NewListLine,
-    responses((status = 200, description = "The line is stored", body = LineEntryResult))
+    responses((status = 200, description = "The response is stored", body = LineEntryResult))
 )]
 fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
+
         let line = body.read()?;
         let is_correction = line.corrects;
         let (voter, new_line) = line.parse(ctx.now)?;
         let id = new_line.id.clone();
         let LineEntryOutcome { counts, is_owner_notified, household, receipt } =
             entry::enter_line(ctx, &access, &list, &voter, new_line, is_correction)?;
+
         let household = household.into();
         let receipt = receipt.map(ListReceipt::from);
         reply::json(
@@ -452,7 +458,7 @@ fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -
     path = "/api/v1/communities/{community}/lists/{list}/lines",
     tag = "lists",
     params(ListPath),
-    responses((status = 200, description = "The lines", body = ListLines))
+    responses((status = 200, description = "The responses", body = ListLines))
 )]
 async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
@@ -466,10 +472,10 @@ async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
     Ok(reply::send(reply_future.await?))
 }
 
-/// Upload a scan of a signed sheet or of a proxy's mandate.
+/// Upload a scan of a signed form or a proxy authorisation.
 ///
-/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can
-/// have up to 500 scans.
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Responses refer to the scan by its id. A list
+/// can have up to 500 scans.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/scans",
@@ -490,6 +496,7 @@ async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -
         Ok(lists::load_for_staff(ctx, &access, &id).map(drop)?)
     });
     access_check.await?;
+
     let upload = call.receive_upload(payload, files::Kind::ListScan, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;

@@ -38,22 +38,22 @@ struct NewNamedList {
     purpose: Purpose,
     #[schema(min_length = 1, max_length = 100, example = "3栋1单元加装电梯")]
     title: String,
-    /// The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion
-    /// survey.
+    /// The draft to comment on, or the proposal of a recorded vote. May be empty only for an
+    /// opinion survey.
     #[serde(default)]
     #[schema(max_length = 30000)]
     text: String,
-    /// The buildings and stairs whose owners are asked. Empty for the whole estate.
+    /// The buildings and stairwells whose owners are asked. Empty for the whole community.
     #[serde(default)]
     extent: Vec<ExtentPart>,
     #[serde(default)]
     annexes: Vec<Annex>,
-    /// The questions of an opinion survey. A signed vote automatically gets one question, with the
-    /// options 同意 (for), 反对 (against) and 弃权 (abstain).
+    /// The questions of an opinion survey. A recorded vote automatically gets one question, with
+    /// the options 同意 (for), 反对 (against) and 弃权 (abstain).
     #[serde(default)]
     #[schema(max_items = 10)]
     questions: Vec<ListQuestion>,
-    /// The legal category of a signed vote's proposal. The default is `rebuilding`, which covers
+    /// The legal category of a recorded vote's proposal. The default is `rebuilding`, which covers
     /// adding a lift.
     subject: Option<Subject>,
     /// For `property_company`: what is decided if the proposal passes. The default is guessed from
@@ -98,11 +98,13 @@ impl NewNamedList {
             days,
             ..
         } = self;
+
         let extent = convert_all(extent);
         let annexes = convert_all(annexes);
         let questions = convert_all(questions);
         let convener = convener.unwrap_or_default();
         let days = days.unwrap_or(DEFAULT_DAYS);
+
         (
             purpose,
             Content {
@@ -147,8 +149,8 @@ pub(crate) fn routes(router: &mut Router) {
     public::routes(router);
 }
 
-/// Closes the estate's lists whose time is up, so that a reader need not wait for the scheduler. A
-/// failure is left to the scheduler, which logs it.
+/// Closes the community's expired lists, so that readers do not have to wait for the scheduler.
+/// Errors are ignored here, because the scheduler retries and logs them.
 async fn close_due_lists(call: &Call, community: &str) {
     let due =
         call.query_anonymous_value(|ctx| Ok(ending::list_due(ctx)?)).await.unwrap_or_default();
@@ -262,6 +264,7 @@ fn update_list(
         if version? != list.row.version {
             return Err(Refusal::Stale.into());
         }
+
         let (purpose, content) = body.read()?.into_parts();
         draft::update_draft(ctx, &access, &mut list, purpose, content)?;
         respond_with_list(ctx, 200, &list)
@@ -287,8 +290,8 @@ fn delete_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 
 /// Publish a named list.
 ///
-/// After this, the content cannot be changed. A signed vote opens automatically after the notice
-/// period in the estate's rules. Other lists open at once.
+/// After this, the content cannot be changed. A recorded vote opens automatically after the notice
+/// period in the community's rules. Other lists open immediately.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/publish",
@@ -314,8 +317,9 @@ fn publish_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 ///
 /// The responses are checked against the roll as it was at `closes_at`, and the totals and the
 /// table become final. A list can be closed before `closes_at` only if it is an opinion survey or
-/// if every voter has responded; taking silent owners off the roll does not help. At
-/// `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
+/// if every voter has responded. Removing non-responding owners from the roll does not satisfy this
+/// condition. A list closes automatically at `entry_ends_at`, after which this request simply
+/// returns it with its totals.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/close",
@@ -334,8 +338,9 @@ fn close_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 
 /// Cancel a published list.
 ///
-/// The list stays public with the reason, and gets no `totals`. A signed vote in which owners have
-/// voted publishes its `head_count`, also on the board. It cannot be cancelled after `closes_at`.
+/// The list stays public with the reason, and gets no `totals`. A recorded vote in which owners
+/// have voted publishes its `head_count`, also on the board. It cannot be cancelled after
+/// `closes_at`.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/cancel",

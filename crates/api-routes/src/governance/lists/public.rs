@@ -20,7 +20,7 @@ use crate::governance::lists::comments::ListComment;
 use crate::governance::lists::lines::ListRemark;
 use crate::governance::lists::{NamedLists, close_due_lists, respond_with_lists};
 
-/// Path parameters of an annex of a list.
+/// Path parameters of an attachment of a list.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct ListAnnexPath {
     /// The community's id.
@@ -42,8 +42,8 @@ struct NewResponse {
     /// For each question, the index of the chosen option (from 0), or `null` for no answer.
     #[serde(default)]
     answers: Vec<Option<usize>>,
-    /// In place of `answers`: for each question, the indexes of all chosen options. Several need a
-    /// question with `multiple`.
+    /// The indexes of all chosen options for each question, as an alternative to `answers`. Only
+    /// questions with `multiple` accept more than one option.
     #[serde(default)]
     choices: Vec<Vec<usize>>,
     comment: Option<ListRemark>,
@@ -66,14 +66,14 @@ struct MyParticipation {
     line: Option<MyResponse>,
     /// The owner's comments on a draft.
     comments: Vec<ListComment>,
-    /// A receipt for each of the voter's lines, oldest first, also for those that the staff
-    /// entered. Empty if a program before 0.4.0 ended the list.
+    /// A receipt for each of the voter's responses, oldest first, including those entered by staff.
+    /// Empty if the list ended before version 0.4.0.
     receipts: Vec<ListReceipt>,
     /// Whether the owner was taken off the roll between the publication and the deadline. The
     /// response then does not count.
     left_out: bool,
-    /// What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with
-    /// shares.
+    /// These flats' share of the cost in a recorded vote, in fen (0.01 yuan). Returned only for GET
+    /// requests, and only if cost shares have been saved.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     share: Option<u64>,
@@ -84,8 +84,8 @@ struct MyParticipation {
 #[schema(as = OwnLine)]
 struct MyResponse {
     answers: Vec<Option<usize>>,
-    /// For each question, the indexes of all chosen options. Of several, `answers` has only the
-    /// first.
+    /// The indexes of all chosen options for each question. `answers` contains only the first
+    /// option.
     choices: Vec<Vec<usize>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -138,7 +138,7 @@ pub(super) fn routes(router: &mut Router) {
     );
 }
 
-/// List the published lists of an estate.
+/// List the published lists of a community.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists",
@@ -174,7 +174,7 @@ async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
     .await
 }
 
-/// Download an annex of a published list.
+/// Download an attachment of a published list.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/annexes/{sha256}",
@@ -209,7 +209,8 @@ async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Ans
 
 /// Get your own response to a list, as an owner.
 ///
-/// A signed vote needs a pass from a code. Other lists also take a remembered pass.
+/// A recorded vote requires a pass obtained with an SMS code. Other lists also accept a pass from a
+/// remembered sign-in.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/lists/{list}/own",
@@ -240,8 +241,8 @@ fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 /// If the staff gave the voter this phone number after the publication, the response is marked, and
 /// it does not replace one from another number.
 ///
-/// A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the
-/// response `remembered`.
+/// A recorded vote requires a pass obtained with an SMS code. Other lists also accept a pass from a
+/// remembered sign-in, and mark the response as `remembered`.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/lists/{list}/own",
@@ -261,12 +262,14 @@ async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewResp
         let list = lists::load_public(ctx, &path.community, &path.list)?;
         let NewResponse { id, answers, choices, comment, withdraw } = body.read()?;
         let owner = own::authenticate(ctx, &list, &pass)?;
+
         let answers = parse_answers(answers, choices)?;
         let statement =
             Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
         let participation = own::submit_response(ctx, &list, &owner, id, statement)?;
-        // On PostgreSQL the number can be changed back between two statements, and the line would
-        // pass for the owner's.
+
+        // Check the pass again. On PostgreSQL the phone number can be changed back between two
+        // statements, which would make the response appear to come from the owner.
         own::authenticate(ctx, &list, &pass)?;
         Ok(Ok(reply::json(200, &MyParticipation::from(participation))?))
     })

@@ -1,4 +1,4 @@
-//! Routes for splitting the cost of a signed vote's project between flats.
+//! Routes for splitting the cost of a recorded vote's project between flats.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -85,12 +85,12 @@ struct CostShareForm {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     published: Option<PublicListShares>,
-    /// The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves
-    /// any doubt.
+    /// The cost mentioned in the list's text, in fen (0.01 yuan). Missing if there is none or it is
+    /// ambiguous.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     suggested_amount: Option<u64>,
-    /// All flats that the list covers, ordered by address. Empty unless the list is a signed vote
+    /// All flats that the list covers, ordered by address. Empty unless the list is a recorded vote
     /// that is running or has passed.
     flats: Vec<ListFlat>,
 }
@@ -124,7 +124,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_list_shares, save_list_shares, show_public_list_shares);
 }
 
-/// Get the flats of a signed vote, with their weights for sharing the cost.
+/// Get the flats of a recorded vote, with their weights for sharing the cost.
 ///
 /// The access is recorded in the audit log.
 #[utoipa::path(
@@ -145,11 +145,11 @@ async fn show_list_shares(call: Call, path: PathParams<ListPath>) -> Answer {
             flats: convert_all(shares::load_flats_and_log_access(ctx, &access, &list)?),
         })
     });
-    let plan = form_future.await?;
-    call.to_response(reply::json(200, &plan))
+    let form = form_future.await?;
+    call.to_response(reply::json(200, &form))
 }
 
-/// Split the cost of a signed vote by weights.
+/// Split the cost of a recorded vote by weights.
 ///
 /// This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
 /// go to the shares with the largest remainders.

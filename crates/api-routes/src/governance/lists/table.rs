@@ -33,8 +33,8 @@ struct ListTableRow {
     area: u64,
     /// For each question, the index of the chosen option, or `null` for no answer.
     answers: Vec<Option<usize>>,
-    /// For each question, the indexes of all chosen options. Of several, `answers` has only the
-    /// first.
+    /// The indexes of all chosen options for each question. `answers` contains only the first
+    /// option.
     choices: Vec<Vec<usize>>,
     /// When the owner signed.
     #[schema(format = DateTime)]

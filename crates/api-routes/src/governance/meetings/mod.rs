@@ -79,7 +79,7 @@ struct MeetingPlan {
     /// count and the term.
     #[schema(format = Date)]
     day: String,
-    /// The start time, in the estate's time zone.
+    /// The start time, in the community's time zone.
     #[schema(example = "19:00")]
     time: String,
     #[schema(min_length = 1, max_length = 100)]
@@ -114,7 +114,7 @@ struct MeetingMinutes {
     #[serde(default)]
     #[schema(max_length = 200)]
     guests: String,
-    /// What was said. It is printed in the minutes, and not published.
+    /// A record of the discussion. It is printed in the minutes but not published.
     #[serde(default)]
     #[schema(max_length = 4000)]
     discussion: String,
@@ -136,9 +136,10 @@ struct NewResolution {
     /// The ids of the members who voted no, under the same condition. If it is given, the other
     /// members who attended count as abstaining, and the notice has all three numbers.
     opposed: Option<Vec<String>>,
-    /// Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted
-    /// as a motion to the assembly. If omitted, it is guessed from the text. If `false` although
-    /// the text suggests otherwise, the notice tells the owners.
+    /// Whether only the owners can decide the matter (Civil Code, Article 278). If such a
+    /// resolution passes, it is posted as a motion to the assembly. The default is inferred from
+    /// the text. If you send `false` although the text suggests otherwise, the notice points this
+    /// out to the owners.
     owners_matter: Option<bool>,
 }
 
@@ -196,8 +197,8 @@ fn list_meetings(
 
 /// Draft a meeting of the committee.
 ///
-/// The estate must have a committee whose term has not ended. Use a past date to record a meeting
-/// that has already taken place.
+/// The community must have a committee whose term has not ended. Use a past date to record a
+/// meeting that has already taken place.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/meetings",
@@ -333,7 +334,7 @@ fn discard_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     })
 }
 
-/// Post the agenda of a meeting on the estate's board.
+/// Post the agenda of a meeting on the community's board.
 ///
 /// The meeting's date, time, place and agenda cannot be changed afterwards.
 #[utoipa::path(
@@ -433,9 +434,9 @@ fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAn
     })
 }
 
-/// Post the resolutions of a meeting on the estate's board.
+/// Post the resolutions of a meeting on the community's board.
 ///
-/// If any resolution has passed, a scan of the signed minutes is required. The entry names the
+/// If any resolution has passed, a scan of the signed minutes is required. The entry lists the
 /// digests of the minutes and the scans. The minutes cannot be changed afterwards.
 #[utoipa::path(
     post,
@@ -487,6 +488,7 @@ async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Pa
         Ok(meetings::load_meeting(ctx, &access, &meeting).map(drop)?)
     })
     .await?;
+
     let upload = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
@@ -521,8 +523,8 @@ async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) ->
 
 /// Download the full `evidence.zip` of a meeting whose resolutions are posted.
 ///
-/// It has their notice, the board's signed log, and the minutes and scans that the notice names.
-/// The access is recorded in the audit log.
+/// The file contains the notice of the resolutions, the board's signed log, and the minutes and
+/// scans that the notice refers to. The access is recorded in the audit log.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/meetings/{meeting}/evidence",
@@ -530,7 +532,7 @@ async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) ->
     params(MeetingPath),
     responses((
         status = 200,
-        description = "A zip",
+        description = "A ZIP archive",
         body = Vec<u8>,
         content_type = "application/zip"
     ))

@@ -27,7 +27,7 @@ pub(super) struct MeetingSummary {
     state: MeetingState,
     #[schema(format = Date)]
     day: String,
-    /// The start time, in the estate's time zone.
+    /// The start time, in the community's time zone.
     #[schema(example = "19:00")]
     time: String,
     place: String,
@@ -55,7 +55,7 @@ pub(super) struct CommitteeMeeting {
     summary: MeetingSummary,
     /// The current version. It is the same as the `ETag`.
     version: i64,
-    /// Today in the estate's time zone.
+    /// Today in the community's time zone.
     #[schema(format = Date)]
     today: String,
     seats: usize,
@@ -67,10 +67,10 @@ pub(super) struct CommitteeMeeting {
     needed: QuorumAndMajority,
     /// Other people who attended without a vote (列席).
     guests: String,
-    /// What was said. It is not published.
+    /// A record of the discussion. It is not published.
     discussion: String,
     resolutions: Vec<MeetingResolution>,
-    /// The words by which the service guesses that a resolution is about a matter of the owners.
+    /// The keywords used to detect resolutions on matters that only the owners can decide.
     owners_matter_cues: Vec<OwnersMatterCue>,
     /// Scans of the signed minutes.
     scans: Vec<MeetingScan>,
@@ -130,8 +130,8 @@ struct QuorumAndMajority {
     absent_votes: Option<Citation>,
 }
 
-/// A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of
-/// `objects`.
+/// Keywords that suggest a matter reserved for the owners (Civil Code, Article 278). A text matches
+/// if it contains one of `acts` and one of `objects`.
 #[derive(Serialize, ToSchema)]
 struct OwnersMatterCue {
     acts: Vec<String>,
@@ -159,8 +159,8 @@ struct MeetingResolution {
     /// The result. `passed_with_seats_empty` means that the resolution has a majority of the
     /// current members, but not of all seats.
     verdict: Verdict,
-    /// Whether only the owners can decide the matter. To pass then means that the committee puts it
-    /// to the assembly.
+    /// Whether only the owners can decide the matter. If so, passing the resolution refers it to
+    /// the assembly.
     owners_matter: bool,
 }
 
@@ -182,7 +182,7 @@ struct MeetingDeadline {
 /// The attendance of the newest committee's members in the last twelve months.
 #[derive(Serialize, ToSchema)]
 pub(super) struct MeetingAttendance {
-    /// Whether the committee's term has ended. Missing if the estate has no committee.
+    /// Whether the committee's term has ended. Missing if the community has no committee.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     term_has_ended: Option<bool>,
@@ -225,12 +225,16 @@ impl MeetingAttendance {
             missed: absence.missed,
             reaches_limit: absence.reaches(limit.value),
         };
-        let [notice_days, demand_days] = [Duty::PostAgenda, Duty::DemandedMeeting].map(|duty| {
+
+        let count_days = |duty: Duty| {
             let due_day = law_and_date.law.due(duty, law_and_date.today);
             due_day
                 .and_then(|due_day| due_day.until(law_and_date.today).ok())
                 .map_or(0, |span| span.abs().get_days())
-        });
+        };
+        let notice_days = count_days(Duty::PostAgenda);
+        let demand_days = count_days(Duty::DemandedMeeting);
+
         Self {
             term_has_ended,
             members: absences.into_iter().map(to_view).collect(),

@@ -1,5 +1,5 @@
-//! Routes for a petition's initiator: sign in again, enter collected signatures, and hand the
-//! petition in.
+//! Routes for a petition's initiator: sign in again, enter collected signatures, and submit the
+//! petition.
 
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
@@ -56,10 +56,10 @@ struct InitiatorProof {
     sign_out_others: Option<bool>,
 }
 
-/// What a browser's cookie gives.
+/// The result of signing in with an initiator's cookie.
 #[derive(Serialize, ToSchema)]
 struct RememberedInitiator {
-    /// Missing if the browser has opened no petition.
+    /// The initiator's pass. Missing if no petition was opened in this browser.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pass: Option<PetitionPass>,
@@ -80,7 +80,7 @@ struct CollectedSignature {
     /// The name as written on the roll.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
-    /// Only if the estate has no roll: the area that the person owns, in 0.01 m².
+    /// Only if the community has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,
     /// The signature drawn on the screen, as an SVG path of `M` and `L` commands in a 600 × 300
     /// box. Omit it for a signature on paper.
@@ -116,8 +116,8 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Request an SMS code to sign in again as an initiator.
 ///
-/// A code is sent only if this phone number has opened a petition in the estate. The reply does not
-/// reveal whether it has.
+/// A code is sent only if this phone number has opened a petition in the community. The reply does
+/// not reveal whether it has.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/initiator/code",
@@ -236,8 +236,8 @@ fn list_own_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAns
 
 /// Get your own petition with the signers' names.
 ///
-/// While `area_is_withheld` is true, a signature has only the flat and the name that were typed for
-/// it.
+/// While `area_is_withheld` is true, a signature has only the flat and the name that were entered
+/// for it.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}",
@@ -272,10 +272,11 @@ fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
     })
 }
 
-/// Download the `evidence.zip` of your own petition, once it is handed in.
+/// Download the `evidence.zip` of your own petition, once it is submitted.
 ///
-/// It has what the roll says of everybody who signed or withdrew. So it is refused while
-/// `area_is_withheld` is true, and if you removed more than ten signers; supervisors still get it.
+/// The file contains roll data about everybody who signed or withdrew. You therefore cannot
+/// download it while `area_is_withheld` is true, or if you removed more than ten signers.
+/// Supervisors can still download it.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip",
@@ -284,7 +285,7 @@ fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnsw
     params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((
         status = 200,
-        description = "A zip",
+        description = "A ZIP archive",
         body = Vec<u8>,
         content_type = "application/zip"
     ))
@@ -300,7 +301,7 @@ async fn download_own_evidence(call: Call, path: PathParams<PetitionPath>) -> An
 
 /// Enter a signature collected on paper or at the door, as the initiator.
 ///
-/// The initiator keeps the signed sheets and gives them to the street office (街道). After an
+/// The initiator keeps the signed sheets and gives them to the subdistrict office (街道). After an
 /// owner's withdrawal by phone this is refused, unless the staff changed that number in the 90 days
 /// before the petition.
 #[utoipa::path(
@@ -324,10 +325,12 @@ async fn enter_signature(
     // Limit the attempts, because each response reveals whether a name is on the roll.
     call.check_attempt_limit()?;
     let pass = call.secret();
+
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let CollectedSignature { unit, name, area, signature } = body.read()?;
         let mut petition =
             initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
+
         let claimant =
             Claimant { identity: ClaimedIdentity { unit: unit.into(), name }, phone: None, area };
         match initiator::enter_signature(ctx, &mut petition, &claimant, signature)? {
@@ -376,7 +379,7 @@ async fn end_petition(
     .await
 }
 
-/// Hand in a petition, as the initiator.
+/// Submit a petition, as the initiator.
 ///
 /// The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`).
 /// Afterwards nobody can sign or withdraw, the committee and the public can see the text and the
@@ -387,7 +390,7 @@ async fn end_petition(
     tag = "petitions",
     security(()),
     params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
-    responses((status = 204, description = "Handed in"))
+    responses((status = 204, description = "Submitted"))
 )]
 async fn hand_in_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     end_petition(call, path, initiator::hand_in_petition).await

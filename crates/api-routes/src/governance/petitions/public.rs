@@ -41,11 +41,11 @@ struct Petitioner {
     /// The name as written on the roll.
     #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
     name: Zeroizing<String>,
-    /// Only if the estate has no roll: the mobile number that receives the code. Otherwise it is
+    /// Only if the community has no roll: the mobile number that receives the code. Otherwise it is
     /// ignored.
     #[schema(value_type = Option<String>)]
     phone: Option<Zeroizing<String>>,
-    /// Only if the estate has no roll: the area that the person owns, in 0.01 m².
+    /// Only if the community has no roll: the area that the person owns, in 0.01 m².
     area: Option<i64>,
 }
 
@@ -67,7 +67,7 @@ struct PetitionerProof {
     code: Zeroizing<String>,
 }
 
-/// The number and total area of all owners, as declared by the initiator. Only for an estate
+/// The number and total area of all owners, as declared by the initiator. Only for a community
 /// without a roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -108,7 +108,7 @@ struct OpenedPetition {
     pass: PetitionPass,
 }
 
-/// The current threshold for one kind of petition in this estate.
+/// The current threshold for one kind of petition in this community.
 #[derive(Serialize, ToSchema)]
 #[schema(as = PetitionTerms)]
 struct PetitionRequirement {
@@ -116,16 +116,16 @@ struct PetitionRequirement {
     threshold: PetitionThreshold,
 }
 
-/// The public view of an estate's petitions.
+/// The public view of a community's petitions.
 #[derive(Serialize, ToSchema)]
 struct PublicPetitions {
-    /// The petitions that were handed in, newest first. Petitions without a roll are not listed.
+    /// The petitions that were submitted, newest first. Petitions without a roll are not listed.
     items: Vec<PetitionView>,
     kinds: Vec<PetitionRequirement>,
-    /// Whether the estate has a roll. If not, the initiator declares the estate's totals, and each
-    /// signer declares a phone number and an area.
+    /// Whether the community has a roll. If not, the initiator declares the community's totals, and
+    /// each signer declares a phone number and an area.
     has_roll: bool,
-    /// The number of days during which a petition can be signed and handed in.
+    /// The number of days during which a petition can be signed and submitted.
     open_days: u16,
 }
 
@@ -134,8 +134,8 @@ struct PublicPetitions {
 #[schema(as = OwnSignature)]
 struct SignatureStatus {
     signed: bool,
-    /// True if there is no roll and this phone has signed for another flat, which `line` then
-    /// names. A phone signs only once.
+    /// True if there is no roll and this phone number has already signed for the other flat shown
+    /// in `line`. Each number can sign only once.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signed_for_other_flat: Option<bool>,
@@ -143,8 +143,8 @@ struct SignatureStatus {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     line: Option<LatestSignatureAction>,
-    /// The receipt for `line`. Missing if the petition was abandoned, or handed in under a program
-    /// before 0.4.0.
+    /// The receipt for `line`. Missing if the petition was abandoned, or was submitted before
+    /// version 0.4.0.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     receipt: Option<ListReceipt>,
@@ -171,6 +171,7 @@ impl SignatureStatus {
         let is_other_flat =
             last_line.as_ref().is_some_and(|line| signer.has_signed_for_other_flat(line));
         let has_signed = !is_other_flat && last_line.as_ref().is_some_and(signatures::is_signature);
+
         let receipt =
             receipts::issue_receipts(ctx, &petition.list, last_line.as_slice(), &|_| true)?
                 .pop()
@@ -181,6 +182,7 @@ impl SignatureStatus {
             way: line.content.way,
             at: to_rfc3339(line.row.signed_at),
         });
+
         Ok(Self {
             signed: has_signed,
             signed_for_other_flat: is_other_flat.then_some(true),
@@ -206,7 +208,7 @@ pub(super) fn routes(router: &mut Router) {
     );
 }
 
-/// List the petitions that were handed in, and the thresholds for new petitions.
+/// List the petitions that were submitted, and the thresholds for new petitions.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/petitions",
@@ -221,11 +223,13 @@ fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> Pending
         let entitled_totals = rolls::latest(ctx, &path.community)?
             .map(|version| rolls::read_total(&version))
             .transpose()?;
+
         let to_requirement = |&kind: &PetitionKind| PetitionRequirement {
             kind,
             threshold: PetitionThreshold::new(kind.threshold(law), entitled_totals),
         };
         let kinds = PetitionKind::ALL.iter().map(to_requirement).collect();
+
         let public_petitions = petitions::list_public(ctx, &path.community)?;
         let items = PetitionView::list(ctx, &public_petitions, ViewerRole::Anybody)?;
         reply::json(
@@ -269,8 +273,8 @@ async fn request_opening_code(
 /// Open a petition, as an owner.
 ///
 /// No approval is needed, and the initiator becomes the first signer. The petition keeps the
-/// current roll, phone numbers and threshold, even if they change later. The reply sets a cookie,
-/// which leads back to this petition.
+/// current roll, phone numbers and threshold, even if they change later. The reply sets a cookie
+/// that lets the initiator return to this petition.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/petitions",
@@ -327,7 +331,7 @@ async fn open_petition(
 
 /// Get a petition.
 ///
-/// A petition is not publicly listed until it is handed in. Before that, visitors need its link.
+/// A petition is not publicly listed until it is submitted. Before that, visitors need its link.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/petitions/{petition}",
@@ -482,7 +486,7 @@ async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
 
 /// Withdraw your signature.
 ///
-/// This is possible until the petition is handed in, even if the initiator entered the signature. A
+/// This is possible until the petition is submitted, even if the initiator entered the signature. A
 /// number that the staff changed in the 90 days before the petition cannot withdraw a signature
 /// that the initiator has entered again.
 #[utoipa::path(

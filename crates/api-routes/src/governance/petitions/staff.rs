@@ -28,7 +28,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// List petitions.
 ///
-/// Supervisors get all petitions. The chair and the members get only those that were handed in.
+/// Supervisors get all petitions. The chair and the members get only those that were submitted.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/petitions",
@@ -69,7 +69,7 @@ async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     Ok(reply::send(details.await?))
 }
 
-/// Download the `evidence.zip` of a petition that was handed in, as a supervisor.
+/// Download the `evidence.zip` of a petition that was submitted, as a supervisor.
 ///
 /// It has the signers' names, so the initiator can see who has downloaded it.
 #[utoipa::path(
@@ -79,7 +79,7 @@ async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     params(PetitionPath),
     responses((
         status = 200,
-        description = "A zip",
+        description = "A ZIP archive",
         body = Vec<u8>,
         content_type = "application/zip"
     ))

@@ -113,11 +113,11 @@ pub(super) struct PetitionView {
     state: PetitionState,
     #[schema(format = DateTime)]
     opened_at: String,
-    /// When the petition expires, unless it is handed in earlier.
+    /// When the petition expires, unless it is submitted earlier.
     #[schema(format = DateTime)]
     closes_at: String,
-    /// False if the estate had no roll when the petition began. All figures are then self-declared
-    /// and unverified (未核对).
+    /// False if the community had no roll when the petition began. All figures are then
+    /// self-declared and unverified (未核对).
     has_roll: bool,
     /// The number and area of all owners when the petition began.
     entitled: PeopleAndArea,
@@ -128,7 +128,7 @@ pub(super) struct PetitionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signers: Option<u64>,
-    /// The number and area of the signers. Until the petition is handed in, only the initiator and
+    /// The number and area of the signers. Until the petition is submitted, only the initiator and
     /// supervisors get it, because changes in the total area would reveal who signed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -136,12 +136,12 @@ pub(super) struct PetitionView {
     /// Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of
     /// the total, or withheld. Only the initiator and supervisors get the exact area.
     area_is_rounded: bool,
-    /// Whether the area in `signed` leaves out the areas that only the roll knows. It does for
-    /// everybody but supervisors, until the petition is handed in with the support of a threshold.
-    /// Otherwise an initiator could look up any neighbour's area.
+    /// Whether the area in `signed` excludes areas that are known only from the roll. These are
+    /// hidden from everybody except supervisors until the petition reaches a threshold and is
+    /// submitted. Otherwise an initiator could look up any neighbour's area.
     area_is_withheld: bool,
     /// Whether the threshold is reached. Present only together with `signed`. A threshold whose
-    /// `citation.basis` is not `L` does not keep the petition from being handed in.
+    /// `citation.basis` is not `L` does not keep the petition from being submitted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     reached: Option<bool>,
@@ -151,32 +151,35 @@ pub(super) struct PetitionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     due: Option<DueDay>,
-    /// SHA-256 of the table that was handed in.
+    /// SHA-256 of the table that was submitted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     digest: Option<String>,
-    /// Present once it is handed in, unless that was under a program before 0.4.0.
+    /// The signed tally. Present once the petition is submitted, unless that happened before
+    /// version 0.4.0.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signed_end: Option<ListSignedEnd>,
     /// Whether owners get an SMS when the initiator enters a signature for them.
     tells_owner: bool,
-    /// The id of the newest public poll that answers it, unless that was cancelled.
+    /// The id of the newest public poll held in response to the petition, unless that poll was
+    /// cancelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     answering_poll: Option<String>,
-    /// The id of the newest poll that was to answer it and was cancelled, while there is no
+    /// The id of the newest cancelled poll for this petition. Present only if there is no
     /// `answering_poll`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     cancelled_poll: Option<String>,
-    /// The first day of the voting of `answering_poll`, once it is announced. Missing while its
-    /// start is delayed.
+    /// The first voting day of `answering_poll`, once it is announced. Missing while the start is
+    /// delayed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     voting_day: Option<String>,
-    /// How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if
-    /// there is no `voting_day` and a supervisor has marked the duty as done.
+    /// The number of days from `due` to `voting_day`, or to today if there is no `voting_day`.
+    /// Missing if the vote is not late, or if there is no `voting_day` and a supervisor has marked
+    /// the duty as done.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     days_late: Option<i64>,
@@ -211,6 +214,7 @@ impl PetitionView {
 
         let due = petition.find_due_day(ctx)?;
         let answer = load_answer(ctx, petition, due.as_ref().map(|due| due.value))?;
+
         Ok(Self {
             id: row.id.clone(),
             kind: row.kind,
@@ -253,11 +257,11 @@ impl PetitionView {
 #[derive(Serialize, ToSchema)]
 struct PetitionSignature {
     id: String,
-    /// All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was
-    /// typed.
+    /// All of the voter's flats, or only the flat that was entered if the petition's
+    /// `area_is_withheld` is true.
     units: Vec<Address>,
-    /// The names of all right holders. While the petition's `area_is_withheld` is true, the name
-    /// that was typed.
+    /// The names of all right holders, or only the name that was entered if the petition's
+    /// `area_is_withheld` is true.
     name: String,
     /// The area in 0.01 m². 0 if it is withheld.
     area: u64,
@@ -275,17 +279,18 @@ struct PetitionSignature {
     /// Whether it was made by phone, with a number that the staff changed in the 90 days before the
     /// petition.
     from_changed_number: bool,
-    /// Whether such a number withdrew it, and the initiator entered it again.
+    /// Whether the initiator re-entered the signature after it was withdrawn from a recently
+    /// changed phone number.
     entered_again: bool,
 }
 
-/// A withdrawal from a number that the staff changed in the 90 days before the petition. It may not
-/// be the owner's.
+/// A withdrawal from a phone number that staff changed in the 90 days before the petition. It may
+/// not have come from the owner.
 #[derive(Serialize, ToSchema)]
 struct DoubtfulWithdrawal {
-    /// The flat that was typed.
+    /// The flat that was entered.
     unit: Address,
-    /// The name that was typed.
+    /// The name that was entered.
     name: String,
 }
 
@@ -315,19 +320,19 @@ pub(super) struct PetitionDetails {
     signatures: Vec<PetitionSignature>,
     /// The initiator can enter these signatures again, after asking the owners.
     doubtful_withdrawals: Vec<DoubtfulWithdrawal>,
-    /// The recount against the newest roll. The initiator gets it only after handing in the
+    /// The recount against the newest roll. The initiator gets it only after submitting the
     /// petition, because it could otherwise be used to find out who is on the roll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     check: Option<PetitionRecount>,
     readers: Vec<PetitionReader>,
-    /// Whether the estate has a supervisor, who can see the petition in the staff pages.
+    /// Whether the community has a supervisor, who can see the petition in the staff console.
     has_supervisor: bool,
-    /// Where to take the table. Missing if the estate belongs to no street office.
+    /// The office to submit the signatures to. Missing if the community has no subdistrict office.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     street_office: Option<OfficeView>,
-    /// The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
+    /// The table that was submitted, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
     /// bytes. The initiator does not get it if a signature's area is withheld.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -1,5 +1,5 @@
-//! Routes of the hand-over (交接): the sheet to sign, the act, and what remains for those who
-//! handed over.
+//! Routes for the hand-over (交接): print the form to sign, transfer the roles, and list a former
+//! member's past hand-overs.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -83,7 +83,7 @@ fn hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
 
 /// List the hand-overs that ended the caller's roles.
 ///
-/// There is at most one for each estate in which the caller no longer has a role.
+/// There is at most one for each community in which the caller no longer has a role.
 #[utoipa::path(
     get,
     path = "/api/v1/me/hand-overs",

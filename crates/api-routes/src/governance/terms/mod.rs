@@ -216,7 +216,7 @@ fn parse_day(field: &str, text: &str) -> Result<Date, Error> {
     day.ok_or_else(|| Error::field(format!("/{field}"), "not_a_date", messages))
 }
 
-/// Answers with `status` if the change is in force, and with 202 if it waits.
+/// Responds with `status` if the change has taken effect, or with 202 if it needs approval.
 fn respond_with_term(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -260,7 +260,7 @@ pub(crate) fn routes(router: &mut Router) {
     public::routes(router);
 }
 
-/// List the terms of the estate's committees.
+/// List the terms of the community's committees.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/terms",
@@ -300,10 +300,10 @@ fn list_terms(
 
 /// Enter a committee that was elected outside this service.
 ///
-/// It becomes the current committee, and its members are posted on the estate's board. An election
-/// on this service creates its term automatically when the result becomes final. Only the chair and
-/// the supervisor may change terms. If the estate has a committee already, the new one can wait for
-/// a second party: see `…/term-proposals`.
+/// It becomes the current committee, and its members are posted on the community's board. An
+/// election on this service creates its term automatically when the result becomes final. Only the
+/// chair and the supervisor may change terms. If the community already has a committee, the new one
+/// may need a second approver (see `…/term-proposals`).
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/terms",
@@ -314,7 +314,7 @@ fn list_terms(
         (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
         (
             status = 202,
-            description = "The term as before: the change waits for a second party",
+            description = "The unchanged term, because the change needs a second approver",
             body = Term,
             headers(("ETag" = String))
         )
@@ -323,6 +323,7 @@ fn list_terms(
 fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::KeepTerm)?;
+
         let NewTerm { starts_on, ends_on, seats, members, alternates, .. } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
@@ -333,6 +334,7 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
             members: convert_all(members),
             alternates: convert_all(alternates),
         };
+
         let (stored_term, submission) = terms::create_term(ctx, &access, &new_term)?;
         respond_with_term(ctx, &access, 201, submission, &stored_term)
     })
@@ -340,7 +342,7 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
 
 /// Set a term's dates, director and deputy directors.
 ///
-/// A change is posted on the estate's board. A director who has an account becomes the chair.
+/// A change is posted on the community's board. A director who has an account becomes the chair.
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/terms/{term}",
@@ -351,7 +353,7 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
         (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
         (
             status = 202,
-            description = "The term as before: the change waits for a second party",
+            description = "The unchanged term, because the change needs a second approver",
             body = Term,
             headers(("ETag" = String))
         )
@@ -364,6 +366,7 @@ fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -
         if stored_term.version != version? {
             return Err(Error::from(Refusal::Stale).into());
         }
+
         let TermUpdate { starts_on, ends_on, director, deputies, .. } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
@@ -388,7 +391,7 @@ fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -
         (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
         (
             status = 202,
-            description = "The term as before: the change waits for a second party",
+            description = "The unchanged term, because the change needs a second approver",
             body = Term,
             headers(("ETag" = String))
         )
@@ -418,7 +421,7 @@ fn add_member(call: Call, path: PathParams<TermPath>, body: Body<ElectedMember>)
         (status = 200, description = "The term", body = Term, headers(("ETag" = String))),
         (
             status = 202,
-            description = "The term as before: the change waits for a second party",
+            description = "The unchanged term, because the change needs a second approver",
             body = Term,
             headers(("ETag" = String))
         )
@@ -447,8 +450,8 @@ fn update_member(
 
 /// Record that a member has left, or that an alternate has filled a vacancy.
 ///
-/// The change is posted on the estate's board. A member who leaves loses the role of chair or
-/// member at once.
+/// The change is posted on the community's board. A member who leaves loses the role of chair or
+/// member immediately.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/terms/{term}/events",
@@ -459,7 +462,7 @@ fn update_member(
         (status = 201, description = "The term", body = Term, headers(("ETag" = String))),
         (
             status = 202,
-            description = "The term as before: the change waits for a second party",
+            description = "The unchanged term, because the change needs a second approver",
             body = Term,
             headers(("ETag" = String))
         )
@@ -477,7 +480,7 @@ fn record_event(call: Call, path: PathParams<TermPath>, body: Body<NewTermEvent>
 
 /// Undo an event that was recorded by mistake.
 ///
-/// A correction is posted on the estate's board. An event that resulted from a poll cannot be
+/// A correction is posted on the community's board. An event that resulted from a poll cannot be
 /// undone.
 #[utoipa::path(
     delete,
@@ -488,7 +491,7 @@ fn record_event(call: Call, path: PathParams<TermPath>, body: Body<NewTermEvent>
         (status = 204, description = "Undone"),
         (
             status = 202,
-            description = "The term as before: the change waits for a second party",
+            description = "The unchanged term, because the change needs a second approver",
             body = Term,
             headers(("ETag" = String))
         )
@@ -542,7 +545,7 @@ fn invite_member(
 /// Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee
 /// (换届).
 ///
-/// The draft copies the settings of the estate's latest poll. Only the chair and members may do
+/// The draft copies the settings of the community's latest poll. Only the chair and members may do
 /// this.
 #[utoipa::path(
     post,
@@ -565,12 +568,14 @@ fn begin_poll(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let stored_term = committee::lock_term(ctx, &access, &path.term)?;
+
         let NewTermPoll { purpose, recalls } = body.read()?;
         let poll_request = match purpose {
             PollPurpose::Recall => CommitteePollRequest::Recall(convert_all(recalls)),
             PollPurpose::ByElection => CommitteePollRequest::ByElection,
             PollPurpose::Renewal => CommitteePollRequest::Renewal,
         };
+
         let poll = terms::create_poll_draft(ctx, &access, &stored_term, poll_request)?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))

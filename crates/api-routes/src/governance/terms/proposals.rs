@@ -1,4 +1,4 @@
-//! Changes of the committee that wait for a second party.
+//! Committee changes that need a second approver.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -21,18 +21,18 @@ struct ProposalPath {
     proposal: String,
 }
 
-/// The changes of the current committee that wait for a second party.
+/// The changes to the current committee that are awaiting approval.
 #[derive(Serialize, ToSchema)]
 struct TermProposals {
     /// Oldest first.
     proposals: Vec<TermProposal>,
 }
 
-/// A change of the committee that waits for a second party.
+/// A committee change that is awaiting approval.
 #[derive(Serialize, ToSchema)]
 struct TermProposal {
     id: String,
-    /// What would change, in Chinese, with one paragraph on each line.
+    /// A description of the change in Chinese, with one paragraph per line.
     text: String,
     /// The name and login of the account that would get a seat.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -44,17 +44,19 @@ struct TermProposal {
     proposed_by: String,
     #[schema(format = Date)]
     proposed_on: String,
-    /// `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the
-    /// operator only if there is no other than the author.
+    /// The role that must approve the change. `chair` means the operator or a chair who is not a
+    /// caretaker. `supervisor` means a supervisor, or the operator if there is no supervisor other
+    /// than the author.
     waits_for: Role,
-    /// The last day on which it can be confirmed. Missing if it is in force already, because the
-    /// estate had no supervisor. To confirm it then removes the term's mark `unconfirmed`.
+    /// The last day on which the proposal can be confirmed. Missing if the change has already taken
+    /// effect because the community had no supervisor. In that case, confirming it clears the
+    /// term's `unconfirmed` flag.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     until: Option<String>,
     /// Whether the caller can confirm it.
     may_confirm: bool,
-    /// Whether the caller can turn it down, or withdraw it as its author.
+    /// Whether the caller can reject the proposal, or withdraw it as its author.
     may_reject: bool,
 }
 
@@ -70,6 +72,7 @@ impl TermProposal {
                 .flatten(),
             _ => None,
         };
+
         Ok(Self {
             text: notices::describe_proposal(term, &proposal.change),
             account: linked_account.map(|row| format!("{} ({})", row.name, row.login)),
@@ -95,9 +98,9 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_term_proposals, confirm_term_proposal, reject_term_proposal);
 }
 
-/// List the changes of the committee that wait for a second party.
+/// List the committee changes that are awaiting approval.
 ///
-/// A request that changes a term is answered with 202 if it has become such a proposal.
+/// A request to change a term returns 202 if the change needs approval.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/term-proposals",
@@ -118,9 +121,9 @@ fn list_term_proposals(call: Call, path: PathParams<CommunityPath>) -> PendingAn
     })
 }
 
-/// Confirm a change of the committee.
+/// Confirm a committee change.
 ///
-/// It takes effect and is posted on the estate's board. Nobody can confirm their own proposal.
+/// It takes effect and is posted on the community's board. Nobody can confirm their own proposal.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/term-proposals/{proposal}/confirm",
@@ -136,13 +139,13 @@ fn confirm_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingA
     })
 }
 
-/// Turn down a change of the committee, or withdraw your own.
+/// Reject a committee change, or withdraw your own.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/term-proposals/{proposal}/reject",
     tag = "terms",
     params(ProposalPath),
-    responses((status = 204, description = "Turned down"))
+    responses((status = 204, description = "Rejected"))
 )]
 fn reject_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {

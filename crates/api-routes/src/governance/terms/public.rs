@@ -11,7 +11,7 @@ use crate::governance::terms::views::build_photo_url;
 
 #[derive(Serialize, ToSchema)]
 struct PublicCommittee {
-    /// Missing if no committee is recorded for the estate.
+    /// Missing if no committee is recorded for the community.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     term: Option<PublicTerm>,
@@ -25,8 +25,8 @@ struct PublicTerm {
     #[schema(format = Date)]
     ends_on: String,
     has_ended: bool,
-    /// Whether the committee gave itself this term, more time or a member, and no supervisor has
-    /// confirmed that (未经街道确认).
+    /// Whether the committee itself entered this term, extended it or added a member, without
+    /// confirmation from a supervisor (未经街道确认).
     unconfirmed: bool,
     seats: u16,
     /// Whether so few members remain that a new committee must be elected.
@@ -40,7 +40,7 @@ struct PublicTerm {
     members: Vec<PublicMember>,
     /// The alternate members, in the order in which they fill vacancies.
     alternates: Vec<PublicMember>,
-    /// The membership changes that were posted on the estate's board, newest first.
+    /// The membership changes that were posted on the community's board, newest first.
     changes: Vec<PublicChange>,
 }
 
@@ -88,7 +88,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_committee);
 }
 
-/// Get an estate's newest committee.
+/// Get a community's newest committee.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/terms/current",

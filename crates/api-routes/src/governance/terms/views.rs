@@ -27,8 +27,8 @@ pub(super) struct Term {
     #[schema(format = Date)]
     ends_on: String,
     has_ended: bool,
-    /// Whether the committee gave itself this term, more time or a member, and no supervisor has
-    /// confirmed that (未经街道确认).
+    /// Whether the committee itself entered this term, extended it or added a member, without
+    /// confirmation from a supervisor (未经街道确认).
     unconfirmed: bool,
     seats: u16,
     /// The id of the poll that elected the committee. Missing if it was elected outside this
@@ -36,7 +36,7 @@ pub(super) struct Term {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     poll: Option<String>,
-    /// The id of the newest notice on the estate's board that lists the members.
+    /// The id of the newest notice on the community's board that lists the members.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     notice: Option<String>,
@@ -57,7 +57,7 @@ struct TermMember {
     name: String,
     office: Office,
     standing: Standing,
-    /// The day on which the member took the seat. Missing for an alternate, also after leaving.
+    /// The day on which the member took the seat. Missing for current and former alternates.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     seated_on: Option<String>,
@@ -125,14 +125,14 @@ struct TermOutlook {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     leaving: Option<Vec<String>>,
-    /// Whether the caller is one of them.
+    /// Whether the caller would lose their role in a hand-over.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     caller_leaves: bool,
     /// Whether the supervisor may invite somebody from outside the committee as chair.
     needs_caretaker: bool,
-    /// Whether the caller typed the term's dates today, and so can correct them even if the term
-    /// has ended.
+    /// Whether the caller entered the term's dates today, and can therefore correct them even if
+    /// the term has ended.
     may_correct: bool,
     /// The legal source for ending a membership automatically.
     seat_ends: Citation,
@@ -165,14 +165,15 @@ struct TermPoll {
     id: String,
     title: String,
     purpose: PollPurpose,
-    /// The number of seats that it elects. A by-election does not cover a seat that became vacant
-    /// later.
+    /// The number of seats that the poll fills. A by-election does not cover seats that became
+    /// vacant later.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     seats: Option<u16>,
     /// The ids of the members whom the poll proposes to recall.
     recalled: Vec<String>,
-    /// Those of them whom it binds today. A draft binds only for 30 days.
+    /// The members in `recalled` who are currently restricted by the pending recall. A draft
+    /// restricts them for only 30 days.
     bound: Vec<String>,
 }
 
@@ -193,6 +194,7 @@ impl TermMember {
                 .map(|membership| membership.account_id),
             None => None,
         };
+
         Ok(Self {
             id: member.id.clone(),
             name: member.name.clone(),
@@ -290,6 +292,7 @@ impl Term {
         let members =
             term.members.iter().map(|member| TermMember::load(ctx, &stored_term.community, member));
         let members = members.collect::<Result<_, Error>>()?;
+
         Ok(Self {
             id: stored_term.id.clone(),
             version: stored_term.version,

@@ -1,5 +1,5 @@
-//! A code to the phone that a claimant gives. It proves a new number, and opens the claims that
-//! were filed with it.
+//! SMS verification for claimants. Entering the code verifies a new phone number and gives access
+//! to the claims that were filed with it.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -9,7 +9,7 @@ use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_rout
 use yepiao_flows::owners::claims;
 use zeroize::Zeroizing;
 
-/// The phone that is to get a code.
+/// The phone number to send a code to.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ClaimantPhone {
@@ -18,7 +18,7 @@ struct ClaimantPhone {
     phone: Zeroizing<String>,
 }
 
-/// The reply to a request for a code. It does not reveal whether a claim has this phone.
+/// The reply to a request for a code. It does not reveal whether any claim uses this phone number.
 #[derive(Serialize, ToSchema)]
 struct ClaimantChallenge {
     /// Identifies this request. Send it back together with the code.
@@ -26,7 +26,7 @@ struct ClaimantChallenge {
     challenge: Zeroizing<String>,
 }
 
-/// A phone with the code that it received.
+/// A phone number and the code that was sent to it.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ClaimantProof {
@@ -40,11 +40,11 @@ struct ClaimantProof {
     code: Zeroizing<String>,
 }
 
-/// A pass for one phone, with the claims that were filed with it.
+/// A pass for one phone number, and the claims that were filed with that number.
 #[derive(Serialize, ToSchema)]
 struct ClaimantPass {
-    /// For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a
-    /// new one as `phone_pass`.
+    /// The pass, which is valid for an hour. Send it in the `Yepiao-Secret` header to access these
+    /// claims, or as `phone_pass` to verify the phone number of a new claim.
     #[schema(value_type = String)]
     secret: Zeroizing<String>,
     /// Newest first, at most 50.
@@ -57,7 +57,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Request an SMS code, as a claimant.
 ///
-/// The code goes to the phone that is given. The roll is not read.
+/// The code is sent to the number in the request, which is not checked against the roll.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/claims/code",

@@ -52,11 +52,10 @@ struct NewClaim {
     /// Further remarks.
     #[schema(value_type = Option<String>, max_length = 500)]
     note: Option<Zeroizing<String>>,
-    /// Whether the claimant is on the roll and asks for nothing but `phone` as their number. The
-    /// staff answer within three days.
+    /// Whether the claimant is already on the roll and only wants to change their number to
+    /// `phone`. Staff must answer within three days.
     is_phone_change: Option<bool>,
-    /// The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant
-    /// has this phone.
+    /// The pass from `…/claims/pass`. If it is valid for `phone`, staff see the number as verified.
     #[schema(value_type = Option<String>)]
     phone_pass: Option<Zeroizing<String>>,
 }
@@ -80,9 +79,9 @@ struct ClaimState {
     number: String,
     state: ClaimStatus,
     unit: Unit,
-    /// Whether it asks for nothing but another phone number.
+    /// Whether the claim only requests a phone number change.
     is_phone_change: bool,
-    /// The day by which the staff answer. Only a waiting change of number has one.
+    /// The deadline for staff to answer. Present only for a pending phone number change.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
@@ -108,9 +107,9 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Register as an owner.
 ///
-/// Owners use this if they are missing from the roll or wrongly listed, or have another phone
-/// number. The reply does not reveal who is on the roll. With an owner's pass in the header
-/// `Yepiao-Secret`, the claim is listed in that owner's 我家.
+/// Owners use this if they are missing from the roll, are listed incorrectly, or have a new phone
+/// number. The reply does not reveal who is on the roll. If you send an owner's pass in the
+/// `Yepiao-Secret` header, the claim appears on that owner's My Home page.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/claims",
@@ -125,6 +124,7 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Claim);
     let owner_pass = call.secret();
+
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let NewClaim { unit, name, phone, basis, note, is_phone_change, phone_pass } =
             body.read()?;
@@ -138,6 +138,7 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
             phone_pass,
             owner_pass: owner_pass.clone(),
         };
+
         let created_claim = claims::submit(ctx, &path.community, input, submitter)?;
         Ok(Ok(reply::json(
             201,
@@ -167,6 +168,7 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
 async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
+
     let state = call.query_anonymous_value(move |ctx| {
         let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
         let (person, files) = claims::load_private_data(ctx, &claim)?;
@@ -215,12 +217,14 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
 async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Payload) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
+
     let number = path.number.clone();
     let secret_copy = secret.clone();
     call.query_anonymous_value(move |ctx| {
         Ok(claims::check_undecided(&claims::find_by_secret(ctx, &number, &secret_copy)?)?)
     })
     .await?;
+
     let upload = call.receive_upload(payload, Kind::Claim, Uploader::Visitor).await?;
     let stored = call.write_anonymous_value(move |ctx| {
         let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
@@ -259,7 +263,7 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
 
 /// Withdraw an undecided claim.
 ///
-/// Its personal data are erased at once.
+/// Its personal data are erased immediately.
 #[utoipa::path(
     delete,
     path = "/api/v1/public/claims/{number}",

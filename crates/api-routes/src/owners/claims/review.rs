@@ -80,7 +80,8 @@ struct ClaimDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     on_roll: Option<Vec<RollHolder>>,
-    /// Whether one of them has the claimant's name, in any script and case.
+    /// Whether one of the right holders has the claimant's name, ignoring differences in script and
+    /// case.
     is_name_on_roll: bool,
     /// Whether the roll has only a placeholder for the unit's owner.
     is_owner_unknown: bool,
@@ -88,8 +89,8 @@ struct ClaimDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     second_review: Option<SecondReview>,
-    /// Whether the claimant entered a code that went to the phone they gave. That says nothing
-    /// about who they are.
+    /// Whether the claimant verified their phone number with an SMS code. This does not prove their
+    /// identity.
     is_phone_proven: bool,
     /// The unit's area on the roll, in 0.01 m².
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -107,7 +108,7 @@ struct Claimant {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     note: Option<Zeroizing<String>>,
-    /// The answer that the claimant got.
+    /// The answer that was given to the claimant.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     answer: Option<Zeroizing<String>>,
@@ -250,6 +251,7 @@ impl Confirmation {
             certificate: self.certificate.clone(),
             guardian: self.guardian.clone(),
         };
+
         Ok(match self.becomes.as_str() {
             "contact" => RollChange::UpdateContact,
             "joins" => RollChange::AddOwner(document),
@@ -405,7 +407,7 @@ async fn download_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     operation_id = "confirm",
     params(
         ClaimPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The latest version, in quotation marks")
     ),
     request_body = Confirmation,
     responses((status = 200, description = "Confirmed", body = Claim, headers(("ETag" = String))))
@@ -420,6 +422,7 @@ fn confirm_claim(
         let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
         let version = version?;
         let request = body.read()?;
+
         let row = claims::confirm(
             ctx,
             &access,
@@ -429,6 +432,7 @@ fn confirm_claim(
             &request.to_roll_change()?,
             &request.answer,
         )?;
+
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
     })
@@ -444,7 +448,7 @@ fn confirm_claim(
     operation_id = "reject",
     params(
         ClaimPath,
-        ("If-Match" = String, Header, description = "The version read last, in quotation marks")
+        ("If-Match" = String, Header, description = "The latest version, in quotation marks")
     ),
     request_body = Rejection,
     responses((status = 200, description = "Rejected", body = Claim, headers(("ETag" = String))))
@@ -455,6 +459,7 @@ fn reject_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Rejection>) 
         let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
         let version = version?;
         let Rejection { reason, answer } = body.read()?;
+
         let row = claims::reject(ctx, &access, &path.claim, version, &reason, &answer)?;
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))

@@ -30,7 +30,7 @@ impl SecondReview {
     }
 }
 
-/// The second person's decision.
+/// The second reviewer's decision.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewSecondReview {

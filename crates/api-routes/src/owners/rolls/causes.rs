@@ -47,9 +47,12 @@ struct ImportCause {
     id: String,
     /// The problem's code, the same as in a row's list of reasons.
     code: String,
-    /// Tells apart problems that have the same code. `outdated`: the file marks the rows as no
-    /// longer true, with `word`. `odd_place`: no flat is called so. `one_number`: several owners
-    /// have one ID number. `number_twice`: one ID number has different names.
+    /// Distinguishes problems that have the same code.
+    ///
+    /// - `outdated`: the file marks the rows as out of date, using the text in `word`.
+    /// - `odd_place`: the address does not look like a flat.
+    /// - `one_number`: several owners share one ID number.
+    /// - `number_twice`: one ID number appears with different names.
     #[serde(skip_serializing_if = "Option::is_none")]
     topic: Option<Topic>,
     /// The affected column, if exactly one is affected.
@@ -167,7 +170,7 @@ struct DecisionsQuery {
 struct DecisionListItem {
     /// The decision's id, which is needed to undo it.
     id: String,
-    /// What was done with each row.
+    /// The actions that were applied to each row.
     actions: Vec<ActionView>,
     /// Number of rows that the decision applies to.
     rows: usize,
@@ -188,7 +191,7 @@ struct DecisionListItem {
     decided_at: String,
 }
 
-/// What was done with a row.
+/// An action that was applied to a row.
 #[derive(PartialEq, Eq, Serialize, ToSchema)]
 #[schema(as = ActionMade)]
 struct ActionView {
@@ -241,6 +244,7 @@ async fn list_causes(
                 id: cause.id,
             })
         });
+
         let taken = preview.taken.chunk_by(|first, second| first.at == second.at).count();
         reply::json(
             200,
@@ -264,7 +268,7 @@ async fn list_causes(
     path = "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions",
     tag = "imports",
     operation_id = "decide_cause",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
     request_body = NewCauseDecision,
     responses((
         status = 201,
@@ -292,6 +296,7 @@ async fn decide_cause(
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;
+
         let checked = checked.get()?;
         decide_batch::save(ctx, &access, &path.import, version, checked)?;
         Ok(reply::with_version(
@@ -308,6 +313,7 @@ impl NewCauseDecision {
             let fault = if self.actions.is_empty() { FieldFault::Empty } else { FieldFault::Long };
             return Err(Refusal::Field { field: "actions", reason: fault });
         }
+
         let to_action = |action: RowAction| {
             parse_action(
                 &action.action,
@@ -346,6 +352,7 @@ async fn list_decisions(
 ) -> Answer {
     let DecisionsQuery { of: batch_id, names, cursor, limit } = query.into_inner();
     let page = PageQuery::new(cursor, limit);
+
     respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
         let page_size = page.fetch_limit()?;
         let [after] = page.after_key()?;
@@ -379,6 +386,7 @@ fn group_decisions<'d>(
     let id = |recorded: &'d RecordedDecision| {
         if batch_id.is_some() { &recorded.id } else { recorded.batch_id().unwrap_or(&recorded.id) }
     };
+
     for recorded in decisions
         .iter()
         .filter(|recorded| batch_id.is_none_or(|batch_id| recorded.matches_id(batch_id)))
@@ -388,6 +396,7 @@ fn group_decisions<'d>(
             _ => groups.push((id(recorded), vec![recorded])),
         }
     }
+
     if batch_id.is_none() {
         groups.reverse();
     }

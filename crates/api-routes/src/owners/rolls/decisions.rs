@@ -94,6 +94,7 @@ pub(super) fn parse_action(
 ) -> Result<roll_import::Action, Refusal> {
     let missing = |field| Refusal::Field { field, reason: FieldFault::Empty };
     let unknown_value_error = |field| Refusal::Field { field, reason: FieldFault::Unknown };
+
     match action {
         "leave_out" => Ok(roll_import::Action::LeaveOut),
         "fix" => {
@@ -175,7 +176,7 @@ where
     path = "/api/v1/communities/{community}/roll/imports/{import}/columns",
     tag = "imports",
     operation_id = "map",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
     request_body = ColumnMappingBody,
     responses((status = 204, description = "Changed", headers(("ETag" = String))))
 )]
@@ -192,6 +193,7 @@ async fn set_columns(
         Ok(decide::validate_mapping(&draft, mapping)?)
     });
     let checked = checked.await?;
+
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let version = version?;
@@ -212,7 +214,7 @@ async fn set_columns(
     path = "/api/v1/communities/{community}/roll/imports/{import}/decisions",
     tag = "imports",
     operation_id = "take",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
     request_body = NewDecision,
     responses((
         status = 201,
@@ -230,6 +232,7 @@ async fn decide_row(call: Call, path: PathParams<ImportPath>, body: Body<NewDeci
         Ok(decide::check_decision(&draft, &decision, meta)?)
     });
     let checked = checked.await?;
+
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let version = version?;
@@ -252,7 +255,7 @@ async fn decide_row(call: Call, path: PathParams<ImportPath>, body: Body<NewDeci
     path = "/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}",
     tag = "imports",
     operation_id = "undo",
-    params(DecisionPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(DecisionPath, ("If-Match" = String, Header, description = "The latest ETag")),
     responses((status = 204, description = "Undone", headers(("ETag" = String))))
 )]
 fn undo_decision(call: Call, path: PathParams<DecisionPath>) -> PendingAnswer {
@@ -260,10 +263,12 @@ fn undo_decision(call: Call, path: PathParams<DecisionPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let (_, Some(draft)) = import::load(ctx, &access, &path.import)? else {
-            // As on the other routes, a missing version is said before the state.
+            // As on the other routes, report a missing version before reporting that the import has
+            // ended.
             version?;
             return Err(Refusal::ImportEnded.into());
         };
+
         decide::find_decisions(&draft, &path.decision)?;
         let version = version?;
         decide::undo_decision(ctx, &access, &path.import, version, &draft, &path.decision)?;

@@ -47,13 +47,13 @@ struct ImportChanges {
     removed: usize,
     /// Number of units that would change.
     changed: usize,
-    /// What the import would do to the owners if the file replaces the whole roll. Only with
-    /// `base`, and without `kind` and `cursor`.
+    /// The effects on owners if the file replaces the whole roll. Present only if there is a `base`
+    /// and the request has neither `kind` nor `cursor`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     effects: Option<RollEffects>,
-    /// The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those
-    /// that it lacks.
+    /// Like `effects`, but for an import with `keep_others`. It is also missing if the file covers
+    /// every unit, or conflicts with the units that would be kept.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     effects_keeping_others: Option<RollEffects>,
@@ -82,7 +82,7 @@ const fn change_kind(change: &Change) -> &'static str {
     params(ImportPath, ChangesQuery),
     responses((
         status = 200,
-        description = "A page, by building, stair and room",
+        description = "A page, ordered by building, stairwell and room",
         body = ImportChanges
     ))
 )]
@@ -110,7 +110,9 @@ async fn list_import_changes(
         let count = |kind_filter| {
             diff.changes.iter().filter(|change| change_kind(change) == kind_filter).count()
         };
-        let [added, removed, changed] = ["added", "removed", "changed"].map(count);
+        let added = count("added");
+        let removed = count("removed");
+        let changed = count("changed");
 
         let mut predict = |keep_others| match diff
             .base

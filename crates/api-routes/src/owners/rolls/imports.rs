@@ -200,7 +200,7 @@ struct CompleteImportBody {
     /// be overwritten.
     over: Option<String>,
     /// Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
-    /// only part of the estate.
+    /// only part of the community.
     #[serde(default)]
     #[schema(default = false)]
     keep_others: bool,
@@ -279,6 +279,7 @@ pub(super) async fn start_import(
     call.write_signed_in(bytes, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let row = upload::begin(ctx, &access, &file)?;
+
         let version = row.version;
         let location = format!("/api/v1/communities/{}/roll/imports/{}", path.community, row.id);
         let response = reply::with_version(reply::json(201, &RollImport::new(row, None))?, version);
@@ -310,6 +311,7 @@ fn list_imports(
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let records = import::page(ctx, &access, &after, limit)?;
+
         let to_item = |row: ImportSummary| ImportListItem {
             id: row.id,
             state: row.state,
@@ -342,6 +344,7 @@ async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
         Ok(import::load(ctx, &access, &path.import)?)
     });
     let (row, draft) = loaded_import.await?;
+
     let response = call.run_computation(move || -> Result<Reply> {
         let preview = match &draft {
             Some(draft) => Some(ImportPreview::new(draft, draft.preview()?)?),
@@ -367,7 +370,7 @@ async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
     path = "/api/v1/communities/{community}/roll/imports/{import}/take",
     tag = "imports",
     operation_id = "accept",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
     request_body = CompleteImportBody,
     responses(
         (
@@ -477,7 +480,7 @@ async fn write_row_batches(
     path = "/api/v1/communities/{community}/roll/imports/{import}",
     tag = "imports",
     operation_id = "discard",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
     responses((status = 204, description = "Deleted"))
 )]
 fn discard_import(call: Call, path: PathParams<ImportPath>) -> PendingAnswer {

@@ -58,16 +58,19 @@ pub(super) async fn respond_with_names(
     render: impl FnOnce(&ImportDraft, Preview, &mut NameMasker) -> Result<Reply> + Send + 'static,
 ) -> Answer {
     let (draft, preview) = load_preview(call, path.clone()).await?;
+
     let community = path.community.clone();
     let may_import = call.query_signed_in_value(move |ctx, caller| {
         Ok(access::authorize(ctx, caller, &community, Right::SeeImports)?
             .has_right(Right::ImportRoll))
     });
+
     let mut names =
         NameMasker { show_full_names: wants_full_names && may_import.await?, revealed_count: 0 };
     let (reply, revealed) = call
         .run_computation(move || (render(&draft, preview, &mut names), names.revealed_count))
         .await?;
+
     if reply.is_ok() && revealed > 0 {
         call.write_signed_in_value(move |ctx, caller| {
             let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;

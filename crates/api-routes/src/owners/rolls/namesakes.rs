@@ -85,7 +85,7 @@ struct NamesakeAnswer {
     /// The question's id.
     #[schema(max_length = 64)]
     question: String,
-    /// What staff found out.
+    /// The result of the staff's check.
     verdict: NamesakeVerdict,
     /// Only for `partly`. Each group is one person, given as positions in `owners`, counted from 0.
     #[serde(default)]
@@ -110,7 +110,7 @@ struct SavedNamesakeAnswers {
     version: String,
 }
 
-fn parse_answer((index, answer): (usize, NamesakeAnswer)) -> Result<namesakes::Answer, Error> {
+fn parse_answer(index: usize, answer: NamesakeAnswer) -> Result<namesakes::Answer, Error> {
     let verdict = match answer.verdict {
         NamesakeVerdict::Partly => Verdict::Partly(answer.groups),
         _ if !answer.groups.is_empty() => {
@@ -145,7 +145,7 @@ fn list_namesakes(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
     })
 }
 
-/// Say whether owners with the same name are one person.
+/// Record whether owners with the same name are one person.
 ///
 /// A merge corrects the roll and is kept by later imports. It does not affect polls that are
 /// already announced. Only the chair and members may do this.
@@ -165,7 +165,8 @@ fn answer_namesakes(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let NamesakeAnswers { base, answers } = body.read()?;
-        let answers = answers.into_iter().enumerate().map(parse_answer);
+        let answers =
+            answers.into_iter().enumerate().map(|(index, answer)| parse_answer(index, answer));
         let answers = answers.collect::<Result<Vec<_>, Error>>()?;
 
         let version = namesakes::save_answers(ctx, &access, &base, &answers)?;

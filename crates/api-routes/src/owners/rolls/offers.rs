@@ -1,4 +1,4 @@
-//! Asks about an import one question at a time, and takes the answers that it offers.
+//! Presents an import's problems as one question at a time, each with predefined answers.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -19,11 +19,11 @@ use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::names::{NameMasker, respond_with_names};
 use crate::owners::rolls::views::RowLocation;
 
-/// How many of the next rows are shown beside a question.
+/// The number of upcoming rows shown with a question.
 const FOLLOWING_ROWS: usize = 3;
-/// How many lines are named of the other questions that an answer fits.
-const NAMED_LINES: usize = 8;
-/// The greatest `skip`, as the document says.
+/// The maximum number of line numbers listed for other questions that the same answer applies to.
+const MAX_LISTED_LINES: usize = 8;
+/// The maximum value of `skip`. It must match the OpenAPI document.
 const MAX_SKIP: usize = 1_000_000;
 
 /// Query parameters that select a question.
@@ -34,7 +34,7 @@ struct QuestionQuery {
     /// The id of a cause. By default, the first cause that is about rows.
     #[param(max_length = 64)]
     cause: Option<String>,
-    /// How many of the cause's questions to pass over. If there are fewer, the last one is
+    /// The number of questions to skip. If this goes past the end, the cause's last question is
     /// returned.
     #[param(maximum = 1000000)]
     skip: Option<usize>,
@@ -52,27 +52,27 @@ struct ImportQuestion {
     /// The row that identifies the question when it is answered.
     #[serde(flatten)]
     at: RowLocation,
-    /// The number of the cause's questions before this one.
+    /// The number of earlier questions for this cause.
     skipped: usize,
-    /// The number of the cause's questions.
+    /// The total number of questions for this cause.
     count: usize,
     /// The rows that the question is about; at most seven.
     rows: Vec<QuestionRow>,
     /// The rows of the next questions, if each is about one row.
     following: Vec<QuestionRow>,
-    /// The answers that need no typing. Each is accepted; none is recommended. Send typed
-    /// corrections to `…/causes/decisions`.
+    /// The predefined answers. All are valid, and none is a recommendation. Send manual corrections
+    /// to `…/causes/decisions`.
     answers: Vec<OfferedAnswer>,
 }
 
-/// A row beside a question.
+/// A row that is shown with a question.
 #[derive(Serialize, ToSchema)]
 struct QuestionRow {
     #[serde(flatten)]
     at: RowLocation,
-    /// Parts that are not known are empty.
+    /// The unit's address. Unknown parts are empty.
     unit: Address,
-    /// The owners, or what stands in their place.
+    /// The owners' names, or whatever text the name cell contains.
     names: String,
     /// The ID numbers, always masked.
     id_numbers: String,
@@ -84,30 +84,38 @@ struct QuestionRow {
     remarks: String,
 }
 
-/// An answer that needs no typing.
+/// A predefined answer.
 #[derive(Serialize, ToSchema)]
 struct OfferedAnswer {
     id: String,
-    /// `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`:
-    /// the number is that of `names`. `same_person`: all rows with the number are of `names`.
-    /// `names`: the cell means `names`. `owner_unknown`: keep the flat without its owner. `word`:
-    /// the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are
-    /// co-owners. `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the
-    /// row.
+    /// The effect of the answer.
+    ///
+    /// - `confirm`: accept the row as it is.
+    /// - `no_number`: import the owners without ID numbers.
+    /// - `number_of`: assign the ID number to `names`.
+    /// - `same_person`: assign all rows with this ID number to `names`.
+    /// - `names`: read the cell as `names`.
+    /// - `owner_unknown`: import the flat without an owner.
+    /// - `word`: read the cell as `word`.
+    /// - `keep_row`: assign the flat to `names`.
+    /// - `together`: treat the rows as co-owners.
+    /// - `drop_row`: exclude one of several rows for the same flat.
+    /// - `leave_out`: exclude the row.
     kind: OfferKind,
     /// The people whom the answer is about.
     names: Vec<String>,
-    /// Which of the row's owners, or of the question's rows, the answer is about, from 0.
+    /// The zero-based index of the owner (within the row) or the row (within the question) that the
+    /// answer refers to.
     #[serde(skip_serializing_if = "Option::is_none")]
     position: Option<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     word: Option<&'static str>,
-    /// The area that the flat gets, if its rows give different ones.
+    /// The area to use for the flat, if its rows disagree.
     #[serde(skip_serializing_if = "Option::is_none")]
     area_centi_m2: Option<u64>,
     /// The lines that the answer leaves out.
     left_out: Vec<u32>,
-    /// Whether a remark in the file says the same explicitly.
+    /// Whether a remark in the file explicitly supports this answer.
     matches_remark: bool,
     /// The number of other questions that `alike` would answer in the same way.
     alike: usize,
@@ -115,7 +123,7 @@ struct OfferedAnswer {
     alike_lines: Vec<u32>,
 }
 
-/// The choice of an offered answer.
+/// A request to apply a predefined answer.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewOfferedAnswer {
@@ -132,11 +140,11 @@ struct NewOfferedAnswer {
     /// The answer's id.
     #[schema(max_length = 64, example = "number_of:0")]
     answer: String,
-    /// Whether to give the same answer to the cause's other questions that it fits.
+    /// Whether to also apply the answer to all similar questions with the same cause.
     #[serde(default)]
     #[schema(default = false)]
     alike: bool,
-    /// Replaces the reason that the answer records by itself.
+    /// A reason to record instead of the answer's default reason.
     #[serde(default)]
     #[schema(max_length = 500)]
     reason: String,
@@ -146,7 +154,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_question, answer_question);
 }
 
-/// Get one question about an import, with the answers that settle it.
+/// Get one question about an import, with its predefined answers.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/imports/{import}/causes/question",
@@ -164,10 +172,11 @@ async fn show_question(
     respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
         let skip =
             Some(skip.unwrap_or(0)).filter(|skip| *skip <= MAX_SKIP).ok_or(Code::BadCursor)?;
-        let is_asked = |own: &Cause| {
-            cause.as_ref().is_none_or(|id| own.id == *id) && preview.is_about_rows(own)
+
+        let is_requested = |candidate: &Cause| {
+            cause.as_ref().is_none_or(|id| candidate.id == *id) && preview.is_about_rows(candidate)
         };
-        let cause = preview.causes().into_iter().find(is_asked).ok_or(Code::NotFound)?;
+        let cause = preview.causes().into_iter().find(is_requested).ok_or(Code::NotFound)?;
         let questions = preview.list_questions(&cause);
         let skipped = skip.min(questions.len().saturating_sub(1));
         let question = questions.get(skipped).ok_or(Code::NotFound)?;
@@ -179,11 +188,10 @@ async fn show_question(
         let rows =
             question.rows.iter().filter_map(|at| build_row(&preview, &cause, *at, names)).collect();
 
-        let room = decide_batch::count_room(draft);
-        let answers = question
-            .offers
-            .iter()
-            .map(|offer| build_answer(offer, &question.list_alike(offer, &questions, room), names));
+        let capacity = decide_batch::count_room(draft);
+        let answers = question.offers.iter().map(|offer| {
+            build_answer(offer, &question.list_alike(offer, &questions, capacity), names)
+        });
         let answers = answers.collect();
 
         let at = question.at.into();
@@ -233,11 +241,15 @@ fn build_answer(
         left_out: left_out.map(|decision| decision.at.line).collect(),
         matches_remark: offer.matches_remark,
         alike: alike.len(),
-        alike_lines: alike.iter().take(NAMED_LINES).map(|(question, _)| question.at.line).collect(),
+        alike_lines: alike
+            .iter()
+            .take(MAX_LISTED_LINES)
+            .map(|(question, _)| question.at.line)
+            .collect(),
     }
 }
 
-/// Answer a question about an import with one of its offered answers.
+/// Answer a question about an import with a predefined answer.
 ///
 /// The answer is stored as a batch of decisions, and undone like one. Only the chair and members
 /// may do this.
@@ -246,7 +258,7 @@ fn build_answer(
     path = "/api/v1/communities/{community}/roll/imports/{import}/causes/answers",
     tag = "imports",
     operation_id = "answer_import_question",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
     request_body = NewOfferedAnswer,
     responses((
         status = 201,
@@ -276,6 +288,7 @@ async fn answer_question(
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;
+
         let checked = checked.get()?;
         decide_batch::save(ctx, &access, &path.import, version, checked)?;
         Ok(reply::with_version(

@@ -92,7 +92,7 @@ async fn download_questions(
     path = "/api/v1/communities/{community}/roll/imports/{import}/answers",
     tag = "imports",
     operation_id = "answer",
-    params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    params(ImportPath, ("If-Match" = String, Header, description = "The latest ETag")),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -100,7 +100,7 @@ async fn download_questions(
     ),
     responses((
         status = 201,
-        description = "Taken",
+        description = "Applied",
         body = BulkDecisionResult,
         headers(("ETag" = String))
     ))

@@ -171,7 +171,7 @@ pub(super) async fn load_preview(
     params(ImportPath, RowsQuery),
     responses((
         status = 200,
-        description = "A page, by sheet and line",
+        description = "A page, ordered by sheet and line",
         body = inline(Page<ImportRow>)
     ))
 )]
@@ -203,6 +203,7 @@ fn paginate<T>(
             line: parse_number(&line)?,
         }),
     };
+
     let max_rows = usize::try_from(page_size).unwrap_or(0);
     Ok((
         sorted_rows
@@ -269,6 +270,7 @@ pub(super) fn row_view(
         others: issue.others.iter().map(|at| (*at).into()).collect(),
         may_be_confirmed: preview.may_confirm(at, issue.code),
     });
+
     ImportRow {
         at: at.into(),
         unit: parsed_row.map(|row| row.unit.clone().into()),
@@ -292,7 +294,7 @@ pub(super) fn row_view(
     params(ImportPath, CorrectionsQuery),
     responses((
         status = 200,
-        description = "A page, by sheet and line",
+        description = "A page, ordered by sheet and line",
         body = inline(Page<CorrectedCell>)
     ))
 )]
@@ -348,14 +350,17 @@ async fn show_row(call: Call, path: PathParams<ImportPath>, body: Body<RowSelect
         Ok(import::load_draft(ctx, &access, &import_path.import)?)
     });
     let draft = draft.await?;
+
     let result =
         call.run_computation(move || draft.preview().map(|preview| (draft, preview))).await?;
     let (draft, preview) = result.map_err(|refusal| call.problem(refusal.into()))?;
+
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let RowSelector { table, line } = body.read()?;
         let cells =
             import::read_row(ctx, &access, &path.import, Row { table, line }, &draft, &preview)?;
+
         let cells = cells.into_iter().map(|cell| CellDetails {
             letter: cell.letter,
             heading: cell.heading,

@@ -1,4 +1,4 @@
-//! The stairs of the roll, from which staff choose the extent of a poll.
+//! The stairwells on the roll, from which staff choose the scope of a poll.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -13,26 +13,27 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_stairs);
 }
 
-/// The units of one stair that give a vote.
+/// A summary of the units with voting rights in one stairwell.
 #[derive(Serialize, ToSchema)]
 struct RollStair {
     building: String,
-    /// Empty for the units of a building that belong to no stair.
+    /// The stairwell's name. Empty for units that are not in a stairwell.
     stair: String,
     area_centi_m2: u64,
-    /// The numbers of their voters. Count each number once to get the voters of several stairs.
+    /// The voter numbers for these units. Remove duplicates when you combine several stairwells.
     voters: Vec<u32>,
 }
 
-/// All stairs.
+/// All stairwells.
 #[derive(Serialize, ToSchema)]
 struct RollStairs {
     items: Vec<RollStair>,
-    /// An extent with fewer voters than this gets a warning, because its totals can show choices.
+    /// A poll with fewer voters than this gets a warning, because its totals can reveal individual
+    /// choices.
     few_voters: u64,
 }
 
-/// List the stairs of the newest version of the roll, with their voters and area.
+/// List the stairwells of the newest version of the roll, with their voters and area.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/roll/stairs",
@@ -41,7 +42,7 @@ struct RollStairs {
     params(CommunityPath),
     responses((
         status = 200,
-        description = "By building and stair; none if there is no roll",
+        description = "By building and stairwell; none if there is no roll",
         body = RollStairs
     ))
 )]

@@ -146,8 +146,8 @@ struct UnitOwner {
     last_four: Option<String>,
     /// Phone numbers, with the preferred one first. Empty if the caller is a canvasser.
     phones: Vec<String>,
-    /// When the staff last changed or first gave the number for SMS. Missing if it came with the
-    /// first roll, or if the caller is a canvasser.
+    /// When staff last added or changed the SMS number. Missing if the number came from the first
+    /// roll, or if the caller is a canvasser.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
@@ -168,7 +168,7 @@ pub(super) fn routes(router: &mut Router) {
     params(CommunityPath, BuildingQuery, ListQuery<UnitSummary>),
     responses((
         status = 200,
-        description = "A page, by building, stair and room",
+        description = "A page, ordered by building, stairwell and room",
         body = inline(ListPage<RollUnit>)
     ))
 )]
@@ -227,6 +227,7 @@ fn show_owners(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
         let details = units::read_owners(ctx, &access, &path.unit, &body.read()?.purpose)?;
+
         let owners = details.owners.into_iter().map(|owner| UnitOwner {
             name: owner.name,
             kind: owner.kind,
@@ -236,6 +237,7 @@ fn show_owners(
             phone_changed_at: owner.phone_changed_at.map(to_rfc3339),
         });
         let owners = owners.collect();
+
         reply::json(
             200,
             &UnitOwners {
@@ -275,7 +277,7 @@ struct UnitCorrection {
 }
 
 impl UnitCorrection {
-    /// The new data, or `None` if the unit is left out; and the reason.
+    /// Returns the new data (`None` to remove the unit) and the reason for the correction.
     fn into_parts(self) -> (Option<Correction>, String) {
         let Self { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners } = self;
         let to_owner = |OwnerCorrection { name, id_number, phone, replaces_phones }| {
@@ -300,17 +302,18 @@ struct OwnerCorrection {
     /// mobile ones are removed.
     #[schema(value_type = Option<String>, max_length = 30)]
     phone: Option<Zeroizing<String>>,
-    /// Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept
-    /// behind it.
+    /// Set to true to replace the existing mobile numbers with `phone`. Otherwise they are kept as
+    /// secondary numbers.
     #[serde(default)]
     replaces_phones: bool,
 }
 
 /// Correct a unit of the roll without uploading a file.
 ///
-/// Creates a new roll version. Polls whose meeting is already announced keep their roll; other
-/// polls get the correction when they are announced. A changed phone number is logged, told to the
-/// old number, and ends that owner's passes. Only the chair and members may do this.
+/// Creates a new roll version. Polls whose meeting is already announced keep their roll, and other
+/// polls get the correction when they are announced. If a phone number changes, the service logs
+/// the change, notifies the old number and revokes that owner's passes. Only the chair and members
+/// may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/units/{unit}/correct",
@@ -333,7 +336,7 @@ fn correct_unit(
     })
 }
 
-/// Preview what the correction of a unit would do to the owners.
+/// Preview how correcting a unit would affect owners.
 ///
 /// It changes nothing. Only the chair and members may do this.
 #[utoipa::path(

@@ -222,6 +222,7 @@ fn list_versions(
         let limit = page.fetch_limit()?;
         let [before_number] = page.after_key()?;
         let before_number: i64 = parse_cursor_key(&before_number, i64::MAX)?;
+
         let mut records = Vec::new();
         for row in version::page(ctx, &access, before_number, limit)? {
             records.push(RollVersion::from_row(&row)?);
@@ -243,11 +244,13 @@ fn show_version(call: Call, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
         let (row, roll) = version::load_roll(ctx, &path.community, &path.version)?;
+
         let mut findings = std::collections::BTreeMap::new();
         for finding in roll.findings() {
             let count: &mut usize = findings.entry(finding_as_str(finding)).or_default();
             *count = count.saturating_add(1);
         }
+
         let reason = version::reason(ctx, &row)?;
         reply::json(
             200,
@@ -265,7 +268,7 @@ fn show_version(call: Call, path: PathParams<VersionPath>) -> PendingAnswer {
     params(VersionPath, BaseVersionQuery),
     responses((
         status = 200,
-        description = "A page, by building, stair and room",
+        description = "A page, ordered by building, stairwell and room",
         body = inline(Page<RollChange>)
     ))
 )]
@@ -280,6 +283,7 @@ fn list_changes(
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
+
         let changes = voters::load_changes(ctx, &access, &path.version, query.since.as_deref())?;
         let max_rows = usize::try_from(limit).unwrap_or(0);
         let records = changes
@@ -290,6 +294,7 @@ fn list_changes(
             .take(max_rows)
             .map(|(position, change)| (position, change.clone()))
             .collect();
+
         let key = |(position, _): &(usize, Change)| [position.saturating_add(1).to_string()];
         reply::json(200, &Page::new(records, limit, key, |(_, change)| RollChange::from(change)))
     })
@@ -320,6 +325,7 @@ fn list_overlaps(
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
+
         let max_rows = usize::try_from(limit).unwrap_or(0);
         let records = (offset..usize::MAX)
             .zip(overlaps::page(ctx, &access, &path.version, offset, max_rows)?)
@@ -397,7 +403,7 @@ fn restore_version(
     })
 }
 
-/// Preview what restoring an older version of the roll would do to the owners.
+/// Preview how restoring an older version of the roll would affect owners.
 ///
 /// Only the chair and members may do this.
 #[utoipa::path(

@@ -11,13 +11,13 @@ use yepiao_enums::inline_schemas;
 use yepiao_flows::owners::rolls::effects::Effects;
 use yepiao_flows::owners::rolls::import::RecordedDecision;
 
-/// What a change of the roll would do to the owners.
+/// The effects that a roll change would have on owners.
 #[derive(Serialize, ToSchema)]
 pub(super) struct RollEffects {
-    /// How many answers in running surveys and signed votes would stop counting, because their
-    /// signer loses the flat.
+    /// The number of responses in open surveys and recorded votes that would stop counting, because
+    /// the signer would no longer own the flat.
     lapsing_lines: u64,
-    /// How many right holders' numbers for SMS would be given, changed or removed.
+    /// The number of right holders whose SMS number would be added, changed or removed.
     changed_phones: usize,
 }
 

@@ -84,7 +84,7 @@ fn list_words(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     tag = "imports",
     operation_id = "forget_word",
     params(ReplacementPath),
-    responses((status = 204, description = "Forgotten"))
+    responses((status = 204, description = "Deleted"))
 )]
 fn forget_word(call: Call, path: PathParams<ReplacementPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {

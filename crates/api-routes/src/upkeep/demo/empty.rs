@@ -26,7 +26,8 @@ pub(crate) fn routes(router: &mut Router, shortcut: Arc<dyn Shortcut>) {
     );
 }
 
-/// The front page would offer a tour, which this demo does not have.
+/// Redirects to the API reference, because the front page offers a tour that this demo does not
+/// have.
 async fn redirect_to_reference(_: Call) -> Answer {
     Ok(HttpResponse::Found().insert_header((header::LOCATION, "/api/docs")).finish())
 }
@@ -49,7 +50,8 @@ async fn wait_for_code(call: Call) -> Answer {
     Err(call.problem(Code::NotFound.into()))
 }
 
-/// The port opens before the staff exist, because they are created through the API.
+/// Whether the demo is still starting. The port opens before the staff accounts exist, because they
+/// are created through the API.
 pub(super) fn is_starting(call: &Call) -> bool {
     call.service().shortcut().is_some_and(|shortcut| !shortcut.is_ready())
 }

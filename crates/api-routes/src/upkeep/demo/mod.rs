@@ -89,7 +89,7 @@ struct TourStatus<'s> {
     failed: Option<&'s JobFailure>,
 }
 
-/// The state of the tour's part before the vote.
+/// The state of the part of the tour that comes before voting.
 #[derive(Serialize)]
 struct CandidacyStatus<'s> {
     community: String,
@@ -143,7 +143,8 @@ fn list_people(call: Call) -> PendingAnswer {
 async fn create_session(call: Call, body: Body<DemoSignIn>) -> Answer {
     let DemoSignIn { login } = body.read().map_err(|failure| call.problem(failure))?;
 
-    // Accounts that exist must not wait, because the demo uses them to create the others.
+    // Sign existing accounts in without waiting for startup, because the demo uses them to create
+    // the other accounts.
     if empty::is_starting(&call) {
         let login = login.clone();
         let attempt = call
