@@ -138,7 +138,7 @@ export const removeEntry = ({ key }: Tap, update = (old: Snapshot): Snapshot => 
     const transaction = database.transaction(['snapshot', 'taps', 'photos'], 'readwrite');
     const store = transaction.objectStore('snapshot');
     const updated = store.get('own').then((old) => old && store.put(update(old), 'own'));
-    return Promise.transaction([
+    return Promise.all([
       updated,
       transaction.objectStore('taps').delete(key),
       transaction.objectStore('photos').delete(key),

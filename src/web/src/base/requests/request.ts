@@ -114,7 +114,7 @@ function describeClosed(request: OwnRequest): Progress {
         `手里还没有能用的通知单，请打电话问${contact.zh}，或再申请一次。`,
         `If you still need a slip, call ${contact.en} or ask again.`,
       );
-  return { tag: said('已处理', 'Dealt with'), tone: 'Closed', line };
+  return { tag: said('已处理', 'Closed'), tone: '', line };
 }
 
 function describeProgress(request: OwnRequest): Progress {

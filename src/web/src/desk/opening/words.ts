@@ -1,5 +1,5 @@
 import { chineseOnly, said, type Said } from '../../audit/said.ts';
-import { chineseOnly, saidIf } from '../../base/said-if.ts';
+import { saidIf } from '../../base/said-if.ts';
 import { hasSms } from '../../base/service.ts';
 import { withTitles } from '../../base/titles.ts';
 import type { StepName } from './steps.ts';

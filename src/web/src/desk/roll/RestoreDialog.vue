@@ -10,7 +10,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
-import { labelled, W } from '../words.ts';
+import { labelled } from '../words.ts';
 import { versionName } from './words.ts';
 
 const { community, version, number, base } = defineProps<{

@@ -13,7 +13,7 @@ import { GROUNDS, type Ground, type TakeDownMark } from '../../base/take-down.ts
 import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
-import { listed, W } from '../words.ts';
+import { listed } from '../words.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import OriginalDialog from './OriginalDialog.vue';
 import UndoButton from './UndoButton.vue';
