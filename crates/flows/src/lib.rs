@@ -19,7 +19,7 @@
 //!
 //! This crate is internal to Yepiao and has no stable API.
 
-// Clippy's own switches exempt tests from the lints on panics; these two have none.
+// Clippy has settings that exempt tests from the panic lints, but none for these two lints.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 
 pub mod accounts;
@@ -129,13 +129,13 @@ pub struct Context<'w> {
     pub vault: &'w Vault,
     /// The operator's holiday table, for years that the built-in table does not cover.
     pub holidays: Option<&'w HolidayTable>,
-    /// What is kept in memory between requests.
+    /// The in-memory cache that all requests share.
     pub cache: &'w Cache,
-    /// Which SMS can be sent.
+    /// The kinds of SMS that the provider can send.
     pub sms: owners::messages::Coverage,
     /// Whether owners' phones can reach the service.
     pub has_public_address: bool,
-    /// The limits on SMS and files that the options set.
+    /// The configured limits on SMS and files.
     pub budgets: base::budgets::Limits,
     /// The rights that were checked so far in this transaction.
     pub checked_rights: Vec<accounts::access::CheckedRight>,

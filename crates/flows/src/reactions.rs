@@ -20,7 +20,7 @@ use crate::voting::objections::{self, ObjectionInput};
 use crate::voting::{nominations, polls};
 use crate::{CommunityAccess, Context, Result};
 
-/// A member of the staff has entered codes: they are checked, and used up if all are right.
+/// Checks the codes that a staff member entered, and consumes them if all are correct.
 pub(super) fn check_staff_codes(
     ctx: &mut Context<'_>,
     account: &str,
@@ -29,7 +29,7 @@ pub(super) fn check_staff_codes(
     crate::owners::codes::staff::check(ctx, account, entered)
 }
 
-/// An account has accepted an invitation: it joins the team that the invitation was for, if any.
+/// Adds the account to the poll team that the invitation was for, if any.
 pub(super) fn after_invitation_accepted(
     ctx: &mut Context<'_>,
     invitation: &Invitation,
@@ -38,7 +38,7 @@ pub(super) fn after_invitation_accepted(
     crate::voting::team::admit_invited(ctx, invitation, account)
 }
 
-/// A person is about to lose a role: they are dismissed from the polls in which they have it.
+/// Dismisses a person from every poll in which they have the role that is being removed.
 pub(super) fn before_role_removed(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -48,15 +48,14 @@ pub(super) fn before_role_removed(
     polls::dismiss_from_all_polls(ctx, access, account, role)
 }
 
-/// The account `by` has added a version of the roll: nominees and committee members are looked up
-/// in it.
+/// Checks nominees and committee members against the roll version that the account `by` added.
 pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &str, by: &str) -> Result<()> {
     nominations::follow_roll(ctx, community)?;
     terms::compare_with_roll(ctx, community, by)
 }
 
-/// The roll may become `roll`: how many lines of running lists would stop counting. It changes
-/// nothing.
+/// Counts the responses to open lists that would become invalid if `roll` were accepted. This
+/// function does not write.
 pub(super) fn count_lapsing_lines(
     ctx: &mut Context<'_>,
     community: &str,
@@ -66,7 +65,7 @@ pub(super) fn count_lapsing_lines(
     lapses::count_lapsing_lines(ctx, community, roll, holder_keys)
 }
 
-/// An owner has signed out everywhere, which includes the petitions started with their number.
+/// Also signs the owner out of the petitions that were started with their phone number.
 pub(super) fn after_signed_out_everywhere(
     ctx: &mut Context<'_>,
     community: &str,
@@ -75,7 +74,7 @@ pub(super) fn after_signed_out_everywhere(
     Initiator::from_phone(ctx, community, phone).sign_out_everywhere(ctx, community)
 }
 
-/// The estate's place was saved: a change is posted on its board.
+/// Posts a notice on the community's board if its jurisdiction has changed.
 pub(super) fn after_place_saved(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -85,8 +84,8 @@ pub(super) fn after_place_saved(
     crate::governance::place::announce_change(ctx, access, before, after)
 }
 
-/// A claim with a title document was confirmed after a poll's roll was frozen. If that roll does not
-/// know the unit's owner, the claim goes to a second person and the unit's area is returned.
+/// Handles a claim with a title document that was confirmed after a poll's roll was frozen. If that
+/// roll has no owner for the unit, requests a second review and returns the unit's area.
 pub(super) fn offer_late_owner(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -96,7 +95,7 @@ pub(super) fn offer_late_owner(
     crate::voting::late_owners::request_review(ctx, access, poll, claim)
 }
 
-/// A claim was confirmed after a poll's roll was frozen: it becomes an objection to that roll.
+/// Files an objection to a poll's roll for a claim that was confirmed after the roll was frozen.
 pub(super) fn after_late_claim(
     ctx: &mut Context<'_>,
     poll: &str,
@@ -107,12 +106,12 @@ pub(super) fn after_late_claim(
     Ok(())
 }
 
-/// A poll has become final: its election and its recalls are applied to the committee.
+/// Applies the elections and recalls of final polls to the committee.
 pub(super) fn after_poll_finalized(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     terms::apply_final_polls(ctx, community)
 }
 
-/// A lot has resolved a tie: the winners take their seats.
+/// Gives seats to the winners of a tie that was resolved by drawing lots.
 pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     terms::apply_tie_draw(ctx, poll)
 }

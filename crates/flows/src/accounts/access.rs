@@ -15,7 +15,7 @@ use crate::accounts::roles;
 use crate::accounts::roles::{Right, Role, handles_votes, operator_has_right};
 use crate::{Context, Error, Refusal, Result};
 
-/// A signed-in member of the staff.
+/// A signed-in staff member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Caller {
     pub account: String,
@@ -36,7 +36,7 @@ pub enum CheckedRight {
         #[serde(default)]
         poll: Option<String>,
     },
-    /// The caller must answer for the property company of the community with this id.
+    /// The caller must represent the property company of the community with this id.
     Company { id: String },
     /// The caller must be an operator, or on the staff of the office with this id or of its
     /// district.
@@ -96,8 +96,8 @@ pub struct CommunityAccess {
     roles: Vec<Role>,
     /// The buildings assigned to a canvasser. Ignored for other roles.
     buildings: Vec<String>,
-    /// Whether the caller is on the staff of the community's street office or district, and so a
-    /// supervisor.
+    /// Whether the caller works for the community's subdistrict office or district, which makes
+    /// them a supervisor.
     is_office_staff: bool,
 }
 
@@ -133,6 +133,7 @@ impl CommunityAccess {
             let caller_roles = appointed_roles(ctx, &self.caller, poll)?;
             roles.retain(|role| caller_roles.contains(role) || !assigned_roles.contains(role));
         }
+
         Ok(Self {
             caller: self.caller.clone(),
             community: self.community.clone(),
@@ -176,6 +177,7 @@ impl CommunityAccess {
         if !self.is_appointed(ctx, poll, required_roles)? {
             return Err(Refusal::NotServing.into());
         }
+
         let roles = required_roles.iter().map(|role| role.as_str().to_owned()).collect();
         ctx.checked_rights.push(CheckedRight::Poll { id: poll.to_owned(), roles });
         Ok(())
@@ -230,6 +232,7 @@ impl CommunityAccess {
 pub fn authenticate(ctx: &mut Context<'_>, session_id: &str) -> Result<(Caller, Account)> {
     let stored = session::by_id(ctx.conn, session_id)?.filter(|stored| is_valid(stored, ctx.now));
     let Some(stored) = stored else { return Err(Refusal::SessionEnded.into()) };
+
     let account = account::by_id(ctx.conn, &stored.account_id)?.ok_or(Refusal::SessionEnded)?;
     let caller =
         Caller { account: account.id.clone(), session: stored.id, is_operator: account.operator };
@@ -322,6 +325,7 @@ pub fn authorize_poll(
     if right != Right::See && !access.has_right(right) {
         return Err(Refusal::NotServing.into());
     }
+
     let buildings = access.allowed_buildings().map(<[String]>::to_vec);
     ctx.checked_rights.push(CheckedRight::Community {
         id: community.to_owned(),
@@ -332,8 +336,8 @@ pub fn authorize_poll(
     Ok(access)
 }
 
-/// Proof that a caller may work on a community's issues: as staff, or for the property company on
-/// those assigned to it.
+/// Proof that a caller may work on a community's issues. The property company may work only on the
+/// issues assigned to it.
 #[derive(Debug)]
 pub struct IssueAccess {
     account: String,
@@ -365,8 +369,8 @@ impl From<&CommunityAccess> for IssueAccess {
     }
 }
 
-/// Like [`authorize`] with [`Right::HandleIssues`], but also admits the property company. No other
-/// check does.
+/// Like [`authorize`] with [`Right::HandleIssues`], but also admits the property company. This is
+/// the only check that admits it.
 pub fn authorize_issues(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -404,7 +408,7 @@ impl OfficeAccess {
         &self.office
     }
 
-    /// Refuses an operator who is not on the staff: operators see nothing of an estate's polls.
+    /// Refuses an operator who is not on the office's staff, because operators may not see polls.
     pub fn require_staff(&self) -> Result<()> {
         if self.is_staff { Ok(()) } else { Err(Refusal::Forbidden.into()) }
     }
@@ -419,6 +423,7 @@ pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Res
     if !is_staff {
         require_operator(caller)?;
     }
+
     let office = office::by_id(ctx.conn, id)?.ok_or(Error::NotFound)?;
     ctx.checked_rights.push(CheckedRight::Office { id: id.to_owned() });
     Ok(OfficeAccess { caller: caller.clone(), office, is_staff })
@@ -453,7 +458,7 @@ mod tests {
     }
 
     #[test]
-    fn a_canvasser_sees_the_buildings_assigned_and_no_others() {
+    fn only_canvassers_without_another_role_are_limited_to_their_buildings() {
         assert_eq!(
             access_with(&[Role::Canvasser]).allowed_buildings(),
             Some(["3栋".to_owned()].as_slice())

@@ -1,4 +1,4 @@
-//! The staff audit log: who did what and when, and who looked at whose personal data. The log is
+//! The staff audit log: who did what and when, and who viewed whose personal data. The log is
 //! append-only.
 //!
 //! Each entry holds the digest of the previous one, in one hash chain per community and one for the
@@ -52,12 +52,13 @@ macro_rules! actions {
 }
 
 actions! {
-    /// An action that the log records. Its word is stored and hashed, so it must never change.
+    /// An action that the log records. Its string value is stored and hashed, so it must never
+    /// change.
     pub enum Action {
         CommunityFounded => ("community.founded", ["新建小区", "Community created"]),
         /// A community's data were changed.
         CommunityChanged => ("community.changed", ["修改小区资料", "Community details changed"]),
-        /// An estate was put into a street office, or taken out.
+        /// A community was assigned to a subdistrict office or removed from one.
         OfficeAssigned => (
             "community.office_assigned",
             ["更改小区所属的街道", "Community's subdistrict office changed"]
@@ -71,7 +72,7 @@ actions! {
         RehearsalBegun => ("rehearsal.begun", ["开始彩排", "Rehearsal started"]),
         /// The community's rehearsal was deleted.
         RehearsalEnded => ("rehearsal.ended", ["彩排结束，已删除", "Rehearsal deleted"]),
-        /// A member of the staff downloaded a record that is no longer public.
+        /// A staff member downloaded a record that is no longer public.
         RecordDownloaded => (
             "looked.record",
             ["下载不再公开的选举档案", "Downloaded a record that is no longer public"]
@@ -159,7 +160,7 @@ actions! {
                 "Signed out because the session may have been stolen"
             ]
         ),
-        /// An account got another phone number on the command line.
+        /// An account's phone number was replaced from the command line.
         PhoneReplaced => (
             "account.phone_replaced",
             [
@@ -167,7 +168,7 @@ actions! {
                 "Staff member's phone number replaced by the operator"
             ]
         ),
-        /// A code that stands in for the one by SMS was made on the command line.
+        /// A substitute for an SMS sign-in code was generated from the command line.
         SignInCodeMade => (
             "account.sign_in_code_made",
             ["生成临时验证码", "Temporary sign-in code issued by the operator"]
@@ -200,7 +201,7 @@ actions! {
             "notice.posted",
             ["登记公告张贴或取下", "Notice recorded as posted or removed"]
         ),
-        /// Somebody looked at the photo of a notice board.
+        /// Somebody viewed the photo of a notice board.
         LookedAtPosting => (
             "looked.posting",
             ["查看公告栏照片", "Viewed the photo of a notice board"]
@@ -211,7 +212,7 @@ actions! {
         LookedForName => ("looked.for_name", ["按姓名查找业主", "Searched for an owner by name"]),
         /// Somebody confirmed a system time that the service found implausible.
         ClockConfirmed => ("clock.confirmed", ["确认系统的时间", "Time confirmed"]),
-        /// A member of the staff sent a test message.
+        /// A staff member sent a test message.
         MessageTried => ("message.tried", ["给自己发测试短信", "Test message sent"]),
         /// An operator entered a year's public holidays.
         HolidaysEntered => ("holidays.entered", ["录入放假安排", "Public holidays entered"]),
@@ -268,7 +269,7 @@ actions! {
             "looked.namesakes",
             ["查看同名业主", "Viewed owners with the same name"]
         ),
-        /// Somebody looked at a row of an import.
+        /// Somebody viewed a row of an import.
         LookedAtRow => (
             "looked.roll_row",
             ["查看名册文件的一行", "Viewed a row of a roll file"]
@@ -284,7 +285,7 @@ actions! {
             "looked.roll_names",
             ["查看名册文件里的业主姓名", "Viewed owners' names in a roll file"]
         ),
-        /// Somebody looked at a unit's owners or their contact data.
+        /// Somebody viewed a unit's owners or their contact data.
         LookedAtUnit => (
             "looked.roll_unit",
             ["查看一户的产权人和电话", "Viewed a flat's owners and phone numbers"]
@@ -296,23 +297,23 @@ actions! {
             "roll.restored",
             ["恢复名册的旧版本", "Restored an older version of the roll"]
         ),
-        /// An import or a restored version changed owners' numbers for SMS. The details count the
-        /// owners, and the notices sent.
+        /// An import or a restored roll version changed owners' phone numbers. The details give the
+        /// number of owners affected and of notifications sent.
         RollPhonesChanged => (
             "roll.phones_changed",
             ["换名册时更改业主的手机号", "Owners' phone numbers changed by a new roll"]
         ),
-        /// The correction of a unit did so.
+        /// A correction to a unit changed an owner's phone number.
         UnitPhoneChanged => (
             "roll_unit.phone_changed",
             ["更改业主的手机号", "Owner's phone number changed"]
         ),
-        /// An owner removed their own number, after a code to it.
+        /// An owner removed their own phone number after verifying it with a code.
         OwnPhoneRemoved => (
             "roll_unit.phone_removed",
             ["业主删除自己的手机号", "Phone number removed by its owner"]
         ),
-        /// A confirmed claim did so.
+        /// A confirmed claim changed an owner's phone number.
         ClaimPhoneChanged => (
             "claim.phone_changed",
             ["按业主登记更改手机号", "Phone number changed by an owner registration"]
@@ -360,7 +361,7 @@ actions! {
         NominationMade => ("nomination.made", ["收到候选人报名", "Nomination received"]),
         /// A nominee accepted the nomination or changed the form, or a photo was added.
         NominationChanged => ("nomination.changed", ["修改报名表", "Nomination changed"]),
-        /// A member of the staff checked a nominee's identity document.
+        /// A staff member checked a nominee's identity document.
         NomineeIdentified => (
             "nomination.identified",
             ["核对候选人证件", "Nominee's identity checked"]
@@ -371,7 +372,7 @@ actions! {
             "nomination.reopened",
             ["重新审查报名", "Nomination reopened for review"]
         ),
-        /// The chair removed a nominee who died or whom the roll no longer supports.
+        /// The chair removed a nominee who died or is no longer eligible according to the roll.
         NomineeRemoved => ("nomination.removed", ["取消报名", "Nominee removed"]),
         /// The chair linked a nominee to another entry of the roll.
         NomineeMatched => (
@@ -404,9 +405,9 @@ actions! {
             "looked.nominees",
             ["查看报名人的姓名", "Viewed the nominees' names"]
         ),
-        /// Somebody looked at a claim's personal data or documents.
+        /// Somebody viewed a claim's personal data or documents.
         LookedAtClaim => ("looked.claim", ["查看业主登记的材料", "Viewed an owner registration"]),
-        /// Somebody looked at a staff member's contact data.
+        /// Somebody viewed a staff member's contact data.
         LookedAtContact => (
             "looked.staff_contact",
             ["查看同事的电话", "Viewed a colleague's phone number"]
@@ -482,12 +483,12 @@ actions! {
             "slips.photo_rule_set",
             ["设定送达拍照要求", "Delivery photo requirement set"]
         ),
-        /// Somebody looked at recipients, signatures or photos of deliveries.
+        /// Somebody viewed recipients, signatures or photos of deliveries.
         LookedAtDeliveries => (
             "looked.deliveries",
             ["查看签收人、签名或送达照片", "Viewed recipients or photos of deliveries"]
         ),
-        /// The voters of a stair were reminded by SMS.
+        /// The voters of a stairwell were reminded by SMS.
         StairReminded => (
             "slips.stair_reminded",
             ["给一个单元发投票提醒", "Stairwell reminded to vote"]
@@ -512,9 +513,9 @@ actions! {
         /// Slips that contain service-generated credentials were exported for printing.
         LookedAtCredentials => ("looked.credentials", ["打印投票通知单", "Printed slips"]),
         /// The opening (`opening.json`) was prepared. It records everything that must be fixed
-        /// before the voting.
+        /// before voting.
         OpeningPrepared => ("opening.prepared", ["完成投票准备", "Voting prepared"]),
-        /// The count was started after the count sheet of the paper ballots was logged.
+        /// The count was started after the tally sheet of the paper ballots was logged.
         CountBegun => ("count.begun", ["开始计票", "Count started"]),
         /// The encrypted sums by people and by area were computed.
         CountTallied => ("count.tallied", ["算出加密的总数", "Encrypted totals computed"]),
@@ -545,12 +546,12 @@ actions! {
             "papers.tallied",
             ["录入纸质选票计票结果", "Count of paper ballots entered"]
         ),
-        /// A scan of the count sheet with two tellers' handwritten signatures was uploaded.
+        /// A scan of the tally sheet with two tellers' handwritten signatures was uploaded.
         PaperSheetScanned => (
             "papers.sheet_scanned",
             ["上传签字的计票单", "Signed tally sheet uploaded"]
         ),
-        /// The count sheet of the paper ballots was sealed and logged.
+        /// The tally sheet of the paper ballots was sealed and logged.
         PaperSheetSealed => ("papers.sheet_sealed", ["封存计票单", "Tally sheet sealed"]),
         /// The count of the paper ballots was restarted after two tellers had agreed on it.
         PapersBegunAnew => (
@@ -578,7 +579,7 @@ actions! {
             "list.scanned",
             ["上传意见征集或记名表决的扫描件", "Scan of a consultation uploaded"]
         ),
-        /// The staff entered a line for an owner.
+        /// A staff member entered a response for an owner.
         LineEntered => ("list.line_entered", ["代业主登记答复", "Response entered for an owner"]),
         CommentAnswered => (
             "list.comment_answered",
@@ -615,7 +616,7 @@ actions! {
         ),
         /// The opening of the ballot boxes was recorded.
         BoxesOpened => ("papers.boxes_opened", ["登记开箱", "Recorded the opening of the boxes"]),
-        /// Paper ballots were issued for use with ballot boxes, which are emptied after the voting.
+        /// Paper ballots were issued for use with ballot boxes, which are emptied after voting.
         BoxesInUse => (
             "papers.boxes_in_use",
             ["票箱留到截止后再取信封", "Chose to empty the ballot boxes after voting ends"]
@@ -651,7 +652,7 @@ actions! {
             "board.taken_down",
             ["撤下公告栏的公告或附件", "Took down a notice or its attachments"]
         ),
-        /// Somebody took down a list's text or annexes, or a published comment.
+        /// Somebody took down a list's text or attachments, or a published comment.
         TextTakenDown => (
             "text.taken_down",
             [
@@ -659,7 +660,7 @@ actions! {
                 "Took down a consultation's text or attachments, or a comment"
             ]
         ),
-        /// Somebody put back a text or annexes that had been taken down.
+        /// Somebody restored a text or attachments that had been taken down.
         TakeDownUndone => (
             "text.put_back",
             ["恢复撤下的内容", "Restored content that was taken down"]
@@ -692,7 +693,7 @@ actions! {
         FilingExported => ("filing.exported", ["下载备案包", "Downloaded the filing bundle"]),
         /// A candidate was removed after the announcement.
         CandidateStruck => ("candidates.struck", ["候选人退出或除名", "Struck a candidate off"]),
-        /// Somebody looked at the scan of the count sheet.
+        /// Somebody viewed the scan of the tally sheet.
         LookedAtPaperSheet => (
             "looked.paper_sheet",
             ["查看签字的计票单", "Viewed the signed tally sheet"]
@@ -707,7 +708,7 @@ actions! {
             "issue.withdrawn",
             ["提出人撤回对记名表决等的异议", "Objection to a consultation withdrawn"]
         ),
-        /// An issue got its summary, responsible party and day, or one of them was changed.
+        /// An issue's summary, responsible party or due date was set or changed.
         IssueAssigned => ("issue.assigned", ["受理问题，定下由谁办理", "Issue assigned"]),
         IssueAnswered => ("issue.answered", ["答复问题", "Issue answered"]),
         IssueReplyTakenDown => ("issue.reply_taken_down", ["撤下一条答复", "Reply taken down"]),
@@ -716,7 +717,7 @@ actions! {
             "issue.linked",
             ["把问题转为会议、调查或表决", "Issue led to a meeting, survey or vote"]
         ),
-        /// Somebody looked at an issue's text, raiser or photos.
+        /// Somebody viewed an issue's text, author or photos.
         LookedAtIssue => ("looked.issue", ["查看问题原文", "Viewed an issue"]),
         /// A member of the public raised an objection.
         ObjectionRaised => ("objection.raised", ["收到异议", "Objection received"]),
@@ -726,9 +727,9 @@ actions! {
         ),
         ObjectionWithdrawn => ("objection.withdrawn", ["提出人撤回异议", "Objection withdrawn"]),
         ObjectionAnswered => ("objection.answered", ["答复异议", "Objection answered"]),
-        /// Somebody looked at an objection's text and its author.
+        /// Somebody viewed an objection's text and its author.
         LookedAtObjection => ("looked.objection", ["查看异议", "Viewed an objection"]),
-        /// A supervisor looked at when and how the ballots of a flat came.
+        /// A supervisor viewed when and how a flat's ballots were submitted.
         LookedAtCasts => (
             "looked.casts",
             ["查看一户的投票时间和方式", "Viewed when and how a flat voted"]
@@ -770,6 +771,7 @@ pub fn record(
 ) -> Result<()> {
     let (seq, previous) = audit::reserve_next_number(ctx.conn, chain)?
         .ok_or(Fault::Impossible("a community without an audit chain"))?;
+
     let details: Map<String, Value> =
         details.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
     let mut entry = Entry {

@@ -1,17 +1,16 @@
-//! Checks the audit logs from where the last check ended, so that a running service pays only for
-//! what is new. A change to an entry that was checked before is found by [`audit::verify`], which
-//! `doctor` and every backup run.
+//! Verifies the audit logs incrementally, so that a running service reads only new entries. Changes
+//! to older entries are detected by [`audit::verify`], which runs in `doctor` and in every backup.
 
 use yepiao_store::accounts::audit::{self as rows, Chain};
 use yepiao_store::{self as store, Connection, StoreError};
 
 use crate::accounts::audit::{self, ChainStatus};
 
-/// The result of checking what is new in all audit logs.
+/// The result of verifying the new entries of all audit logs.
 pub struct AuditProgress {
     /// How many logs there are.
     pub log_count: usize,
-    /// All logs if they are few, otherwise those that are broken.
+    /// The status of every log, or only of the broken ones if there are too many to list.
     pub chains: Vec<ChainStatus>,
 }
 

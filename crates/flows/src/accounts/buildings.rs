@@ -18,7 +18,7 @@ pub(crate) fn normalize_buildings(
 ) -> Result<Vec<String>> {
     let names: Vec<String> = names.iter().map(|name| address::full_building(name)).collect();
     // Listing the buildings reads the whole roll, so skip it if no name includes a zone of the
-    // estate.
+    // community.
     if names.iter().all(|name| address::part_of(name).is_none()) {
         return Ok(names);
     }

@@ -57,6 +57,7 @@ pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>
     else {
         return Ok(None);
     };
+
     let rules = rules(community)?;
     let rules = rules.rules();
     Ok(rules.calendar.value.last_day(formed_on, rules.prep_limit_days.value).ok())
@@ -68,6 +69,7 @@ pub fn local_date(community: &Community, now: Millis) -> Result<jiff::civil::Dat
         context: "a time beyond the calendar",
         cause: error.to_string().into(),
     };
+
     let seconds = utc_offset(&community.time_zone).saturating_mul(60);
     let offset = jiff::tz::Offset::from_seconds(seconds).map_err(out_of_range)?;
     Ok(offset.to_datetime(jiff::Timestamp::from_millisecond(now).map_err(out_of_range)?).date())
@@ -104,7 +106,7 @@ pub fn create(ctx: &mut Context<'_>, caller: &Caller, input: CommunityInput) -> 
     insert(ctx, caller, None, input)
 }
 
-/// Creates a community that belongs to a street office.
+/// Creates a community that belongs to a subdistrict office.
 pub fn create_in_office(
     ctx: &mut Context<'_>,
     access: &OfficeAccess,
@@ -154,13 +156,13 @@ fn insert(
     Ok(community)
 }
 
-/// What somebody looks for among the communities that they may see.
+/// The criteria for searching the communities that the caller may see.
 pub struct CommunitySearch<'s> {
-    /// Words of the name or the address.
+    /// Words to find in the name or address.
     pub words: Option<&'s str>,
-    /// The id of a street office.
+    /// The id of a subdistrict office.
     pub office: Option<&'s str>,
-    /// The id of one community. Its rehearsal is found too.
+    /// Limits the results to the community with this id and its rehearsal.
     pub community: Option<&'s str>,
 }
 
@@ -183,6 +185,7 @@ pub fn page(
         id: fields::query("community", search.community)?,
         ..Filter::default()
     };
+
     let filter = estate_search::narrow_filter(ctx, filter, search.words)?;
     Ok(community::page(ctx.conn, &filter, after, limit)?)
 }
@@ -191,8 +194,8 @@ pub fn get(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community>
     community::by_id(ctx.conn, access.community())?.ok_or(Error::NotFound)
 }
 
-/// A community whose page is public: every one but a rehearsal. Nobody can switch the page off,
-/// because owners open petitions against their committee there.
+/// Loads a community for its public page. Every community except a rehearsal has one. The page
+/// cannot be disabled, because owners use it to start petitions against their committee.
 pub fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<Community> {
     community::by_id(ctx.conn, id)?
         .filter(|community| community.rehearsal_of.is_none())

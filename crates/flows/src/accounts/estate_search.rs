@@ -1,4 +1,4 @@
-//! Finds estates by a name as people say it: 南湖小区 for 南湖花园, or 春暉里2期 for
+//! Searches for communities by approximate name. For example, 南湖小区 finds 南湖花园, and 春暉里2期 finds
 //! 春晖里（二期）.
 
 use yepiao_assembly::roll_import::typed;
@@ -9,36 +9,37 @@ use yepiao_store::base::search::Pattern;
 use crate::base::fields;
 use crate::{Context, Result};
 
-/// These divide words as a space does.
+/// Characters that are treated as word separators.
 const PUNCTUATION: [char; 9] = ['(', ')', '·', '•', '.', ',', '、', '-', '/'];
-/// What people add to any estate's name.
-const ADDED_WORDS: [&str; 2] = ["小区", "社区"];
+/// Generic words that people append to any community's name.
+const GENERIC_WORDS: [&str; 2] = ["小区", "社区"];
 /// Name suffixes that people confuse. If one contains another, the longer one comes first.
-const ENDINGS: [&str; 14] = [
+const NAME_SUFFIXES: [&str; 14] = [
     "花园", "家园", "花苑", "公寓", "公馆", "新村", "大厦", "苑", "园", "村", "城", "府", "庭",
     "院",
 ];
-/// A single character would find a large part of a city.
-const MIN_LOOSE_LEN: usize = 2;
+/// Minimum length of a fuzzy query. A single character would match much of a city.
+const MIN_FUZZY_QUERY_LEN: usize = 2;
 /// Maximum number of matches under other spellings. Finding the rest takes a longer query.
-const MAX_RESPELLED: usize = 500;
+const MAX_FUZZY_MATCHES: usize = 500;
 
-/// The ways to read a search, the strictest first. There is at least one.
-fn list_readings(search: &str) -> Vec<String> {
+/// Returns the variants of a query to try, strictest first. There is always at least one.
+fn list_query_variants(search: &str) -> Vec<String> {
     let remove = |text: &str, words: &[&str]| {
         words.iter().fold(text.to_owned(), |rest, word| rest.replace(word, " "))
     };
     let exact = typed::half_width(search).replace(PUNCTUATION, " ");
-    let name = remove(&exact, &ADDED_WORDS);
-    let stem = remove(&name, &ENDINGS);
+    let name = remove(&exact, &GENERIC_WORDS);
+    let stem = remove(&name, &NAME_SUFFIXES);
     let characters: String = stem.chars().flat_map(|character| [character, ' ']).collect();
-    let is_long_enough = |reading: &String| {
-        reading.chars().filter(|character| *character != ' ').count() >= MIN_LOOSE_LEN
+
+    let is_long_enough = |variant: &String| {
+        variant.chars().filter(|character| *character != ' ').count() >= MIN_FUZZY_QUERY_LEN
     };
-    let mut readings = vec![exact];
-    readings.extend([name, stem, characters].into_iter().filter(is_long_enough));
-    readings.dedup();
-    readings
+    let mut variants = vec![exact];
+    variants.extend([name, stem, characters].into_iter().filter(is_long_enough));
+    variants.dedup();
+    variants
 }
 
 fn has_words_in_order(mut text: &str, words: &[String]) -> bool {
@@ -54,13 +55,13 @@ pub(crate) fn narrow_filter(
     search: Option<&str>,
 ) -> Result<Filter> {
     let Some(search) = fields::query("q", search)? else { return Ok(filter) };
-    let as_typed = list_readings(&search);
-    filter.search = as_typed.first().and_then(|reading| Pattern::new(reading));
+    let as_typed = list_query_variants(&search);
+    filter.search = as_typed.first().and_then(|variant| Pattern::new(variant));
     if filter.search.is_none() || !community::page(ctx.conn, &filter, "", 1)?.is_empty() {
         return Ok(filter);
     }
 
-    // SQL cannot fold scripts and numerals, so the looser readings are compared here.
+    // SQL cannot normalise Chinese scripts and numerals, so the looser variants are matched here.
     filter.search = None;
     let to_key = |text: &str| fold_for_search(text).replace(PUNCTUATION, "");
     let estates = community::page(ctx.conn, &filter, "", i64::MAX)?.into_iter();
@@ -68,19 +69,19 @@ pub(crate) fn narrow_filter(
         .map(|estate| ([to_key(&estate.name), to_key(&estate.address)], estate.id))
         .collect();
 
-    for reading in list_readings(&fold(&search)) {
-        let words: Vec<String> = reading.split_whitespace().map(fold_for_search).collect();
+    for variant in list_query_variants(&fold(&search)) {
+        let words: Vec<String> = variant.split_whitespace().map(fold_for_search).collect();
         let found = estates
             .iter()
             .filter(|(texts, _)| texts.iter().any(|text| has_words_in_order(text, &words)));
-        let ids: Vec<String> = found.take(MAX_RESPELLED).map(|(_, id)| id.clone()).collect();
+        let ids: Vec<String> = found.take(MAX_FUZZY_MATCHES).map(|(_, id)| id.clone()).collect();
         if !ids.is_empty() {
-            filter.search = Pattern::new(&reading).map(|pattern| pattern.with_communities(ids));
+            filter.search = Pattern::new(&variant).map(|pattern| pattern.with_communities(ids));
             return Ok(filter);
         }
     }
 
-    filter.search = as_typed.last().and_then(|reading| Pattern::new(reading));
+    filter.search = as_typed.last().and_then(|variant| Pattern::new(variant));
     Ok(filter)
 }
 

@@ -91,13 +91,14 @@ pub fn create_for_role(
         if !access.is_office_staff() || offer.role != Role::Chair {
             return Err(Refusal::NotSuperior.into());
         }
-        // An office must not put somebody over an elected committee that is able to work.
+        // An office must not appoint a chair while the elected committee is functioning.
         if let Some(stored) = committee::find_current(ctx, access.community())?
             && !committee::needs_caretaker(ctx, &stored)?
         {
             return Err(Refusal::NoCaretakerNeeded.into());
         }
     }
+
     let link = create_role_link(ctx, access.community(), Some(&access.caller().account), offer)?;
     Ok(link)
 }
@@ -148,7 +149,7 @@ fn validate_name(name: Option<String>) -> Result<Option<String>, Refusal> {
         .transpose()
 }
 
-/// Invites somebody to answer for the property company.
+/// Invites a representative of the property management company.
 pub fn create_for_company(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -186,7 +187,8 @@ pub fn create_for_company(
     Ok(link)
 }
 
-/// Invites somebody to an office's staff. Only operators may, as with every supervisor.
+/// Invites somebody to join an office's staff. As with all supervisors, only an operator may do
+/// this.
 pub fn create_for_office(
     ctx: &mut Context<'_>,
     access: &OfficeAccess,
@@ -229,6 +231,7 @@ pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &s
     if !invitation::withdraw_from_office(ctx.conn, &access.office().id, id)? {
         return Err(Error::NotFound);
     }
+
     audit::record(
         ctx,
         audit::SERVICE_CHAIN,
@@ -239,7 +242,7 @@ pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &s
     )
 }
 
-/// Creates a password reset link for somebody of an office's staff.
+/// Creates a password reset link for a member of an office's staff.
 pub fn create_office_reset(
     ctx: &mut Context<'_>,
     access: &OfficeAccess,
@@ -266,14 +269,14 @@ pub fn create_office_reset(
     Ok(link)
 }
 
-/// Whether an account is on the staff of any office. No chair is its superior, whatever role it has
-/// in that chair's estate.
+/// Whether an account is on the staff of any office. A chair never outranks such an account,
+/// whatever role it has in the chair's community.
 fn works_for_office(ctx: &mut Context<'_>, account: &str) -> Result<bool> {
     Ok(!office::list_by_account(ctx.conn, account)?.is_empty())
 }
 
-/// Each community in which an account works, with the role that somebody must be able to grant in
-/// order to be its superior.
+/// Lists the communities in which an account works, each with the role that a caller must be able
+/// to grant in order to manage the account.
 fn list_ranks(ctx: &mut Context<'_>, account: &str) -> Result<Vec<(String, Role)>> {
     let roles = membership::list_by_account(ctx.conn, account)?
         .into_iter()
@@ -321,6 +324,7 @@ pub fn create_from_cli(
                 ttl_days: ROLE_LINK_TTL_DAYS,
             };
             let link = create_link(ctx, draft)?;
+
             let details = [("role", Grant::Operator.as_str().into())];
             audit::record(ctx, audit::SERVICE_CHAIN, None, Action::Invited, &link.id, &details)?;
             Ok(link)
@@ -392,6 +396,7 @@ fn create_reset_link(
     account::lock(ctx.conn, account_id)?;
     invitation::withdraw_reset_links(ctx.conn, account_id)?;
     sign_in_log::record(ctx, Some(account_id), SignInEvent::ResetLink, &Origin::default(), None)?;
+
     let draft = NewLink {
         community: None,
         office: None,
@@ -413,6 +418,7 @@ pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Re
     if !access.has_right(Right::Staff) && grant != Grant::Role(Role::Chair) {
         return Err(Refusal::NotSuperior.into());
     }
+
     if !invitation::withdraw(ctx.conn, access.community(), id)? {
         return Err(Error::NotFound);
     }
@@ -493,6 +499,7 @@ fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<boo
         (None, Some(community), Grant::Role(role)) => vec![(community.clone(), role)],
         (None, ..) => return Ok(false),
     };
+
     for (community, role) in roles {
         let inviter_memberships = membership::list_in_community(ctx.conn, &community, inviter)?;
         if !inviter_memberships.iter().any(|membership| roles::may_grant(membership.role, role))

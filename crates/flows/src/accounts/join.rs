@@ -55,9 +55,9 @@ pub struct LinkDetails {
     pub name: Option<String>,
     pub expires_at: Millis,
     pub state: LinkState,
-    /// Whether signing in takes a code.
+    /// Whether signing in requires an SMS code.
     pub needs_code: bool,
-    /// Whether the estate's chair and members are those of a committee.
+    /// Whether the community's chair and members belong to a committee.
     pub has_committee: bool,
 }
 

@@ -1,5 +1,5 @@
-//! Remembers the browsers on which an account has given a code, so that they need only the password
-//! for a while.
+//! Remembers the browsers in which a user has entered a code, so that for a while only the password
+//! is needed there.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -12,7 +12,7 @@ use crate::{Context, Result};
 /// How long a browser is remembered, in milliseconds. Signing in does not extend it.
 const TTL_MS: Millis = 30 * DAY_MS;
 
-/// What a browser keeps to be known again.
+/// The secret that a remembered browser stores to identify itself.
 pub struct BrowserSecret {
     pub secret: Zeroizing<String>,
     pub expires_at: Millis,
@@ -28,7 +28,7 @@ pub(super) fn remember(ctx: &mut Context<'_>, account: &str) -> Result<(String, 
     Ok((row.id, BrowserSecret { secret, expires_at }))
 }
 
-/// The id of the browser with this secret, if the account knows it.
+/// Returns the id of the browser with this secret, if it is remembered for this account.
 pub(super) fn find(
     ctx: &mut Context<'_>,
     account: &str,

@@ -14,13 +14,13 @@ use crate::accounts::{committee, second_factor, staff};
 use crate::base::fields::{self, MAX_NAME_LEN, accept_all};
 use crate::{Context, Refusal, Result, StorageLocation};
 
-/// What people may change about their own account, apart from the password.
+/// The account details that users can edit, apart from the password.
 pub struct Profile {
     pub name: String,
     pub phone: Option<Zeroizing<String>>,
 }
 
-/// The codes for a change of phone, which count only while the second factor is on.
+/// The codes that confirm a new phone number. They are ignored while the second factor is off.
 pub struct PhoneCodes {
     /// The code sent to the account's current number.
     pub old: Option<Zeroizing<String>>,
@@ -60,7 +60,7 @@ pub fn update_profile(
         committee::guards::note_renaming(ctx, &caller.account)?;
     }
 
-    // A sign-in also locks the account before its codes.
+    // Lock the account before its codes, in the same order as sign-in does.
     account::lock(ctx.conn, &caller.account)?;
     let (before, current_version) = get_profile(ctx, caller)?;
     if version != current_version {
@@ -82,7 +82,8 @@ pub fn update_profile(
     save_profile(ctx, &caller.account, Some(&caller.account), &Profile { name, phone }).map(Ok)
 }
 
-/// Gives a locked account a phone that is already checked. `by` is `None` on the command line.
+/// Saves a verified phone number. The caller must hold the account's row lock. `by` is `None` on
+/// the command line.
 pub(super) fn set_phone(
     ctx: &mut Context<'_>,
     id: &str,
@@ -93,8 +94,8 @@ pub(super) fn set_phone(
     save_profile(ctx, id, by, &Profile { name: before.name, phone: Some(phone) })
 }
 
-/// Saves the profile of a locked account. Lists show the current name, so every community in which
-/// it works logs the change.
+/// Saves a profile. The caller must hold the account's row lock. Lists show the current name, so
+/// the change is logged in every community where the account works.
 fn save_profile(
     ctx: &mut Context<'_>,
     id: &str,

@@ -1,8 +1,8 @@
-//! Street offices (街道) and districts (区): the operator creates them, appoints their staff and
-//! puts estates into them.
+//! Subdistrict offices (街道) and districts (区). The operator creates them, appoints their staff and
+//! assigns communities to them.
 //!
-//! An office's staff read the names on petitions, which may be against an estate's chair. So nobody
-//! in an estate has a say here.
+//! Office staff can read the names on petitions, including petitions against a community's chair.
+//! For that reason, community staff cannot manage offices.
 
 use yepiao_store::accounts::community;
 use yepiao_store::accounts::office::{self, Office, OfficeAccount, OfficeKind};
@@ -17,12 +17,12 @@ use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
 const MAX_NAME_LEN: usize = 60;
 const MAX_ADDRESS_LEN: usize = 200;
 
-/// What the operator says about an office.
+/// The details that the operator enters for an office.
 pub struct OfficeInput {
     pub name: String,
-    /// The id of a street office's district.
+    /// The id of a subdistrict office's district.
     pub district: Option<String>,
-    /// `None` keeps the address, and a blank one removes it.
+    /// `None` leaves the address unchanged, and a blank string removes it.
     pub address: Option<String>,
 }
 
@@ -38,6 +38,7 @@ impl OfficeInput {
                 );
             }
         }
+
         let address = match &self.address {
             Some(text) if fields::is_blank(text) => Some(String::new()),
             Some(text) => Some(fields::line("address", text, MAX_ADDRESS_LEN)?),
@@ -131,12 +132,12 @@ pub fn page(
     Ok(office::page(ctx.conn, supervised.as_deref(), after, limit)?)
 }
 
-/// The offices on whose staff the caller is.
+/// Lists the offices that the caller works for.
 pub fn list_own(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Office>> {
     Ok(office::list_by_account(ctx.conn, &caller.account)?)
 }
 
-/// The number of an office's estates; for a district, those of all its street offices.
+/// Counts an office's communities. A district includes those of all its subdistrict offices.
 pub fn count_estates(ctx: &mut Context<'_>, access: &OfficeAccess) -> Result<i64> {
     let streets: Vec<String> = office::list_streets(ctx.conn, &access.office().id)?
         .into_iter()
@@ -154,13 +155,14 @@ pub fn staff_page(
     Ok(office::staff_page(ctx.conn, &access.office().id, after, limit)?)
 }
 
-/// Takes an account off an office's staff, and so out of all its estates.
+/// Removes an account from an office's staff, which ends its access to the office's communities.
 pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &str) -> Result<()> {
     access::require_operator(access.caller())?;
     let id = access.office().id.as_str();
     if !office::remove_staff(ctx.conn, id, account)? {
         return Err(Error::NotFound);
     }
+
     let by = Some(access.caller().account.as_str());
     audit::record(
         ctx,
@@ -229,6 +231,7 @@ pub fn assign_estate(
     if estate.office_id.as_deref() == street {
         return Ok(());
     }
+
     community::set_office(ctx.conn, &estate.id, street)?;
     audit::record_in_community(
         ctx,

@@ -74,6 +74,7 @@ pub enum HashCost {
 pub fn hash(rng: &mut ChaCha20Rng, password: &Password, cost: HashCost) -> Result<String> {
     let mut salt = [0; 16];
     rng.fill_bytes(&mut salt);
+
     let params = match cost {
         HashCost::Full => Params::default(),
         HashCost::ForTests => Params::new(Params::MIN_M_COST, 1, 1, None)
@@ -91,6 +92,7 @@ pub fn verify(password: &Password, password_hash: Option<&str>) -> bool {
     if password.0.len() > 1024 {
         return false;
     }
+
     let Some(hash) = password_hash.and_then(|phc| PasswordHash::new(phc).ok()) else {
         let _ = Argon2::default().hash_password_with_salt(password.0.as_bytes(), &[0; 16]);
         return false;

@@ -1,6 +1,6 @@
-//! Tokens for programs, which cannot read an SMS. A program sends its token in the place of the
-//! password, so one that was written before there were codes needs only a new setting. It has the
-//! rights of the account, but cannot make another token, nor change the password.
+//! API tokens, for clients that cannot receive an SMS code. A client sends its token instead of the
+//! password, so older clients need only a configuration change. A token has the account's rights,
+//! except that it cannot create another token or change the password.
 
 use yepiao_store as store;
 use yepiao_store::accounts::account;
@@ -28,11 +28,11 @@ pub struct ListedToken {
     pub login: String,
 }
 
-/// What the caller shows to get a token.
+/// A request for a new token, with the caller's credentials.
 pub struct TokenRequest<'r> {
-    /// Which program gets it.
+    /// The name of the client that will use the token.
     pub name: &'r str,
-    /// The check of the password, as in a sign-in.
+    /// The sign-in attempt in which the caller's password was checked.
     pub attempt: &'r SignInAttempt,
     pub password_ok: bool,
     pub code: Option<&'r str>,
@@ -49,14 +49,15 @@ pub fn create(
         return Ok(Err(refusal));
     }
 
-    // Returned inside `Ok`, so that the right password is not left counted as a failure.
+    // Return the refusal inside `Ok`, so that the correct password is not counted as a failure.
     let name = match fields::line("name", request.name, MAX_NAME_LEN) {
         Ok(name) => name,
         Err(refusal) => return Ok(Err(refusal)),
     };
 
-    let held = program_token::page(ctx.conn, Some(&caller.account), "", MAX_PROGRAM_TOKENS)?;
-    if i64::try_from(held.len())? >= MAX_PROGRAM_TOKENS {
+    let existing_tokens =
+        program_token::page(ctx.conn, Some(&caller.account), "", MAX_PROGRAM_TOKENS)?;
+    if i64::try_from(existing_tokens.len())? >= MAX_PROGRAM_TOKENS {
         return Ok(Err(Refusal::TooManyTokens));
     }
     if second_factor::is_on(ctx)?
@@ -91,8 +92,8 @@ pub fn create(
 /// Opens a session if `secret` is one of this login's tokens. Otherwise returns `None`, and the
 /// caller must check it as a password.
 ///
-/// A token cannot be guessed, so it ignores the login's lock. A revoked one does not count as a
-/// wrong password either: a program that keeps trying would lock the person out.
+/// A token cannot be guessed, so it works even while the login is locked. A revoked token does not
+/// count as a wrong password, because a client that keeps retrying would lock the user out.
 pub fn open_session(
     ctx: &mut Context<'_>,
     login: &str,
@@ -139,7 +140,7 @@ pub fn own_page(
     load_page(ctx, Some(&caller.account), after, limit)
 }
 
-/// Like [`own_page`], with everybody's tokens. Only operators may.
+/// Like [`own_page`], but lists everybody's tokens. Only operators may do this.
 pub fn page(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -159,6 +160,7 @@ fn load_page(
     let tokens = program_token::page(ctx.conn, account, after, limit)?;
     let ids: Vec<&str> = tokens.iter().map(|token| token.account_id.as_str()).collect();
     let logins = account::logins(ctx.conn, &ids)?;
+
     let to_listed = |token: ProgramToken| ListedToken {
         login: logins.get(&token.account_id).cloned().unwrap_or_default(),
         token,
@@ -166,8 +168,8 @@ fn load_page(
     Ok(tokens.into_iter().map(to_listed).collect())
 }
 
-/// Revokes one of the caller's tokens, or for an operator anybody's, and ends the sessions that it
-/// opened.
+/// Revokes a token and ends the sessions that it opened. Operators can revoke any token, and other
+/// users only their own.
 pub fn revoke(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Result<()> {
     let row = program_token::by_id(ctx.conn, id)?
         .filter(|row| caller.is_operator || row.account_id == caller.account);
@@ -175,6 +177,7 @@ pub fn revoke(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Result<()> {
     if !program_token::revoke(ctx.conn, id, ctx.now)? {
         return Err(Error::NotFound);
     }
+
     store::accounts::session::end_by_credential(ctx.conn, &row.account_id, id)?;
     audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::TokenRevoked, id, &[])
 }

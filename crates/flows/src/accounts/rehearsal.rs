@@ -1,6 +1,5 @@
-//! What other flows need to know about a rehearsal (彩排): how it is marked, and how its staff
-//! follow those of the real community. [`rehearsals`](crate::upkeep::rehearsals) begins and ends
-//! one.
+//! Labels a rehearsal (彩排) and keeps its staff in sync with the real community. Rehearsals are
+//! created and deleted in [`rehearsals`](crate::upkeep::rehearsals).
 
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
@@ -91,6 +90,7 @@ pub(crate) fn assign_buildings(
     let Some(Community { id, .. }) = community::rehearsal(ctx.conn, access.community())? else {
         return Ok(());
     };
+
     for member in membership::list_in_community(ctx.conn, &id, account)?
         .into_iter()
         .filter(|member| member.role == Role::Canvasser)

@@ -1,4 +1,5 @@
-//! Decides whether a public text gets the mark 代录. The rule is in [`yepiao_assembly::relay`].
+//! Decides whether a public text is marked as entered on another body's behalf (代录). The rule is in
+//! [`yepiao_assembly::relay`].
 
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::{Body, Enterer};
@@ -21,20 +22,22 @@ pub fn find(
     let Some(current) = committee::find_current(ctx, community)? else {
         return Ok(role.mark_for(body, false));
     };
-    // A supervisor brings a caretaker in, who is chair without being on the committee.
+
+    // A caretaker is appointed by a supervisor and acts as chair without being on the committee.
     if body == Body::Committee
         && current.term.is_caretaker(account)
         && current.term.find_seat(account).is_none()
     {
         return Ok(Some(role));
     }
-    // The people of a committee whose term has ended do not become the group that replaces it.
+
+    // Members of a committee whose term has ended do not speak for the group that replaces it.
     let has_committee = current.term.find_seat(account).is_some() || is_in_office(ctx, &current)?;
     Ok(role.mark_for(body, has_committee))
 }
 
 /// Like [`find`], for a poll and its notices. The group that held an election still has to publish
-/// and file its result, so it stays that group until it has handed over.
+/// and file the result, so it keeps its status until the hand-over.
 pub(crate) fn find_in_poll(
     ctx: &mut Context<'_>,
     community: &str,
@@ -53,8 +56,8 @@ pub(crate) fn find_in_poll(
     find(ctx, community, account, body)
 }
 
-/// The role under which an account's acts are published. A role on the committee comes first:
-/// whoever has one is an interested party, whatever else they are.
+/// Returns the role under which an account's actions are published. A committee role takes
+/// precedence, because its holder is an interested party regardless of their other roles.
 pub(crate) fn find_role(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<Enterer> {
     let memberships = membership::list_in_community(ctx.conn, community, account)?;
     let has_role = |role: Role| memberships.iter().any(|membership| membership.role == role);
@@ -71,7 +74,7 @@ pub(crate) fn find_role(ctx: &mut Context<'_>, community: &str, account: &str) -
     })
 }
 
-/// Owners know the people on the committee by their seats, not by their roles at the desk.
+/// Returns the account's committee title, which owners know better than its staff role.
 fn find_title(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<Option<Enterer>> {
     let office = committee::find_current(ctx, community)?
         .and_then(|current| Some(current.term.find_seat(account)?.office));
@@ -90,8 +93,8 @@ fn is_in_office(ctx: &mut Context<'_>, current: &StoredTerm) -> Result<bool> {
     Ok(!current.term.has_ended(today))
 }
 
-/// The name with which a body signs an entry. The street office has its own, if the estate belongs
-/// to one.
+/// Returns the name with which a body signs an entry. If the community is assigned to a subdistrict
+/// office, that office signs with its actual name.
 pub fn name_signer(ctx: &mut Context<'_>, estate: &Community, signer: Convener) -> Result<String> {
     let street = estate.office_id.as_deref().filter(|_| signer == Convener::StreetOffice);
     Ok(match street.map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten() {

@@ -15,7 +15,8 @@ pub enum Right {
     /// Assign buildings, reset passwords and remove roles, within the limits of
     /// [`Role::may_grant`].
     Staff,
-    /// Make, list and withdraw invitations. An office's staff have this right too, for chairs.
+    /// Create, list and withdraw invitations. Office staff also have this right, but only to invite
+    /// chairs.
     Invite,
     /// See a staff member's contact data. Each access is logged.
     SeeContacts,
@@ -28,8 +29,8 @@ pub enum Right {
     /// Confirm and reject owners' claims.
     DecideClaims,
     ReadAudit,
-    /// See how many voters voted and how many have a slip, per building and stair. Canvassers see
-    /// only their own buildings.
+    /// See how many voters voted and how many have a slip, per building and stairwell. Canvassers
+    /// see only their own buildings.
     SeeTurnout,
     /// Record the delivery of slips. Canvassers may do this only in their own buildings.
     DeliverSlips,
@@ -41,11 +42,12 @@ pub enum Right {
     HandOverPapers,
     /// See how many paper ballots are at each stage, and the progress of their count.
     SeePapers,
-    /// Read the lines of named lists with their names. Each reading is logged.
+    /// Read the responses to named lists, including names. Each access is logged.
     SeeLines,
-    /// Enter lines in named lists for owners. Canvassers may do this only in their own buildings.
+    /// Enter responses to named lists on behalf of owners. Canvassers may do this only in their own
+    /// buildings.
     EnterLines,
-    /// See the totals of petitions that were handed in.
+    /// See the totals of petitions that were submitted.
     SeePetitions,
     /// See all petitions, and read who signed them.
     SeePetitioners,
@@ -62,7 +64,7 @@ pub enum Right {
     PostNotices,
     /// See the committee's terms, with the members' flats.
     SeeTerm,
-    /// Enter a committee, record its changes, and pass its roles on.
+    /// Record a committee and its changes, and hand over its roles.
     KeepTerm,
     /// Create polls and edit their questions.
     Prepare,
@@ -71,10 +73,10 @@ pub enum Right {
     /// See objections. Each access to the objector's data is logged.
     SeeObjections,
     AnswerObjections,
-    /// See when and how the ballots of a flat came, after an objection about it. Each access is
-    /// logged.
+    /// See when and how a flat's ballots were submitted, after an objection about that flat. Each
+    /// access is logged.
     SeeCastDetails,
-    /// Read, assign and answer issues and objections to named lists. Each access to the raiser's
+    /// Read, assign and answer issues and objections to named lists. Each access to the author's
     /// data is logged.
     HandleIssues,
     /// Import rolls: upload files, make decisions on their rows and complete imports.
@@ -129,7 +131,7 @@ pub const fn has_right(role: Role, right: Right) -> bool {
         | Right::SeeMessages => {
             matches!(role, Role::Chair | Role::Member | Role::Supervisor)
         }
-        // Supervisors answer for the residents' committee and the party branch.
+        // Supervisors reply on behalf of the residents' committee and the party branch.
         Right::HandleIssues => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
         Right::PostNotices => !matches!(role, Role::Teller | Role::Auditor),
         Right::SeeTerm => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
@@ -227,7 +229,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_are_read_back() {
+    fn roles_round_trip_through_their_string_form() {
         for &role in Role::ALL {
             assert_eq!(Role::parse(role.as_str()), Some(role));
         }
@@ -260,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn candidates_and_property_staff_handle_no_votes() {
+    fn candidates_and_property_staff_cannot_handle_votes() {
         assert_eq!(check_eligible(false, false), Ok(()));
         assert_eq!(check_eligible(true, false), Err(Exclusion::Candidate));
         assert_eq!(check_eligible(true, true), Err(Exclusion::Candidate));

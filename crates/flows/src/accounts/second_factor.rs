@@ -1,13 +1,12 @@
-//! The second factor of staff accounts: a code by SMS. While the operator has it on, it is needed
-//! to sign in on a browser that is new to the account, to change the account's phone, and to make a
-//! token for a program.
+//! Two-factor authentication for staff, using SMS codes. When it is enabled, a code is required to
+//! sign in from a new browser, to change the account's phone number, and to create an API token.
 //!
-//! Links make accounts and set passwords, but open no session. So [`sign_in::finish`] is the only
-//! place where a person gets in.
+//! Invitation and reset links never open a session, so [`sign_in::finish`] is the only place where
+//! a person signs in.
 //!
-//! An account without a phone names one at its next sign-in, and proves it with a code. Refusing it
-//! would lock out people who work today. When SMS are out, the operator makes a code on the server,
-//! which stands in for the one to the account's phone.
+//! A user without a phone number enters and verifies one at their next sign-in, so that existing
+//! staff are not locked out. During an SMS outage, the operator can generate a substitute code on
+//! the server.
 
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_election::time::DAY_MS;
@@ -21,25 +20,25 @@ use crate::accounts::{me, session};
 use crate::base::fields;
 use crate::{Context, Error, Fault, Refusal, Result, reactions};
 
-/// How far back the operator is shown programs that sign in with a password, in milliseconds.
+/// How far back to look for API clients that signed in with a password, in milliseconds.
 const PROGRAM_LOOKBACK_MS: i64 = 30 * DAY_MS;
-/// How many of them are named.
+/// Maximum number of API clients to list for the operator.
 const MAX_NAMED_PROGRAMS: i64 = 50;
 
-/// Who gets a code.
+/// The recipient of a code.
 pub struct CodeRecipient {
     pub account: String,
     pub phone: Zeroizing<String>,
-    /// Whether the number was just typed, and is not the account's.
+    /// Whether the number was just entered by the user rather than stored on the account.
     pub(crate) is_typed: bool,
 }
 
 /// A code as somebody entered it.
 #[derive(Clone, Copy)]
 pub(crate) struct EnteredCode<'c> {
-    /// The phone that got it.
+    /// The phone number that received the code.
     pub(crate) phone: Option<&'c str>,
-    /// Whether a code that the operator made for the account is taken too.
+    /// Whether a code that the operator generated for the account is also accepted.
     pub(crate) takes_operators: bool,
     pub(crate) input: &'c str,
 }
@@ -48,8 +47,7 @@ pub(crate) struct EnteredCode<'c> {
 pub struct Readiness {
     pub is_on: bool,
     pub accounts_without_phone: i64,
-    /// The logins with which a program has lately signed in by password, and which have no token
-    /// yet.
+    /// The logins that an API client recently used with a password and that have no API token yet.
     pub programs: Vec<String>,
 }
 
@@ -65,13 +63,13 @@ pub(crate) fn find_phone(
     Ok(me::load_profile(ctx, account)?.0.phone.filter(|phone| takes_sms(phone)))
 }
 
-/// Reads a number that is to get codes.
+/// Parses a phone number and checks that it can receive SMS.
 pub fn parse_phone(text: &str) -> Result<Zeroizing<String>, Refusal> {
     let phone = Zeroizing::new(fields::phone(text)?);
     if takes_sms(&phone) { Ok(phone) } else { Err(Refusal::PhoneRequired) }
 }
 
-/// Who gets the code for a sign-in. A typed number counts only for an account that has none.
+/// Finds the recipient of a sign-in code. `typed_phone` is used only if the account has no number.
 pub fn find_sign_in_recipient(
     ctx: &mut Context<'_>,
     attempt: &SignInAttempt,
@@ -85,6 +83,7 @@ pub fn find_sign_in_recipient(
     if !is_on(ctx)? {
         return Ok(Err(Refusal::CodeNotNeeded));
     }
+
     Ok(match find_phone(ctx, &account)? {
         Some(phone) => Ok(CodeRecipient { account, phone, is_typed: false }),
         None => {
@@ -94,8 +93,9 @@ pub fn find_sign_in_recipient(
     })
 }
 
-/// Who gets the code for a change of the caller's account: their phone, or the one that is to
-/// replace it. While the second factor is off, only an operator needs a code, to turn it on.
+/// Finds the recipient of the code that confirms a change to the caller's account. This is their
+/// current or new phone number. While the second factor is off, the only use for a code is to let
+/// an operator turn it on.
 pub fn find_own_recipient(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -105,6 +105,7 @@ pub fn find_own_recipient(
     if !is_turning_on && !is_on(ctx)? {
         return Err(Refusal::CodeNotNeeded.into());
     }
+
     let phone = match typed_phone {
         Some(text) => parse_phone(text)?,
         None => find_phone(ctx, &caller.account)?.ok_or(Refusal::PhoneRequired)?,
@@ -112,7 +113,7 @@ pub fn find_own_recipient(
     Ok(CodeRecipient { account: caller.account.clone(), phone, is_typed: typed_phone.is_some() })
 }
 
-/// Checks and uses up a code that went to the account's phone, or that the operator made.
+/// Checks and consumes a code that was sent to the account's phone or generated by the operator.
 pub(super) fn check_own_code(
     ctx: &mut Context<'_>,
     account: &str,
@@ -126,6 +127,7 @@ pub(super) fn check_own_code(
             Refusal::PhoneRequired
         }));
     };
+
     let entered =
         EnteredCode { phone: phone.as_deref().map(String::as_str), takes_operators: true, input };
     reactions::check_staff_codes(ctx, account, &[entered])
@@ -236,10 +238,12 @@ pub fn switch(
     if is_on(ctx)? == turns_on {
         return Ok(Ok(()));
     }
+
     let Some(phone) = find_phone(ctx, &caller.account)? else {
         return Ok(Err(Refusal::PhoneRequired));
     };
     let Some(input) = code else { return Ok(Err(Refusal::CodeRequired)) };
+
     let entered = EnteredCode { phone: Some(phone.as_str()), takes_operators: !turns_on, input };
     let verdict = reactions::check_staff_codes(ctx, &caller.account, &[entered])?;
     if verdict.is_ok() {
@@ -248,12 +252,13 @@ pub fn switch(
     Ok(verdict)
 }
 
-/// Turns the second factor on or off. `by` is `None` on the command line. Sessions go on, so that
-/// nobody loses their work.
+/// Turns the second factor on or off. `by` is `None` on the command line. Existing sessions stay
+/// valid, so that nobody loses their work.
 pub fn save_switch(ctx: &mut Context<'_>, by: Option<&str>, turns_on: bool) -> Result<()> {
     if is_on(ctx)? == turns_on {
         return Ok(());
     }
+
     let action = if turns_on {
         accounts::second_factor::turn_on(ctx.conn, ctx.now)?;
         Action::SecondFactorOn

@@ -47,13 +47,14 @@ fn issue(
         expires_at,
     };
     session::add_token(ctx.conn, &row)?;
+
     let account = session.account_id.clone();
     let session = session.id.clone();
     Ok(SessionTokens { account, session, refresh_token: refresh, refresh_expires_at: expires_at })
 }
 
-/// Opens a new session. The caller must have checked who it is. `credential_id` names a known
-/// browser or a program's token.
+/// Opens a session for a user who is already authenticated. `credential_id` identifies a remembered
+/// browser or an API token.
 pub(super) fn open(
     ctx: &mut Context<'_>,
     account: &str,
@@ -140,7 +141,7 @@ pub fn count_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<i64> {
 
 /// Signs the caller out everywhere else.
 pub fn end_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
-    // A sign-in holds this lock, so no session is opened on a browser that is just being forgotten.
+    // Sign-in takes the same lock, so it cannot open a session for a browser that is being removed.
     account::lock(ctx.conn, &caller.account)?;
     end_all_but_own(ctx, caller, SessionEndReason::SignedOut)?;
     audit::record(
@@ -185,6 +186,7 @@ pub fn change_password(
     if let Err(refusal) = sign_in::conclude(ctx, attempt, password_ok)? {
         return Ok(Err(refusal));
     }
+
     account::set_password_hash(ctx.conn, &caller.account, password)?;
     end_all_but_own(ctx, caller, SessionEndReason::PasswordChanged)?;
     audit::record(

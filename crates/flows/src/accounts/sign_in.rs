@@ -42,12 +42,12 @@ pub struct SignInAttempt {
 
 /// The credentials sent along with the password. They are ignored unless the second factor is on.
 pub struct SecondProof {
-    /// What the browser has kept since it last gave a code.
+    /// The secret that the browser stored when a code was last entered in it.
     pub browser_secret: Option<Zeroizing<String>>,
     pub code: Option<Zeroizing<String>>,
-    /// The number that got the code, if the account has none yet.
+    /// The phone number that received the code, if the account has no number yet.
     pub phone: Option<Zeroizing<String>>,
-    /// Whether the browser is to be remembered.
+    /// Whether to remember this browser.
     pub remembers: bool,
 }
 
@@ -62,6 +62,7 @@ pub fn begin(ctx: &mut Context<'_>, login: &str, origin: Origin) -> Result<SignI
     if failures > ALLOWED_FAILURES {
         attempt::lock(ctx.conn, &login_digest, ctx.now.saturating_add(lock_duration(failures)))?;
     }
+
     let account = account::by_login(ctx.conn, &login)?;
     let (account, phc) = account.map(|row| (row.id, row.password)).unzip();
     Ok(SignInAttempt { login_digest, failures, account, origin, password_hash: phc })
@@ -74,9 +75,9 @@ fn lock_duration(failures: i64) -> i64 {
     FIRST_LOCK_MS.saturating_mul(1_i64.checked_shl(doublings).unwrap_or(1)).min(MAX_LOCK_MS)
 }
 
-/// Opens a session if the password was right, and the second proof too where one is needed. Also
-/// returns the secret of a browser that is remembered from now on. Refusals are returned inside
-/// `Ok`, so that the lock and the log are still committed.
+/// Opens a session if the password and any required second factor are correct. Also returns the
+/// secret for a newly remembered browser. Refusals are returned inside `Ok`, so that the lock and
+/// the log are still committed.
 pub fn finish(
     ctx: &mut Context<'_>,
     sign_in: &SignInAttempt,
@@ -88,8 +89,10 @@ pub fn finish(
         Err(refusal) => return Ok(Err(refusal)),
     };
 
-    let [browser_secret, code, phone] = [&proof.browser_secret, &proof.code, &proof.phone]
-        .map(|text| text.as_deref().map(String::as_str));
+    let browser_secret = proof.browser_secret.as_deref().map(String::as_str);
+    let code = proof.code.as_deref().map(String::as_str);
+    let phone = proof.phone.as_deref().map(String::as_str);
+
     let (event, browser_id, new_browser) = if !second_factor::is_on(ctx)? {
         (SignInEvent::Password, None, None)
     } else if let Some(id) = known_browsers::find(ctx, account, browser_secret)? {
@@ -134,6 +137,7 @@ pub(super) fn conclude<'a>(
         )?;
         return Ok(Ok(account));
     }
+
     record_failure(ctx, sign_in)?;
     Ok(Err(Refusal::SignInFailed))
 }
@@ -166,9 +170,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_failure_after_the_fourth_locks_twice_as_long_up_to_a_quarter_of_an_hour() {
-        let minutes: Vec<i64> = (5..=11).map(|failures| lock_duration(failures) / 1000).collect();
-        assert_eq!(minutes, [30, 60, 120, 240, 480, 900, 900]);
+    fn the_lockout_doubles_with_each_failure_up_to_15_minutes() {
+        let seconds: Vec<i64> = (5..=11).map(|failures| lock_duration(failures) / 1000).collect();
+        assert_eq!(seconds, [30, 60, 120, 240, 480, 900, 900]);
         assert_eq!(lock_duration(i64::MAX), MAX_LOCK_MS);
     }
 }

@@ -1,5 +1,5 @@
-//! The log of sign-ins, failures and lock-outs. It has network addresses, which must be erased in
-//! time, so it is no part of the [`audit`](super::audit) chains.
+//! The log of sign-ins, failures and lockouts. It is separate from the [`audit`](super::audit) log,
+//! because it contains network addresses that must eventually be erased.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::time::DAY_MS;
@@ -21,11 +21,11 @@ const LAST_ID: &str = "z";
 pub struct Origin {
     /// The network address.
     pub address: Option<String>,
-    /// What the client calls itself.
+    /// The client's user agent.
     pub client: Option<String>,
 }
 
-/// An entry as it is shown.
+/// A log entry, decrypted for display.
 pub struct LoggedSignIn {
     pub id: String,
     pub at: Millis,
@@ -33,11 +33,11 @@ pub struct LoggedSignIn {
     /// `None` if there is no such login.
     pub login: Option<String>,
     pub origin: Origin,
-    /// Whether it opened the session of the caller.
+    /// Whether this sign-in opened the caller's current session.
     pub is_current: bool,
 }
 
-/// PowerShell's user agent starts like a browser's.
+/// Whether a user agent is a browser's. PowerShell is excluded, because it also sends `Mozilla/`.
 fn is_browser(client: &str) -> bool {
     client.starts_with("Mozilla/") && !client.contains("PowerShell")
 }
@@ -73,7 +73,7 @@ pub fn own_page(
     load_page(ctx, caller, Some(&caller.account), before, limit)
 }
 
-/// Like [`own_page`], for operators: the entries of one login, or all.
+/// Like [`own_page`], but lets an operator list the entries of any login or of all logins.
 pub fn page(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -100,6 +100,7 @@ fn load_page(
         sign_in::page(ctx.conn, account, if before.is_empty() { LAST_ID } else { before }, limit)?;
     let ids: Vec<&str> = rows.iter().filter_map(|row| row.account_id.as_deref()).collect();
     let logins = account::logins(ctx.conn, &ids)?;
+
     rows.into_iter()
         .map(|row| {
             Ok(LoggedSignIn {

@@ -1,6 +1,6 @@
-//! Accounts of an estate that its supervisors should ask about: those that looked at many people's
-//! data in a day, and those that outlived their term. Neither is refused anything: both can be
-//! honest work, and an estate may have nobody else.
+//! Warns supervisors about accounts that viewed many people's data in one day, or that still have a
+//! role after their term ended. Neither is blocked, because both can be legitimate and the
+//! community may have no other staff.
 
 use std::collections::BTreeSet;
 
@@ -13,22 +13,22 @@ use crate::accounts::roles::Role;
 use crate::accounts::{committee, communities};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-/// So many looks within 24 hours are many.
-const MANY_LOOKS: usize = 30;
-/// How long they are shown, in milliseconds.
+/// The number of logged accesses within 24 hours that triggers a warning.
+const ACCESS_WARNING_THRESHOLD: usize = 30;
+/// How long a warning is shown, in milliseconds.
 const LOOKBACK_MS: Millis = 7 * DAY_MS;
 /// Maximum number of an account's most recent logged accesses to read.
-const MAX_LOOKS_READ: i64 = 2000;
+const MAX_ACCESSES_READ: i64 = 2000;
 /// The logged accesses that reveal one person's phone number.
-const LOOKS: [Action; 4] =
+const PHONE_ACCESS_ACTIONS: [Action; 4] =
     [Action::LookedAtUnit, Action::LookedAtRow, Action::LookedAtClaim, Action::LookedAtContact];
 
-/// An account that looked at many people's data.
+/// An account that viewed many people's data.
 pub struct ManyLooks {
     pub name: String,
-    /// Its looks in the last seven days.
+    /// The number of logged accesses in the last seven days.
     pub count: i64,
-    /// When the 24 hours began.
+    /// The start of the 24-hour period that triggered the warning.
     pub began_at: Millis,
 }
 
@@ -43,25 +43,34 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Warnings>
         return Err(Refusal::Forbidden.into());
     }
     Ok(Warnings {
-        many_looks: list_many_looks(ctx, access)?,
-        outlived: list_outlived(ctx, access.community())?,
+        many_looks: list_frequent_viewers(ctx, access)?,
+        outlived: list_staff_past_term(ctx, access.community())?,
     })
 }
 
-fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<ManyLooks>> {
-    let actions = LOOKS.map(Action::as_str);
+fn list_frequent_viewers(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<Vec<ManyLooks>> {
+    let actions = PHONE_ACCESS_ACTIONS.map(Action::as_str);
     let since = ctx.now.saturating_sub(LOOKBACK_MS);
     let mut found = Vec::new();
 
     for (id, count) in look::count_by_account(ctx.conn, access.community(), &actions, since)? {
         let Some(id) = id.filter(|id| *id != access.caller().account) else { continue };
-        if usize::try_from(count)? < MANY_LOOKS {
+        if usize::try_from(count)? < ACCESS_WARNING_THRESHOLD {
             continue;
         }
 
-        let newest_first =
-            look::list_times(ctx.conn, access.community(), &id, &actions, since, MAX_LOOKS_READ)?;
-        let began_at = newest_first.windows(MANY_LOOKS).rev().find_map(|looks| {
+        let newest_first = look::list_times(
+            ctx.conn,
+            access.community(),
+            &id,
+            &actions,
+            since,
+            MAX_ACCESSES_READ,
+        )?;
+        let began_at = newest_first.windows(ACCESS_WARNING_THRESHOLD).rev().find_map(|looks| {
             let (last, first) = looks.first().zip(looks.last())?;
             (last.saturating_sub(*first) < DAY_MS).then_some(*first)
         });
@@ -78,7 +87,7 @@ fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Ve
 /// Lists the staff whose roles have outlived their term. After a term ends, these are the people
 /// who had a role at the time and those they have invited since. During a term, they are the
 /// members of the previous committee who no longer have a seat. Caretakers are never included.
-fn list_outlived(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String>> {
+fn list_staff_past_term(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String>> {
     let mut terms = committee::list_terms(ctx, community_id, i64::MAX, 2)?
         .into_iter()
         .map(|stored| stored.term);

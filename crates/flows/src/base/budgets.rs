@@ -11,21 +11,20 @@ pub const MAX_LIMIT: i64 = 100_000_000;
 /// The values of all limits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
-    /// The SMS of the whole service in a day.
+    /// Maximum number of SMS per day for the whole service.
     pub sms_per_day: i64,
-    /// The SMS of one estate in a day.
+    /// Maximum number of SMS per day for one community.
     pub sms_per_estate: i64,
     /// How many codes one network address can request per hour for manually entered numbers.
     pub sms_per_address: i64,
-    /// The files of one estate, in MiB.
+    /// The file storage quota of one community, in MiB.
     pub estate_mib: i64,
-    /// The size that the database may reach, in MiB. It is for a disk that the service cannot
-    /// measure.
+    /// Maximum size of the database, in MiB. Set it when the service cannot measure the disk.
     pub database_mib: Option<i64>,
 }
 
 impl Limits {
-    /// An estate of 30,000 flats can vote in one day, and five of them on the same day.
+    /// The defaults allow five communities of 30,000 flats each to vote on the same day.
     pub const DEFAULT: Self = Self {
         sms_per_day: 1_000_000,
         sms_per_estate: 200_000,
@@ -55,7 +54,7 @@ impl Limits {
     }
 }
 
-/// The amount from which the operator is told that a limit is nearly reached: four fifths.
+/// Returns the usage at which the operator is warned, which is 80% of the limit.
 pub(crate) const fn warning_level(limit: i64) -> i64 {
     limit.saturating_sub(limit.div_euclid(5))
 }

@@ -1,5 +1,5 @@
-//! A cache that is bounded by bytes and drops what was least used. Values of all kinds compete for
-//! the same room.
+//! A cache with a size limit in bytes that evicts the least used values. Values of all types share
+//! the same capacity.
 
 use std::any::{Any, TypeId};
 use std::fmt;
@@ -7,10 +7,10 @@ use std::hash::RandomState;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Condvar, Mutex, PoisonError};
 
-/// The limit unless the operator sets another: room for some 400 open polls of 2,000 flats.
+/// The default capacity, which is enough for about 400 open polls of 2,000 flats each.
 pub const DEFAULT_CACHE_BYTES: u64 = 256 << 20;
-/// With a larger estimate `quick_cache` splits the room between shards, and a large estate would
-/// fit into none of them.
+/// With a larger estimate, `quick_cache` would split the capacity into shards that are too small
+/// for a large community.
 const ESTIMATED_ENTRIES: usize = 32;
 /// A full cache keeps a new value only if it is used again soon, so hundreds of polls requested in
 /// turn would never displace last month's. To prevent that, every nth load counts as two uses
@@ -40,8 +40,8 @@ impl quick_cache::Weighter<Key, Entry> for ByteWeighter {
     }
 }
 
-/// Keeps a value while somebody uses it. Otherwise a full cache would drop the very value that it
-/// has just loaded.
+/// Pins a value while it is in use. Otherwise a full cache would evict the value that it has just
+/// loaded.
 #[derive(Clone)]
 struct InUsePin;
 
@@ -53,7 +53,7 @@ impl quick_cache::Lifecycle<Key, Entry> for InUsePin {
     }
 }
 
-/// Values by their type and name.
+/// A cache whose values are keyed by type and name.
 pub struct Cache {
     entries: quick_cache::sync::Cache<Key, Entry, ByteWeighter, RandomState, InUsePin>,
     min_entry_bytes: u64,
@@ -100,8 +100,8 @@ impl Cache {
         self.entries.get(&to_key::<T>(name))?.value.downcast().ok()
     }
 
-    /// Returns the value, and loads it if it is missing. Callers with the same name wait for that
-    /// load; the others do not.
+    /// Returns the value, and loads it if it is missing. Only callers that request the same name
+    /// wait for the load.
     pub fn get_or_load<T: Cached, E>(
         &self,
         name: &str,
@@ -115,9 +115,11 @@ impl Cache {
                 self.load_count.fetch_add(1, Ordering::Relaxed).is_multiple_of(LOADS_PER_PROMOTION);
             Ok::<_, E>(self.to_entry(value))
         })?;
+
         if should_promote {
             drop(self.entries.get(&key));
         }
+
         // The type is part of the key, so the entry is always a `T`.
         entry.value.downcast().or_else(|_| load().map(Arc::new))
     }
@@ -133,7 +135,7 @@ impl Cache {
         });
     }
 
-    /// How much of the room is taken.
+    /// The total size of the cached values.
     pub fn used_bytes(&self) -> u64 {
         self.entries.weight()
     }
@@ -240,14 +242,14 @@ mod tests {
     }
 
     #[test]
-    fn small_values_are_limited_by_their_number() {
+    fn the_entry_limit_applies_even_when_values_are_small() {
         let cache = Cache::with_max_entries(1000, 4);
         count_loads(&cache, 0..9, 1);
         assert_eq!((0..9).filter_map(|name| cache.get::<Blob>(&name.to_string())).count(), 4);
     }
 
     #[test]
-    fn a_load_does_not_hold_up_another_name() {
+    fn loading_one_key_does_not_block_another() {
         let cache = Cache::new(1000);
         let outer = cache
             .get_or_load("a", || cache.get_or_load("b", || Ok::<_, ()>(Blob(2))).map(|_| Blob(1)));
@@ -255,12 +257,13 @@ mod tests {
     }
 
     #[test]
-    fn discarding_an_old_value_leaves_its_successor() {
+    fn discarding_an_outdated_value_keeps_its_replacement() {
         let cache = Cache::new(1000);
         cache.insert("a", Blob(1));
         let old = cache.get::<Blob>("a").unwrap();
         cache.discard("a", &old);
         assert!(cache.get::<Blob>("a").is_none());
+
         cache.insert("a", Blob(2));
         cache.discard("a", &old);
         assert_eq!(cache.get::<Blob>("a").unwrap().0, 2);

@@ -67,6 +67,7 @@ pub fn resume(ctx: &mut Context<'_>) -> Result<Option<ClockJump>> {
     if clock::last_seen(ctx.conn)?.is_none() {
         return Ok(None);
     }
+
     let jump = detect_jump(ctx, MAX_DOWNTIME_MS)?;
     if jump.is_none() {
         save_time(ctx, 0)?;
@@ -145,9 +146,11 @@ mod tests {
         let mut at = |now: Millis, f: &dyn Fn(&mut Context<'_>) -> bool| {
             f(&mut Context::for_test(&mut conn, now, &mut rng, &vault, &cache))
         };
+
         let accepts = |ctx: &mut Context<'_>| check(ctx).is_ok();
         let begins = |ctx: &mut Context<'_>| start(ctx).unwrap().is_none();
         let watches = |ctx: &mut Context<'_>| watch(ctx).unwrap().is_none();
+
         assert!(at(IN_2099, &accepts), "nobody watches yet");
         assert!(
             at(TODAY, &begins)
@@ -155,12 +158,13 @@ mod tests {
                 && at(TODAY + 2 * SAVE_INTERVAL_MS, &accepts)
         );
 
-        // The clock is wrong once; nothing has to be done when it is right again.
+        // The service recovers automatically when a wrong clock is corrected.
         assert!(!at(IN_2099, &watches) && !at(IN_2099, &accepts) && !at(IN_2099, &begins));
         assert!(
             at(TODAY + 3 * SAVE_INTERVAL_MS, &watches)
                 && at(TODAY + 3 * SAVE_INTERVAL_MS, &accepts)
         );
+
         // A clock that is behind does not overwrite the stored time.
         assert!(at(0, &begins) && at(TODAY + 4 * SAVE_INTERVAL_MS, &accepts));
 

@@ -14,8 +14,8 @@ pub const ERASURE_NOTICE_DAYS: i64 = 30;
 /// How many days a decided claim is kept. It covers the year in which an owner can sue
 /// (建筑物区分所有权司法解释 12).
 pub(crate) const CLAIM_RETENTION_DAYS: i64 = 366;
-/// How long sign-ins are logged. 网络安全法 asks for six months at least, and no six months have
-/// more days than this.
+/// How long sign-in logs are kept. The Cybersecurity Law (网络安全法) requires at least six months,
+/// which is at most 184 days.
 pub(crate) const SIGN_IN_RETENTION_DAYS: i64 = 184;
 /// How many years an issue's sealed part is kept after its last change. This is the time limit for
 /// lawsuits (民法典 188).
@@ -28,7 +28,7 @@ pub(crate) const MAX_TERM_YEARS: i64 = 5;
 /// How many years the names of a named list are kept after its end. This is the time limit for
 /// lawsuits (民法典 188).
 pub(crate) const LIST_RETENTION_YEARS: i64 = 3;
-/// How many days a petition is kept that ended without being handed in.
+/// How many days a petition is kept if it ends without being submitted.
 pub(crate) const PETITION_RETENTION_DAYS: i64 = 30;
 /// Minimum number of years to keep a replaced roll version. This is the time limit for lawsuits
 /// (民法典 188).
@@ -51,7 +51,7 @@ pub(crate) fn add_years(at: Millis, years: i64) -> Millis {
     try_add_years().map_or(Millis::MAX, |later| later.timestamp().as_millisecond())
 }
 
-/// When the sealed part of an issue is erased, if it is last changed at `changed_at`.
+/// Returns when to erase the encrypted part of an issue that was last changed at `changed_at`.
 pub(crate) fn issue_erasure_time(changed_at: Millis) -> Millis {
     add_years(changed_at, ISSUE_RETENTION_YEARS)
 }

@@ -96,6 +96,7 @@ fn describe_without_values(error: &(dyn StdError + 'static)) -> String {
             error.column()
         );
     }
+
     match error.downcast_ref::<JsonFault>() {
         Some(fault @ JsonFault::NotCanonical { .. }) => fault.to_string(),
         Some(JsonFault::Shape { reason, .. }) => {
@@ -126,7 +127,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_corrupt_value_is_located_and_never_quoted() {
+    fn corruption_errors_report_the_position_but_not_the_value() {
         let text = r#"[1,"Wang Fang"]"#;
         let plain = serde_json::from_str::<Vec<u8>>(text);
         assert!(
@@ -159,10 +160,11 @@ mod tests {
     }
 
     #[test]
-    fn other_faults_name_their_cause_or_place() {
+    fn internal_errors_include_their_cause_or_source_location() {
         let failed =
             Err::<(), _>(std::io::Error::other("no room")).or_fault("cannot write").unwrap_err();
         assert_eq!(Error::from(failed).to_string(), "cannot write: no room");
+
         let convert = |number: i64| -> Result<u64, Error> { Ok(u64::try_from(number)?) };
         assert!(convert(-1).unwrap_err().to_string().contains(file!()));
     }

@@ -12,7 +12,7 @@ use crate::{Error, FieldFault, InvalidField, Refusal, Result};
 
 /// Maximum length of a person's name, in characters.
 pub(crate) const MAX_NAME_LEN: usize = 40;
-/// Maximum length of a search, in characters.
+/// Maximum length of a search query, in characters.
 const MAX_QUERY_LEN: usize = 100;
 
 const fn fault(field: &'static str, reason: FieldFault) -> Refusal {
@@ -76,7 +76,7 @@ fn check(field: &'static str, text: String, max_len: usize) -> Result<String, Re
     }
 }
 
-/// Validates a parameter by which a list is searched.
+/// Validates a search query.
 pub fn query(field: &'static str, text: Option<&str>) -> Result<Option<String>, Refusal> {
     if text.is_some_and(|text| text.chars().count() > MAX_QUERY_LEN) {
         return Err(fault(field, FieldFault::Long));
@@ -112,6 +112,7 @@ pub(crate) fn witnesses(names: &[String], max_count: usize) -> Result<Vec<String
     if names.len() > max_count {
         return Err(fault("witnesses", FieldFault::Long).into());
     }
+
     let names: Vec<String> =
         names.iter().map(|name| line("witnesses", name, MAX_NAME_LEN)).collect::<Result<_, _>>()?;
     if names.len() < 2 || names.iter().collect::<HashSet<_>>().len() < names.len() {
@@ -129,7 +130,7 @@ pub fn parse_enum<T: TextEnum>(field: &'static str, text: &str) -> Result<T, Ref
     T::parse(text).ok_or(refuse_choice(field, text))
 }
 
-/// The refusal of a text that is none of a field's choices.
+/// Returns the error for a value that is not one of the field's choices.
 pub(crate) const fn refuse_choice(field: &'static str, text: &str) -> Refusal {
     fault(field, if text.is_empty() { FieldFault::NotChosen } else { FieldFault::Unknown })
 }
@@ -149,6 +150,7 @@ pub fn login(text: &str) -> Result<String, Refusal> {
     if text.trim().chars().any(is_hidden) {
         return Err(fault("login", FieldFault::Characters));
     }
+
     let text = line("login", text, 40)?.to_lowercase();
     if text.chars().count() < 3 {
         return Err(fault("login", FieldFault::Short));
@@ -170,6 +172,7 @@ pub fn buildings(names: &[String]) -> Result<Vec<String>, Refusal> {
     if names.len() > 200 {
         return Err(fault("buildings", FieldFault::Long));
     }
+
     let mut unique_names: Vec<String> = Vec::with_capacity(names.len());
     for name in names {
         // An empty name is allowed, because the roll of a community with only one building often

@@ -1,12 +1,11 @@
-//! Limits that the text of a refusal names. The flow that checks a limit and the text that explains
-//! it read the same constant.
+//! Limits that appear in error messages. The check and its message use the same constant.
 
-/// Maximum number of valid tokens for programs that an account has.
+/// Maximum number of active API tokens per account.
 pub(crate) const MAX_PROGRAM_TOKENS: i64 = 10;
 
-/// Maximum number of annexes that a community stores.
+/// Maximum number of attachments that a community stores.
 pub(crate) const MAX_ANNEXES: i64 = 500;
-/// How long an annex is kept that no poll uses, so that there is time to save the draft.
+/// How long an unused attachment is kept, so that there is time to save the draft poll.
 pub(crate) const UNUSED_ANNEX_DAYS: i64 = 7;
 /// Maximum number of pixels in an uploaded picture: twice what phones use by default. A progressive
 /// JPEG needs up to 9 bytes per pixel while it is decoded.
@@ -21,10 +20,10 @@ pub(crate) const UNDO_TAKE_DOWN_DAYS: i64 = 7;
 
 /// Maximum number of memos of one kind in a poll.
 pub(crate) const MAX_MEMOS: usize = 200;
-/// Minimum time between two reminders to the same stair.
+/// Minimum time between two reminders to the same stairwell.
 pub(crate) const STAIR_REMINDER_DAYS: i64 = 3;
-/// How long envelopes can be entered after the voting ends. The result is usually due in 3 days;
-/// this takes 2.
+/// How long envelopes can be entered after voting ends. This uses two of the three days within
+/// which the result is usually due.
 pub(crate) const ENVELOPE_GRACE_HOURS: i64 = 48;
 
 /// Maximum number of board entries that staff can post within 24 hours. It is limited because
@@ -32,10 +31,10 @@ pub(crate) const ENVELOPE_GRACE_HOURS: i64 = 48;
 pub(crate) const MAX_BOARD_ENTRIES_PER_DAY: usize = 50;
 /// Maximum number of meetings in a committee's term: more than one a week for five years.
 pub(crate) const MAX_MEETINGS_PER_TERM: usize = 300;
-/// Maximum number of named lists of a community's staff that are drafts or running.
+/// Maximum number of draft or open named lists that a community's staff can have.
 pub(crate) const MAX_UNFINISHED_LISTS: usize = 30;
-/// Maximum number of lines for one voter in a named list. The owner's lines and those entered by
-/// staff are counted separately, so that neither side can block the other.
+/// Maximum number of responses per voter in a named list. The owner's responses and those entered
+/// by staff are counted separately, so that neither side can block the other.
 pub(crate) const MAX_LINES_PER_VOTER: usize = 30;
 /// Maximum number of scans of one named list.
 pub(crate) const MAX_LIST_SCANS: i64 = 500;

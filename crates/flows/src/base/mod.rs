@@ -1,4 +1,4 @@
-//! What all flows use: errors, field checks, the vault, files and retention periods.
+//! Code shared by all flows: errors, field validation, encryption, files and retention periods.
 
 pub mod budgets;
 pub mod cache;

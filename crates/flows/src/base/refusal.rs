@@ -1,5 +1,5 @@
-//! Every refusal of a flow, each in one row: its HTTP status, its stable code, and its text in
-//! Chinese and English.
+//! The table of all errors that flows return to the caller. Each row has an HTTP status, a stable
+//! code, and a message in Chinese and English.
 //!
 //! The status is a plain number, because flows do not depend on HTTP types. Errors of the HTTP
 //! layer itself, such as a malformed request, have their rows in `api`.
@@ -39,8 +39,8 @@ impl<S: Into<String>> From<(u16, &'static str, Text<S>)> for Description {
 /// Defines an enum and its method `describe` from rows of the form
 /// `Variant => (status, code, [chinese, english]),`.
 ///
-/// A variant that wraps a value names it, `Variant(name: Type)`, and can use it after the arrow. A
-/// [`Description`] can stand there instead of the tuple.
+/// A variant that wraps a value is written `Variant(name: Type)` and can use that name after the
+/// arrow. A [`Description`] can be given instead of the tuple.
 #[macro_export]
 macro_rules! refusals {
     (
@@ -130,7 +130,7 @@ refusals! {
                 "Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”"
             ]
         ),
-        /// A code is needed, and there is no number that can get one.
+        /// A code is required, but the account has no phone number that can receive one.
         PhoneRequired => (
             403,
             "phone_required",
@@ -148,7 +148,7 @@ refusals! {
                 "A code is no longer needed. Reload the page and try again"
             ]
         ),
-        /// The settings allow no code for staff, or the provider did not take it.
+        /// The settings do not allow sending codes to staff, or the provider rejected the message.
         StaffCodeNotSent => (
             409,
             "staff_code_not_sent",
@@ -242,7 +242,7 @@ refusals! {
                 "Invite another chair before you remove this role"
             ]
         ),
-        /// The estate has no committee.
+        /// The community has no committee.
         NoTerm => (
             409,
             "no_term",
@@ -269,7 +269,7 @@ refusals! {
                 "A new committee has taken office, so this term can no longer be changed. Reload the page"
             ]
         ),
-        /// The person does not have the standing on the committee that the change needs.
+        /// The person's status on the committee does not allow this change.
         NotSitting => (
             409,
             "not_sitting",
@@ -314,7 +314,7 @@ refusals! {
                 "Handing over now would leave nobody in charge. Invite the director (or a caretaker, if the term has ended) and wait for them to join"
             ]
         ),
-        /// Only the supervisor names a caretaker, and only for a committee that cannot act.
+        /// Only a supervisor can appoint a caretaker, and only when the committee cannot act.
         NoCaretakerNeeded => (
             403,
             "no_caretaker_needed",
@@ -469,7 +469,7 @@ refusals! {
                 "The candidates have changed since they were published: finish the reviews and publish them again"
             ]
         ),
-        /// The newest roll does not support a nomination.
+        /// The newest roll does not confirm that the nominee is eligible.
         NomineeInDoubt => (
             409,
             "nominee_in_doubt",
@@ -478,7 +478,7 @@ refusals! {
                 "A nominee does not match the latest roll. Resolve this under “Nominations” first"
             ]
         ),
-        /// The chair tried to resolve a doubt that the roll does not raise.
+        /// The chair tried to resolve a roll mismatch for a nominee who has none.
         NomineeNotInDoubt => (
             409,
             "nominee_not_in_doubt",
@@ -732,7 +732,7 @@ refusals! {
                 "No more codes can be sent today. You can still register without a code. To check an earlier registration, try again tomorrow"
             ]
         ),
-        /// The pass came from a code to a co-owner's phone.
+        /// The owner token was obtained with a code sent to a co-owner's phone.
         OwnPhoneNeeded => (
             403,
             "own_phone_needed",
@@ -741,8 +741,8 @@ refusals! {
                 "To stand, you need a code sent to your own phone, but this one went to a co-owner. Register your number on the community's page first, or take your ID card to the staff"
             ]
         ),
-        /// The nominee's number on the roll was changed lately, and is not the one that the
-        /// nomination has.
+        /// The nominee's phone number on the roll was changed recently and differs from the one in
+        /// the nomination.
         NomineeNumberNew => (
             409,
             "nominee_number_new",
@@ -842,7 +842,7 @@ refusals! {
             "files_full",
             ["文件已经够多，请先删掉一个", "You cannot add any more files. Remove one first"]
         ),
-        /// The estate has used up its quota of files.
+        /// The community has used up its quota of files.
         StorageQuota => (
             507,
             "storage_quota",
@@ -851,7 +851,8 @@ refusals! {
                 "The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to the staff"
             ]
         ),
-        /// The room that is left on the disk is kept for voting. Its code is that of a full disk.
+        /// The remaining disk space is reserved for voting. The error code is the same as for a
+        /// full disk.
         DiskReserved => (
             507,
             "disk_full",
@@ -860,7 +861,7 @@ refusals! {
                 "This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again"
             ]
         ),
-        /// An annex is a file of Word, WPS, Excel or a similar program.
+        /// The attachment is a Word, WPS, Excel or similar office document.
         AnnexIsOfficeFile => (
             415,
             "annex_is_office_file",
@@ -869,7 +870,7 @@ refusals! {
                 "This looks like a Word, WPS or Excel file. Save it as PDF and upload that. In WPS: File → Export to PDF. In Word or Excel: File → Save As, then choose PDF. Renaming it is not enough"
             ]
         ),
-        /// An annex is a photo in the HEIC format.
+        /// An attachment is a photo in the HEIC format.
         AnnexIsHeic => (
             415,
             "annex_is_heic",
@@ -878,7 +879,7 @@ refusals! {
                 "This is a HEIC photo, which many phones cannot open. Upload a screenshot of it, or send it to yourself in WeChat (not as the full image) and upload that copy"
             ]
         ),
-        /// An annex is a PDF that is cut off or has other data around it.
+        /// The attachment is a PDF that is truncated or surrounded by other data.
         AnnexDamaged => (
             415,
             "annex_damaged",
@@ -887,7 +888,7 @@ refusals! {
                 "This PDF is incomplete or contains extra data. Download or export it again, or open it in a browser, choose Print → Save as PDF, and upload the new file"
             ]
         ),
-        /// An annex has no bytes.
+        /// The attachment is empty.
         AnnexEmpty => (
             415,
             "annex_empty",
@@ -896,7 +897,7 @@ refusals! {
                 "This file is empty and may not have finished downloading. Check that it opens on your computer, then upload it again"
             ]
         ),
-        /// An annex is neither a PDF nor a picture, and not of a kind that has its own advice.
+        /// The attachment is neither a PDF nor an image, and no more specific error applies.
         AnnexKind => (
             415,
             "annex_kind",
@@ -905,7 +906,7 @@ refusals! {
                 "Attachments must be PDFs or pictures (JPEG, PNG, WebP). Unzip any zip file first, and save other files as PDF"
             ]
         ),
-        /// The community stores as many annexes as it may.
+        /// The community has reached its limit of attachments.
         AnnexesFull => (
             409,
             "annexes_full",
@@ -929,8 +930,8 @@ refusals! {
                 )
             ]
         ),
-        /// The service wrote the entry, and it names nobody: a result, or the notice of a changed
-        /// setting.
+        /// The entry cannot be taken down, because the service generated it and it names nobody.
+        /// This applies to results and to notices of changed settings.
         ResultStays => (
             409,
             "result_stays",
@@ -952,7 +953,8 @@ refusals! {
                 )
             ]
         ),
-        /// The text was rewritten or taken down again since, or it comes back only with its list.
+        /// The text has since been rewritten or taken down again, or it can only be restored
+        /// together with its list.
         TakeDownStays => (
             409,
             "take_down_stays",
@@ -1033,7 +1035,7 @@ refusals! {
                 "This question needs at least two options. Add another, or make it a yes-or-no question"
             ]
         ),
-        /// No choice of this poll ended without a decision, or the poll is a run-off itself.
+        /// The poll has no undecided multiple-choice question, or it is itself a run-off.
         NoRunOff => (
             409,
             "no_run_off",
@@ -1048,7 +1050,7 @@ refusals! {
             "run_off_begun",
             ["第二轮表决已经建立，请打开它继续", "The run-off has already been created. Open it to continue"]
         ),
-        /// The offers and the extent of a run-off cannot be changed.
+        /// The options and scope of a run-off cannot be changed.
         RunOffFixed => (
             409,
             "run_off_fixed",
@@ -1185,7 +1187,7 @@ refusals! {
                 "Too many objections are waiting for an answer. Please contact the staff"
             ]
         ),
-        /// Too many issues wait to be taken up.
+        /// Too many issues are waiting to be assigned.
         TooManyIssues => (
             429,
             "too_many_issues",
@@ -1194,7 +1196,7 @@ refusals! {
                 "Too many issues are waiting for review. Please contact the homeowners' committee or the residents' committee"
             ]
         ),
-        /// The photos of the issues that wait take too much room.
+        /// The photos attached to unassigned issues have reached their storage limit.
         IssuePhotosFull => (
             409,
             "issue_photos_full",
@@ -1220,7 +1222,7 @@ refusals! {
                 "This issue is closed. Ask the committee to reopen it"
             ]
         ),
-        /// The raiser can no longer add to an issue or an objection, or withdraw it.
+        /// The author can no longer add to this issue or objection, or withdraw it.
         StatementClosed => (
             409,
             "statement_closed",
@@ -1229,8 +1231,8 @@ refusals! {
                 "This cannot be changed because it has been closed or withdrawn, or has too many updates. Please submit a new one"
             ]
         ),
-        /// The objection is about a ballot, or the owner's number is not the one with which it was
-        /// raised.
+        /// The objection cannot be withdrawn, because it is about a ballot or was submitted with a
+        /// different phone number.
         ObjectionStands => (
             409,
             "objection_stands",
@@ -1239,7 +1241,7 @@ refusals! {
                 "You cannot withdraw an objection online if your phone number has changed, or if it is about a ballot you did not cast. Add a note to it instead"
             ]
         ),
-        /// The issue has as many replies or links as it can take.
+        /// The issue has reached its limit of replies or links.
         TooManyReplies => (
             409,
             "too_many_replies",
@@ -1275,7 +1277,7 @@ refusals! {
                 "The candidates' details are no longer public. Their names and votes are in the result"
             ]
         ),
-        /// Only the estate's staff and owners with a verified identity may access the record.
+        /// Only the community's staff and owners with a verified identity may access the record.
         RecordNotPublic => (
             410,
             "record_not_public",
@@ -1293,7 +1295,7 @@ refusals! {
                 "No code is needed yet: once voting has ended, anyone can download the record"
             ]
         ),
-        /// The period of retention is over and the data are erased.
+        /// The data were erased at the end of their retention period.
         Erased => (
             410,
             "erased",
@@ -1345,7 +1347,7 @@ refusals! {
                 "Too many codes have been sent to this phone. Try again later, or ask the staff if it is urgent"
             ]
         ),
-        /// Today's share of the SMS budget is spent, for the estate or for the service.
+        /// The community or the service has used up today's SMS quota.
         SmsBudgetSpent {
             /// When the next day begins.
             until: Millis,
@@ -1357,8 +1359,8 @@ refusals! {
                 "No code was sent because today's SMS limit has been reached. Ask the staff to have it raised, or try again tomorrow"
             ]
         ),
-        /// The same for codes to typed numbers. Its code is that of [`Self::CodeTooSoon`], as it
-        /// was released.
+        /// Today's quota of codes for manually entered numbers is used up. For compatibility, the
+        /// error code is the same as for [`Self::CodeTooSoon`].
         TypedCodesSpent {
             /// When the next day begins.
             until: Millis,
@@ -1382,10 +1384,10 @@ refusals! {
                 "No code was sent because this network has requested too many in the past hour. Switch to mobile data, or try again later"
             ]
         ),
-        /// The estate has sent its test messages for this hour. Its code is that of the operator's
-        /// own test.
+        /// The community has reached its hourly limit of test messages. The operator's test message
+        /// uses the same error code.
         TestMessagesSpent {
-            /// When the next one can be sent.
+            /// When the next test message can be sent.
             until: Millis,
         } => (
             429,
@@ -1481,7 +1483,7 @@ refusals! {
             "cannot_extend",
             ["不能这样延长投票", "This extension is not allowed"]
         ),
-        /// The voting has not ended yet.
+        /// Voting has not ended yet.
         NotEndedYet => (
             409,
             "not_ended_yet",
@@ -1530,7 +1532,7 @@ refusals! {
                 "Voting and envelope entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with the staff"
             ]
         ),
-        /// The database is empty, and the backup folder has backups of another one.
+        /// The database is empty, but the backup folder contains backups of another database.
         DatabaseEmpty => (
             503,
             "database_empty",
@@ -1645,7 +1647,7 @@ refusals! {
                 "The slip cannot be sent by SMS because this voter has no ID number on the roll. Send it by post, or give them a paper ballot"
             ]
         ),
-        /// The SMS could not be sent until after the voting has ended.
+        /// The SMS could not be sent until after voting has ended.
         SlipTooLate => (
             409,
             "slip_too_late",
@@ -1790,7 +1792,7 @@ refusals! {
                 "Advance checks are not available for this poll. Show staff your ID when you vote, or vote on paper"
             ]
         ),
-        /// None of the passes comes from a valid check of this voter.
+        /// None of the tokens comes from a valid in-person check of this voter.
         CheckMissing => (
             403,
             "check_missing",
@@ -1826,7 +1828,7 @@ refusals! {
                 "No flats need delivery by public notice yet. Visit them first, and record any where nobody is home or the slip is refused"
             ]
         ),
-        /// A reminder was already sent, or it would arrive after the voting ends.
+        /// A reminder was already sent, or it would arrive after voting ends.
         ReminderTooLate => (
             409,
             "reminder_too_late",
@@ -1907,7 +1909,7 @@ refusals! {
                 "This code is wrong or no longer valid. Check it, or request a new one"
             ]
         ),
-        /// The petition was handed in, given up, or has lapsed.
+        /// The petition has been submitted or abandoned, or has expired.
         PetitionEnded => (
             409,
             "petition_ended",
@@ -1925,7 +1927,7 @@ refusals! {
                 "There are not enough signatures to submit this petition. Someone may have just withdrawn. Reload to see how many are needed"
             ]
         ),
-        /// A petition without a roll has as many lines as it may.
+        /// A petition without a roll has reached its limit of signatures.
         PetitionFull => (
             409,
             "petition_full",
@@ -1934,7 +1936,7 @@ refusals! {
                 "This petition cannot accept any more signatures online. Sign on paper and give it to the initiator"
             ]
         ),
-        /// In a petition without a roll, the phone has signed for another flat.
+        /// This phone number has already signed for another flat in a petition without a roll.
         PhoneHasSigned => (
             409,
             "phone_has_signed",
@@ -1970,8 +1972,8 @@ refusals! {
                 "You entered too many wrong flats or names and must wait up to a day. Meanwhile, owners can sign on paper or by phone"
             ]
         ),
-        /// A number that the staff changed before the petition has withdrawn this signature once,
-        /// and it was entered again.
+        /// This signature was re-entered after being withdrawn from a phone number that staff
+        /// changed before the petition began.
         SignatureEnteredAgain => (
             409,
             "signature_entered_again",
@@ -1998,13 +2000,13 @@ refusals! {
                 "This has been published and cannot be changed. Cancel it and create a new one"
             ]
         ),
-        /// The list is a draft, or its notice period still runs.
+        /// The list is a draft, or its notice period has not ended.
         ListNotOpen => (
             409,
             "list_not_open",
             ["还没有开始，请到了开始时间再来", "This has not opened yet. Please come back after the start time"]
         ),
-        /// The list is closed or cancelled, or the line was signed after its last day.
+        /// The list is closed or cancelled, or the response was signed after the deadline.
         ListEnded => (
             409,
             "list_ended",
@@ -2013,7 +2015,7 @@ refusals! {
                 "The deadline has passed, and late responses cannot be entered"
             ]
         ),
-        /// Owners still have time to answer, and not all have.
+        /// The deadline has not passed, and some owners have not responded yet.
         ListStillRuns => (
             409,
             "list_still_runs",
@@ -2022,7 +2024,7 @@ refusals! {
                 "You can only close this before the deadline if every owner has responded"
             ]
         ),
-        /// Only a signed vote that runs or has passed has shares.
+        /// Cost shares exist only for a recorded vote that is in progress or has passed.
         ListWithoutCost => (
             409,
             "list_without_cost",
@@ -2031,7 +2033,7 @@ refusals! {
                 "Costs can only be shared for a recorded vote that is in progress or has passed"
             ]
         ),
-        /// Only a closed list has a table.
+        /// The results table is not available until the list is closed.
         ListNotClosed => (
             409,
             "list_not_closed",
@@ -2056,7 +2058,7 @@ refusals! {
                 "The evidence file will be available once the petition is submitted"
             ]
         ),
-        /// The file would tell a petition's initiator too much of the roll.
+        /// The file would reveal too much of the roll to the petition's initiator.
         EvidenceWithheld => (
             409,
             "evidence_withheld",
@@ -2073,7 +2075,7 @@ refusals! {
                 "This receipt was not issued by this community. Scan its QR code again"
             ]
         ),
-        /// The owner is no voter of the list's extent.
+        /// The owner is not a voter within the list's scope.
         NotOnList => (
             403,
             "not_on_list",
@@ -2082,7 +2084,7 @@ refusals! {
                 "This flat is not included in this consultation. If you own another flat that is, verify your identity using that flat"
             ]
         ),
-        /// The roll no longer has the voter for whom a line is entered.
+        /// The voter whose response is being entered is no longer on the roll.
         VoterGone => (
             409,
             "voter_gone",
@@ -2104,7 +2106,7 @@ refusals! {
                 )
             ]
         ),
-        /// A voter has too many lines in one list.
+        /// The voter has reached the limit of responses for this list.
         TooManyLines => (
             409,
             "too_many_lines",
@@ -2115,7 +2117,7 @@ refusals! {
                 )
             ]
         ),
-        /// A list has as many scans as it may.
+        /// The list has reached its limit of scans.
         ScansFull => (
             409,
             "scans_full",
@@ -2124,7 +2126,7 @@ refusals! {
                 format!("You can upload up to {MAX_LIST_SCANS} scans. Combine several pages into one PDF")
             ]
         ),
-        /// The address lies outside the poll's extent.
+        /// The address is outside the poll's scope.
         OutsideExtent => (
             422,
             "outside_extent",
@@ -2133,7 +2135,7 @@ refusals! {
                 "This flat is not included in this vote"
             ]
         ),
-        /// The roll has no voter in a part of the poll's extent.
+        /// Part of the poll's scope has no voters on the roll.
         ExtentEmpty => (
             409,
             "extent_empty",
@@ -2151,7 +2153,7 @@ refusals! {
                 "To calculate cost shares, import the roll and enter an amount for the repair or rebuilding. Shares are not calculated if an agreed split is attached"
             ]
         ),
-        /// A final sum can be split only for a cost that a final result has carried.
+        /// The final cost can be split only after the proposal has passed and the result is final.
         CostNotCarried => (
             409,
             "cost_not_carried",
@@ -2160,7 +2162,7 @@ refusals! {
                 "The final cost can only be shared once the item has passed and the result is final"
             ]
         ),
-        /// A reminder was sent to this stair (单元) less than three days ago.
+        /// A reminder was sent to this stairwell (单元) less than three days ago.
         StairReminded => (
             409,
             "stair_reminded",
@@ -2595,7 +2597,7 @@ refusals! {
                 "Some envelopes were entered by only one teller, or the two entries differ. Resolve them before opening the boxes"
             ]
         ),
-        /// The voting has ended, so two tellers must record the envelope.
+        /// Voting has ended, so two tellers must record the envelope.
         EnterByTwo => (
             409,
             "enter_by_two",
@@ -2708,7 +2710,7 @@ refusals! {
                 "You can enter the minutes once the meeting has taken place"
             ]
         ),
-        /// The term has as many meetings as it can have.
+        /// The term has reached its limit of meetings.
         MeetingsFull => (
             409,
             "meetings_full",
@@ -2936,9 +2938,9 @@ fn describe_answers(fault: AnswersFault) -> Description {
     }
 }
 
-/// A refused step of a poll. The status is 409 if the poll's state does not allow the step, and 403
-/// or 422 if the request itself is wrong. The text is only a title; [`CourseRefusal::words`] gives
-/// the details.
+/// Describes why a poll cannot move to another step. The status is 409 if the poll's state does not
+/// allow the step, and 403 or 422 if the request itself is wrong. The text is only a title, and
+/// [`CourseRefusal::words`] gives the details.
 fn describe_step(refusal: CourseRefusal) -> Description {
     use CourseRefusal as R;
     let status = match refusal {
@@ -2950,6 +2952,7 @@ fn describe_step(refusal: CourseRefusal) -> Description {
         | R::ExtensionTooLong => 422,
         _ => 409,
     };
+
     let title = match refusal {
         R::WrongPhase(_) => [
             "表决现在的阶段不能做这一步；请看“进度”上的下一步",

@@ -6,7 +6,7 @@
 //!
 //! - `vault` seals personal data. Older keys are kept to decrypt older data.
 //! - `lookup` hashes ID numbers for lookups. It never changes, because the numbers are not stored
-//!   and cannot be rehashed. Each estate's signing key follows from it too.
+//!   and cannot be rehashed. Each community's signing key is derived from it too.
 //! - `tokens` signs the staff's access tokens. Older keys are kept for the 15 minutes that a token
 //!   is valid.
 //! - `gateway` signs requests to the SMS gateway and the gateway's reports. The gateway has the
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn fresh_secrets_are_read_and_never_shown() {
+    fn generated_secrets_parse_and_are_hidden_from_debug_output() {
         let secrets = Secrets::read(&text()).unwrap();
         assert!(!secrets.is_test && secrets.vault.current_key().is_some());
         assert_eq!(format!("{secrets:?}"), "Secrets");

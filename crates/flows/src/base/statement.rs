@@ -1,9 +1,9 @@
-//! What somebody without an account tells the staff in an objection or an issue: who they are, and
-//! their text.
+//! The sender's details and text of an objection or issue, which can be submitted without an
+//! account.
 //!
-//! The sender is not looked up on the roll: the response would reveal who is on it, and people who
-//! are missing from it must be heard too. Senders often mention neighbours and numbers, so both
-//! parts are sealed and only a summary is published.
+//! The sender is not looked up on the roll, because the response would reveal who is on it, and
+//! people who are missing from it must be able to object too. Senders often mention neighbours and
+//! phone numbers, so both parts are encrypted and only a summary is published.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::spelling::mention::{Detail, Person};
@@ -13,7 +13,7 @@ use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 use crate::base::fields;
 use crate::{Context, Refusal, Result, StorageLocation};
 
-/// Maximum number of statements of one kind that wait for the staff.
+/// Maximum number of unanswered statements of one kind.
 pub(crate) const MAX_UNANSWERED: i64 = 1000;
 /// How many of the newest waiting statements are decrypted to check a new one for duplicates.
 pub(crate) const DUPLICATE_CHECK_LIMIT: i64 = 200;
@@ -35,7 +35,7 @@ pub struct Objector {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[zeroize(skip)]
     pub flat: Option<UnitAddress>,
-    /// Present if the sender was signed in as an owner. Name, room and contact are then those of
+    /// Present if the sender was signed in as an owner. The name, room and contact then come from
     /// the roll.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[zeroize(skip)]
@@ -47,12 +47,12 @@ pub struct Objector {
 pub struct SignIn {
     /// The owner's lookup key.
     pub(crate) holder: String,
-    /// The key of the right holder whose number got the code.
+    /// The lookup key of the right holder whose phone received the code.
     pub(crate) phone_holder: String,
 }
 
 impl Objector {
-    /// The details, for finding them in a text.
+    /// Returns the sender's details in a form that can be searched for in a text.
     pub(crate) fn to_person(&self) -> Person {
         let mut person = Person::default();
         person.add_name(&self.name);
@@ -62,8 +62,8 @@ impl Objector {
     }
 }
 
-/// Refuses to publish what somebody said with their name, flat or contact in it, or with anybody's
-/// phone number.
+/// Rejects a summary that contains the sender's name, flat or contact details, or anybody's phone
+/// number.
 pub(crate) fn check_summary(sender: &Person, field: &str, text: &str) -> Result<()> {
     refuse_first_detail(field, sender.find_in(text).into_iter().map(|(detail, _)| detail))
 }
@@ -116,16 +116,22 @@ pub struct Statement {
     pub text: Zeroizing<String>,
 }
 
-/// Where a statement's person and text are stored.
+/// The storage locations of the sender's details and of the text, in that order.
 pub(crate) type Locations<'l> = [StorageLocation<'l>; 2];
 
 impl Statement {
     pub fn new(name: &str, room: &str, contact: &str, text: Zeroizing<String>) -> Self {
-        let [name, room, contact] = [name, room, contact].map(str::to_owned);
-        Self { person: Objector { name, room, contact, flat: None, sign_in: None }, text }
+        let person = Objector {
+            name: name.to_owned(),
+            room: room.to_owned(),
+            contact: contact.to_owned(),
+            flat: None,
+            sign_in: None,
+        };
+        Self { person, text }
     }
 
-    /// What replaces a statement when its retention period is over.
+    /// Returns the placeholder that replaces a statement after its retention period.
     pub(crate) fn erased() -> Self {
         Self {
             person: Objector::default(),
@@ -142,6 +148,7 @@ impl Statement {
         let text = fields::text("text", &self.text, MAX_TEXT_LEN).map(Zeroizing::new);
         let flat = flat.as_ref().map(validate_flat).transpose();
         fields::accept_all!(name, room, contact, text, flat);
+
         Ok(Self { person: Objector { name, room, contact, flat, sign_in: sign_in.clone() }, text })
     }
 
@@ -150,7 +157,7 @@ impl Statement {
         masked_name(&self.person.name, None)
     }
 
-    /// Returns the sealed person and the sealed text.
+    /// Encrypts the sender's details and the text, and returns them in that order.
     pub(crate) fn seal(
         &self,
         ctx: &mut Context<'_>,

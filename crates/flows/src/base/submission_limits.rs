@@ -12,8 +12,8 @@ pub enum Submitter {
 }
 
 impl Submitter {
-    /// Whether to accept a submission when `pending` others are waiting. `limit` is more than an
-    /// estate normally receives.
+    /// Whether to accept a submission when `pending` others are waiting. `limit` is more than a
+    /// community normally receives.
     pub(crate) const fn may_submit(self, pending: i64, limit: i64) -> bool {
         match self {
             Self::Frequent => pending < limit,

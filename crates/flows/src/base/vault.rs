@@ -72,7 +72,7 @@ pub struct StoredIdNumber {
     pub last_four: String,
 }
 
-/// Keys are 32 random bytes, so a digest reveals nothing of one.
+/// Hashes a key. Keys are 32 random bytes, so the digest reveals nothing about the key.
 fn to_fingerprint(key: &[u8]) -> String {
     let mut context = digest::Context::new(&digest::SHA256);
     context.update(b"yepiao/key-fingerprint/v1|");
@@ -105,7 +105,7 @@ impl Vault {
         Ok(Self { current: secrets.vault.current.clone(), keys, lookup, fingerprints })
     }
 
-    /// The name of the key that seals.
+    /// The name of the key that encrypts new values.
     pub(crate) fn current_name(&self) -> &str {
         &self.current
     }
@@ -114,8 +114,8 @@ impl Vault {
         &self.lookup.0
     }
 
-    /// A digest by which the key `vault.NAME` or `lookup.NAME` is recognised. `None` if the secrets
-    /// have no such key.
+    /// Returns the fingerprint of the key `vault.NAME` or `lookup.NAME`, or `None` if there is no
+    /// such key.
     pub fn fingerprint(&self, id: &str) -> Option<&str> {
         self.fingerprints.get(id).map(String::as_str)
     }
@@ -124,7 +124,7 @@ impl Vault {
     pub fn seal(
         &self,
         rng: &mut ChaCha20Rng,
-        place: StorageLocation<'_>,
+        location: StorageLocation<'_>,
         plain: &[u8],
     ) -> Result<String, VaultFault> {
         let key =
@@ -139,7 +139,7 @@ impl Vault {
         let tag = key
             .seal_in_place_separate_tag(
                 Nonce::assume_unique_for_key(nonce),
-                Aad::from(place.associated_data()),
+                Aad::from(location.associated_data()),
                 &mut text,
             )
             .map_err(|_| VaultFault::SealFailed)?;
@@ -152,7 +152,7 @@ impl Vault {
     /// Decrypts a value that was sealed for this storage location.
     pub fn open(
         &self,
-        place: StorageLocation<'_>,
+        location: StorageLocation<'_>,
         sealed: &str,
     ) -> Result<Zeroizing<Vec<u8>>, VaultFault> {
         let (id, value) = sealed.split_once('.').ok_or(VaultFault::Corrupt("it names no key"))?;
@@ -169,7 +169,7 @@ impl Vault {
         let plain = key
             .open_in_place(
                 Nonce::assume_unique_for_key(*nonce),
-                Aad::from(place.associated_data()),
+                Aad::from(location.associated_data()),
                 sealed,
             )
             .map_err(|_| VaultFault::Corrupt("it was changed, or belongs elsewhere"))?;
@@ -178,10 +178,10 @@ impl Vault {
 
     pub(crate) fn open_text(
         &self,
-        place: StorageLocation<'_>,
+        location: StorageLocation<'_>,
         sealed: &str,
     ) -> Result<Zeroizing<String>, VaultFault> {
-        let bytes = self.open(place, sealed)?;
+        let bytes = self.open(location, sealed)?;
         let text = std::str::from_utf8(&bytes).map_err(|_| VaultFault::Corrupt("it is no text"))?;
         Ok(Zeroizing::new(text.to_owned()))
     }
@@ -190,20 +190,20 @@ impl Vault {
     pub(crate) fn seal_json(
         &self,
         rng: &mut ChaCha20Rng,
-        place: StorageLocation<'_>,
+        location: StorageLocation<'_>,
         value: &impl Serialize,
     ) -> Result<String, Fault> {
-        let plain = Zeroizing::new(serde_json::to_vec(value).or_corrupt(place.0)?);
-        Ok(self.seal(rng, place, &plain)?)
+        let plain = Zeroizing::new(serde_json::to_vec(value).or_corrupt(location.0)?);
+        Ok(self.seal(rng, location, &plain)?)
     }
 
     /// Decrypts what [`Self::seal_json`] wrote.
     pub(crate) fn open_json<T: DeserializeOwned>(
         &self,
-        place: StorageLocation<'_>,
+        location: StorageLocation<'_>,
         sealed: &str,
     ) -> Result<T, Fault> {
-        serde_json::from_slice(&self.open(place, sealed)?).or_corrupt(place.0)
+        serde_json::from_slice(&self.open(location, sealed)?).or_corrupt(location.0)
     }
 
     /// Whether a value was sealed with a key that is no longer the current one.
@@ -231,6 +231,7 @@ impl Vault {
         let number = Zeroizing::new(number.trim().to_uppercase());
         let text = Zeroizing::new(format!("yepiao/id/v1|{community}|{}", *number));
         let tag = hmac::sign(&self.lookup.1, text.as_bytes());
+
         let mut last: Vec<char> = number.chars().rev().take(4).collect();
         last.reverse();
         StoredIdNumber {
@@ -239,8 +240,8 @@ impl Vault {
         }
     }
 
-    /// Derives a lookup key from the unit (building, stair, room) and the name, for a right holder
-    /// without an ID number.
+    /// Derives a lookup key from the unit (building, stairwell, room) and the name, for a right
+    /// holder without an ID number.
     pub(crate) fn holder_key_by_name(
         &self,
         community: &str,
@@ -263,7 +264,7 @@ mod tests {
     use super::*;
     use crate::base::secrets::generate;
 
-    const PLACE: StorageLocation<'static> = StorageLocation("accounts.phone", "a1");
+    const LOCATION: StorageLocation<'static> = StorageLocation("accounts.phone", "a1");
 
     fn rng() -> ChaCha20Rng {
         ChaCha20Rng::from_seed([3; 32])
@@ -276,23 +277,25 @@ mod tests {
     #[test]
     fn a_value_cannot_be_decrypted_in_another_location() {
         let vault = vault();
-        let sealed = vault.seal(&mut rng(), PLACE, b"13804312345").unwrap();
+        let sealed = vault.seal(&mut rng(), LOCATION, b"13804312345").unwrap();
         assert!(!sealed.contains("138"));
-        assert_eq!(vault.open_text(PLACE, &sealed).unwrap().as_str(), "13804312345");
-        for other_place in
+        assert_eq!(vault.open_text(LOCATION, &sealed).unwrap().as_str(), "13804312345");
+
+        for other_location in
             [StorageLocation("accounts.phone", "a2"), StorageLocation("owners.phone", "a1")]
         {
-            assert!(matches!(vault.open(other_place, &sealed), Err(VaultFault::Corrupt(_))));
+            assert!(matches!(vault.open(other_location, &sealed), Err(VaultFault::Corrupt(_))));
         }
     }
 
     #[test]
-    fn sealed_json_opens_and_a_fault_does_not_quote_it() {
+    fn encrypted_json_round_trips_and_errors_do_not_quote_it() {
         let vault = vault();
-        let sealed = vault.seal_json(&mut rng(), PLACE, &["Wang Fang"]).unwrap();
-        assert_eq!(vault.open_text(PLACE, &sealed).unwrap().as_str(), r#"["Wang Fang"]"#);
-        assert_eq!(vault.open_json::<Vec<String>>(PLACE, &sealed).unwrap(), ["Wang Fang"]);
-        let fault = vault.open_json::<Vec<u8>>(PLACE, &sealed).unwrap_err();
+        let sealed = vault.seal_json(&mut rng(), LOCATION, &["Wang Fang"]).unwrap();
+        assert_eq!(vault.open_text(LOCATION, &sealed).unwrap().as_str(), r#"["Wang Fang"]"#);
+        assert_eq!(vault.open_json::<Vec<String>>(LOCATION, &sealed).unwrap(), ["Wang Fang"]);
+
+        let fault = vault.open_json::<Vec<u8>>(LOCATION, &sealed).unwrap_err();
         assert_eq!(
             fault.to_string(),
             "accounts.phone is corrupt: JSON Data error at line 1 column 12"
@@ -302,7 +305,7 @@ mod tests {
     #[test]
     fn tampered_values_fail_to_decrypt() {
         let vault = vault();
-        let sealed = vault.seal(&mut rng(), PLACE, b"x").unwrap();
+        let sealed = vault.seal(&mut rng(), LOCATION, b"x").unwrap();
         for (name, text) in [
             ("no key", "abc".to_owned()),
             ("no base64", "demo.###".into()),
@@ -311,16 +314,16 @@ mod tests {
             ("a bit turned", sealed.replace("demo.", "demo.B")),
             ("shortened", sealed.chars().take(sealed.len() - 2).collect()),
         ] {
-            assert!(matches!(vault.open(PLACE, &text), Err(VaultFault::Corrupt(_))), "{name}");
+            assert!(matches!(vault.open(LOCATION, &text), Err(VaultFault::Corrupt(_))), "{name}");
         }
-        assert_eq!(vault.open(PLACE, "other.AAAA"), Err(VaultFault::NoKey("other".into())));
+        assert_eq!(vault.open(LOCATION, "other.AAAA"), Err(VaultFault::NoKey("other".into())));
     }
 
     #[test]
     fn a_new_key_encrypts_while_the_old_key_still_decrypts() {
         let old_text = generate(&mut rng(), "k1", false);
         let old = Vault::new(&Secrets::read(&old_text).unwrap()).unwrap();
-        let sealed = old.seal(&mut rng(), PLACE, b"x").unwrap();
+        let sealed = old.seal(&mut rng(), LOCATION, b"x").unwrap();
         assert!(!old.uses_old_key(&sealed));
 
         let new_key = BASE64.encode([0; 0])
@@ -334,11 +337,11 @@ mod tests {
 
         let new = Vault::new(&Secrets::read(&text).unwrap()).unwrap();
         assert!(new.uses_old_key(&sealed));
-        assert_eq!(new.open(PLACE, &sealed).unwrap().as_slice(), b"x");
+        assert_eq!(new.open(LOCATION, &sealed).unwrap().as_slice(), b"x");
 
-        let resealed = new.seal(&mut rng(), PLACE, b"x").unwrap();
+        let resealed = new.seal(&mut rng(), LOCATION, b"x").unwrap();
         assert!(resealed.starts_with("k2.") && !new.uses_old_key(&resealed));
-        assert_eq!(old.open(PLACE, &resealed), Err(VaultFault::NoKey("k2".into())));
+        assert_eq!(old.open(LOCATION, &resealed), Err(VaultFault::NoKey("k2".into())));
     }
 
     #[test]

@@ -16,11 +16,12 @@ use crate::base::vault::Vault;
 use crate::owners::sms_health;
 use crate::{Context, Result, StorageLocation};
 
-/// The pause after an alert that went out.
+/// The delay before repeating an alert that was sent successfully.
 pub const REPEAT_MS: Millis = DAY_MS;
 /// The delay before retrying an alert that failed, or whose instance stopped while sending it.
 pub const RETRY_MS: Millis = 15 * 60_000;
-/// A due time further ahead was written under a wrong clock, and must not silence the alert.
+/// A due time beyond this limit was saved while the clock was wrong, and must not suppress the
+/// alert.
 const MAX_PAUSE_MS: Millis = 7 * DAY_MS;
 const FAILURE_COLUMN: &str = "alerts.failure";
 
@@ -44,7 +45,7 @@ pub fn claim(ctx: &mut Context<'_>, channel: AlertChannel, subject: &str) -> Res
     })
 }
 
-/// Notes what became of the claimed alerts. `failure` says why the channel did not take them.
+/// Records the outcome of the claimed alerts. `failure` is the reason if they could not be sent.
 pub fn record_outcome(
     ctx: &mut Context<'_>,
     channel: AlertChannel,
@@ -60,7 +61,7 @@ pub fn record_outcome(
     Ok(())
 }
 
-/// Why the channel's latest alert did not go out, if that was lately.
+/// Returns why the channel's latest alert failed, if the failure was recent.
 pub fn find_failure(
     conn: &mut Connection,
     channel: AlertChannel,
@@ -70,13 +71,13 @@ pub fn find_failure(
     Ok(failure.map(|text| column::from_json(FAILURE_COLUMN, &text)).transpose()?)
 }
 
-/// Forgets why the latest alert by SMS failed, because its advice (to pay, for example) no longer
-/// holds.
+/// Clears the last SMS alert failure, because its advice, such as topping up the account, no longer
+/// applies.
 pub fn forget_sms_failure(ctx: &mut Context<'_>) -> Result<()> {
     Ok(alert::clear_failures(ctx.conn, AlertChannel::Sms)?)
 }
 
-/// Forgets the failures that a test message has disproved.
+/// Clears the recorded failures after a successful test message.
 pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
     sms_health::record_good_test(ctx)?;
     forget_sms_failure(ctx)

@@ -1,5 +1,5 @@
-//! Lets a person confirm the time after the service has come to [doubt its clock](clock), as it
-//! does whenever a laptop wakes up.
+//! Lets a person confirm the time after the service has detected a [clock jump](clock), as happens
+//! when a laptop wakes from sleep.
 
 use yepiao_election::time::MINUTE_MS;
 use yepiao_store::Millis;

@@ -17,7 +17,7 @@ use crate::{Context, Error, Result};
 pub enum TourStage {
     /// Owners can vote.
     Voting,
-    /// The voting has ended, and no result is published yet.
+    /// Voting has ended, and no result is published yet.
     Closed,
     /// The result is published.
     Result,
@@ -40,7 +40,7 @@ pub fn load_stage(ctx: &mut Context<'_>, poll: &str) -> Result<TourStage> {
     })
 }
 
-/// The next step on the way from registration to the published candidates.
+/// The visitor's next step in the tour, from owner registration to publishing the candidates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CandidacyStep {
@@ -54,11 +54,11 @@ pub enum CandidacyStep {
     Done,
 }
 
-/// How far the visitor has come in standing for election.
+/// The visitor's progress towards becoming a candidate.
 pub struct Candidacy {
     pub community: String,
     pub step: CandidacyStep,
-    /// The latest registration. The simulated owners file none, so it is a visitor's.
+    /// The latest registration. It must be a visitor's, because simulated owners never register.
     pub claim: Option<Claim>,
 }
 

@@ -1,8 +1,8 @@
-//! 我家: what concerns one owner, from all areas.
+//! Collects one owner's data for the My Home (我家) page.
 //!
-//! The chair can change a number on the roll and get that owner's code, so nothing is loaded that
-//! he could not read anyway. It reads no petition and nothing of a ballot. A remembered browser may
-//! open it, so it has no choice of a signed vote either.
+//! The chair could change a phone number on the roll and receive that owner's code, so the page
+//! shows only what the chair can already read. It never includes petitions or ballots. It also
+//! omits choices in recorded votes, because a remembered browser can open it without a code.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::{Purpose, Way};
@@ -25,7 +25,7 @@ use crate::{Context, Error, Refusal, Result};
 const MAX_ENDED_LISTS: usize = 20;
 
 pub struct Home {
-    /// Masked. `None` if the roll has no number for the owner.
+    /// The masked phone number, or `None` if the roll has no number for the owner.
     pub phone: Option<String>,
     pub phone_changed_at: Option<Millis>,
     pub units: Vec<HomeUnit>,
@@ -48,7 +48,7 @@ pub struct HomeUnit {
     pub co_owners: Vec<String>,
 }
 
-/// A list that asks the owner now, or that has a response for their flats.
+/// A list that the owner can respond to now, or that already has a response for their flats.
 pub struct HomeList {
     pub list: NamedList,
     pub takes_lines: bool,
@@ -77,7 +77,7 @@ pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Hom
             .map(|number| mask_phone(&number)),
         phone_changed_at: phone_changes::find_last_change(ctx, community, &owner.holder)?,
         polls: list_polls(ctx, community, &units)?,
-        lists: list_lists(ctx, community, owner, &units)?,
+        lists: load_named_lists(ctx, community, owner, &units)?,
         issues: issues::own::list_own(ctx, community, owner)?,
         objections: own_objections::list_own(ctx, community, owner)?,
         requests: request_states::list_own(ctx, community, owner)?,
@@ -90,7 +90,7 @@ pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Hom
 
 fn list_units(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<HomeUnit>> {
     let mut units = lookup::list_held_units(ctx, community, &owner.holder)?;
-    // A co-owner's phone proves only the flat that they share.
+    // Signing in with a co-owner's phone gives access only to the shared flat.
     units.retain(|unit| owner.phone_lender.is_none() || unit.address == owner.unit);
 
     let to_home_unit = |Unit { address, content }: Unit| {
@@ -121,7 +121,7 @@ fn list_polls(ctx: &mut Context<'_>, community: &str, units: &[HomeUnit]) -> Res
     Ok(polls.into_iter().map(|poll| poll.row.id).collect())
 }
 
-fn list_lists(
+fn load_named_lists(
     ctx: &mut Context<'_>,
     community: &str,
     owner: &Owner,

@@ -1,8 +1,8 @@
-//! Compares the secrets with the data that were stored with them.
+//! Checks that the secrets match the keys with which the data were stored.
 //!
-//! Names alone prove nothing: a key is named by its day, so two files can have the same names.
-//! Samples of the sealed data are opened instead. The database then keeps a fingerprint of each key
-//! that it needs, and later checks read only those.
+//! Comparing names is not enough, because keys are named by date and two files can use the same
+//! names. Samples of the encrypted data are decrypted instead. The database then stores a
+//! fingerprint of each key that it needs, and later checks read only those fingerprints.
 
 use std::collections::BTreeMap;
 
@@ -15,10 +15,10 @@ use crate::StorageLocation;
 use crate::base::vault::Vault;
 
 const VAULT_PREFIX: &str = "vault.";
-/// Columns that are resealed in batches as small as this hold files, and gigabytes of them.
+/// Columns with a batch size this small contain files, which can add up to gigabytes.
 const MAX_FILE_BATCH_SIZE: i64 = 2;
 
-/// A key that the database needs, and that the secrets lack or have with another value.
+/// A key that the database needs, but that is missing from the secrets or has the wrong value.
 #[derive(Debug)]
 pub struct KeyFault {
     id: String,
@@ -26,7 +26,7 @@ pub struct KeyFault {
 }
 
 impl KeyFault {
-    /// Names the key as the secrets file does.
+    /// Describes the problem, using the key's name from the secrets file.
     pub fn describe(&self) -> Text<String> {
         let (ring, name) = self.id.split_once('.').unwrap_or_default();
         let key = format!("[{ring}.keys] \"{name}\"");
@@ -40,7 +40,7 @@ impl KeyFault {
         }
     }
 
-    /// Whether this is the key by which owners are found, and not one that seals.
+    /// Whether this is the lookup key rather than an encryption key.
     pub fn is_lookup(&self) -> bool {
         self.id.starts_with(LOOKUP_PREFIX)
     }
@@ -63,14 +63,14 @@ enum Depth {
     Everything,
 }
 
-/// The samples that were sealed under one name.
+/// The outcome of decrypting the samples for one key name.
 #[derive(Default)]
 struct Samples {
-    has_opened: bool,
+    has_decrypted: bool,
     has_failed: bool,
 }
 
-/// Compares the secrets with the stored fingerprints, in one statement.
+/// Compares the secrets with the stored fingerprints, using a single query.
 pub fn list_known_faults(
     conn: &mut Connection,
     vault: &Vault,
@@ -78,10 +78,10 @@ pub fn list_known_faults(
     Ok(list_faults(&known_key::list(conn)?, vault))
 }
 
-/// Compares the secrets with all sealed data. It writes nothing.
+/// Tests the secrets against samples from every encrypted column. This function does not write.
 pub fn search_faults(conn: &mut Connection, vault: &Vault) -> Result<Vec<KeyFault>, StoreError> {
     let known = known_key::list(conn)?;
-    let samples = open_samples(conn, vault, Depth::Everything)?;
+    let samples = decrypt_samples(conn, vault, Depth::Everything)?;
     Ok(list_faults(&list_needed_keys(conn, vault, &known, &samples)?, vault))
 }
 
@@ -95,19 +95,19 @@ pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict
     let has_current = |keys: &[KnownKey]| keys.iter().any(|key| key.id == current);
 
     if known.is_empty() || !list_faults(&known, vault).is_empty() {
-        let samples = open_samples(
+        let samples = decrypt_samples(
             conn,
             vault,
             if known.is_empty() { Depth::WithoutFiles } else { Depth::Everything },
         )?;
         keys = list_needed_keys(conn, vault, &known, &samples)?;
 
-        let opens_nothing =
-            !samples.is_empty() && samples.values().all(|samples| !samples.has_opened);
-        let is_current_wrong = samples.get(&current).is_some_and(|samples| !samples.has_opened);
-        // Right after a change of key nothing is sealed with the new one, but the lookup key shows
-        // that it is the same file.
-        if is_current_wrong || (opens_nothing && !has_same_lookup_key(conn, vault, &known)?) {
+        let decrypts_nothing =
+            !samples.is_empty() && samples.values().all(|samples| !samples.has_decrypted);
+        let is_current_wrong = samples.get(&current).is_some_and(|samples| !samples.has_decrypted);
+        // Just after a key rotation, nothing is encrypted with the new key yet. A matching lookup
+        // key then shows that this is still the right secrets file.
+        if is_current_wrong || (decrypts_nothing && !has_same_lookup_key(conn, vault, &known)?) {
             return Ok(KeyVerdict::Foreign(list_faults(&keys, vault)));
         }
     } else if has_current(&keys) {
@@ -115,7 +115,7 @@ pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict
     }
 
     if !has_current(&keys) {
-        keys.push(to_own_key(vault, current.clone()));
+        keys.push(to_known_key(vault, current.clone()));
     }
     match store::write(conn, |conn| known_key::replace_all(conn, &keys)) {
         // An instance that started at the same time has already recorded the same keys.
@@ -126,7 +126,7 @@ pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict
     }
 }
 
-fn to_own_key(vault: &Vault, id: String) -> KnownKey {
+fn to_known_key(vault: &Vault, id: String) -> KnownKey {
     KnownKey { fingerprint: vault.fingerprint(&id).map(str::to_owned), id }
 }
 
@@ -142,9 +142,9 @@ fn list_faults(keys: &[KnownKey], vault: &Vault) -> Vec<KeyFault> {
     keys.iter().filter(|key| !is_in_vault(key, vault)).map(to_fault).collect()
 }
 
-/// Tries to open the first and the last value that each key has sealed in each column. Returns the
-/// outcome by the key's id.
-fn open_samples(
+/// Tries to decrypt the first and last value for each key in each column. Returns the outcomes by
+/// key id.
+fn decrypt_samples(
     conn: &mut Connection,
     vault: &Vault,
     depth: Depth,
@@ -163,7 +163,7 @@ fn open_samples(
             let Some((name, _)) = sealed.split_once('.') else { continue };
             let samples = samples_by_key.entry(format!("{VAULT_PREFIX}{name:.32}")).or_default();
             let opens = vault.open(StorageLocation(column.name, &id), &sealed).is_ok();
-            samples.has_opened |= opens;
+            samples.has_decrypted |= opens;
             samples.has_failed |= !opens;
         }
     }
@@ -182,14 +182,14 @@ fn list_needed_keys(
     let mut keys = Vec::new();
     for (id, samples) in samples_by_key {
         keys.push(if samples.has_failed {
-            // The fingerprint of the right key stays, for an instance that still has it.
+            // Keep the correct key's fingerprint, because another instance may still have that key.
             let right_key = known.iter().find(|key| key.id == *id && !is_in_vault(key, vault));
             KnownKey {
                 id: id.clone(),
                 fingerprint: right_key.and_then(|key| key.fingerprint.clone()),
             }
         } else {
-            to_own_key(vault, id.clone())
+            to_known_key(vault, id.clone())
         });
     }
 
@@ -201,14 +201,14 @@ fn list_needed_keys(
         if known_key::has_roll(conn)? { find_lookup_key(conn, vault, known)? } else { None };
     keys.push(
         lookup_key.unwrap_or_else(|| {
-            to_own_key(vault, format!("{LOOKUP_PREFIX}{}", vault.lookup_name()))
+            to_known_key(vault, format!("{LOOKUP_PREFIX}{}", vault.lookup_name()))
         }),
     );
     Ok(keys)
 }
 
-/// The lookup key with which this database was used. Digests cannot be opened, so an earlier
-/// release has left only its name.
+/// Finds the lookup key that this database was used with. For data from an earlier release, only
+/// the key's name is known, because digests cannot be decrypted.
 fn find_lookup_key(
     conn: &mut Connection,
     vault: &Vault,
@@ -219,8 +219,11 @@ fn find_lookup_key(
     {
         return Ok(Some(key.clone()));
     }
+
     let digest = known_key::find_holder_digest(conn)?.unwrap_or_default();
-    Ok(digest.split_once('.').map(|(name, _)| to_own_key(vault, format!("{LOOKUP_PREFIX}{name}"))))
+    Ok(digest
+        .split_once('.')
+        .map(|(name, _)| to_known_key(vault, format!("{LOOKUP_PREFIX}{name}"))))
 }
 
 fn has_same_lookup_key(

@@ -3,7 +3,7 @@
 //! If both databases signed log entries, two ballots could get the same log index. So each database
 //! records the state of the move, in this order:
 //!
-//! 1. The target is marked: at once by a table of its own, and as `MovingIn` when it has its
+//! 1. The target gets a marker table, and is marked `MovingIn` once the migrations have created its
 //!    tables. The service refuses to start on it.
 //! 2. The rows are copied and verified, in one transaction on the target.
 //! 3. The source is marked `MovedOut`. The service refuses to start on it.
@@ -131,6 +131,7 @@ fn verify_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
     if let Some(chain) = chains.iter().find(|chain| chain.fault.is_some()) {
         return Err(MoveFault::LogBroken(chain.id.clone()));
     }
+
     let polls = store::voting::log::poll_ids(conn)?;
     for poll in &polls {
         if !log::leads_to_head(conn, poll)? {

@@ -1,8 +1,9 @@
-//! The overview of an office's estates: the status of each estate, and which estates need help.
+//! The overview of an office's communities: the status of each community, and which communities
+//! need help.
 //!
-//! Each batch of estates is loaded with a fixed number of SQL queries, plus a few for each open
-//! petition. The overview therefore has only a part of each estate's [`tasks`]: all legal duties,
-//! but no notices and none of the steps before the announcement.
+//! Each batch of communities is loaded with a fixed number of SQL queries, plus a few for each open
+//! petition. The overview therefore has only a part of each community's [`tasks`]: all legal
+//! duties, but no notices and none of the steps before the announcement.
 
 use std::collections::{HashMap, HashSet};
 
@@ -30,7 +31,7 @@ use crate::voting::notices;
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Error, Result};
 
-/// Number of estates whose polls are in memory at once.
+/// Number of communities whose polls are in memory at once.
 const BATCH_SIZE: usize = 201;
 /// How long after its announced start a poll that has not opened counts as overdue, in
 /// milliseconds. Opening many polls at once takes some time.
@@ -45,7 +46,7 @@ pub enum DeadlineKind {
     /// The earliest possible end of a publication period. The period ends later if its notice was
     /// posted late.
     PublicationEnds,
-    /// The last day on which the office can confirm a change of the committee.
+    /// The last day on which the office can confirm a change to the committee.
     TermProposal,
 }
 
@@ -62,7 +63,7 @@ pub struct PollOverview {
     pub id: String,
     pub title: String,
     pub phase: Phase,
-    /// How many of its stages it has reached, and how many it has.
+    /// The number of stages that the poll has reached, and its total number of stages.
     pub stages: (usize, usize),
     pub has_decided_nothing: bool,
     /// `None` until voting starts.
@@ -80,7 +81,7 @@ pub enum ChairState {
 pub struct EstateOverview {
     pub id: String,
     pub name: String,
-    /// The name of the estate's street office.
+    /// The name of the community's subdistrict office.
     pub street: String,
     /// The number of owners on the newest roll.
     pub owners: Option<u64>,
@@ -98,20 +99,20 @@ pub struct EstateOverview {
     /// All deadlines, earliest first.
     pub deadlines: Vec<Deadline>,
     pub term_ends_on: Option<Date>,
-    /// The day in the estate's time zone.
+    /// Today's date in the community's time zone.
     pub today: Date,
     /// Most urgent first.
     pub tasks: Vec<Task>,
 }
 
-/// What is counted for the active polls of a batch of estates.
+/// Statistics for the active polls in a batch of communities.
 pub(crate) struct PollCounts {
     turnouts: Vec<TurnoutRow>,
     /// The number of unanswered objections, by poll.
     pub(crate) objections: HashMap<String, i64>,
-    /// Only of the polls that are announced.
+    /// The preparation status of the announced polls.
     pub(crate) preparations: Preparations,
-    /// The polls whose filing was handed in, and has no answer.
+    /// The polls whose filing has been submitted but not yet answered.
     pub(crate) unanswered_filings: HashSet<String>,
 }
 
@@ -149,7 +150,7 @@ impl EstateOverview {
         })
     }
 
-    /// Whether a change of the committee waits for the office to confirm it.
+    /// Whether a committee change is awaiting the office's approval.
     pub fn has_term_proposal(&self) -> bool {
         self.deadlines.iter().any(|deadline| deadline.kind == DeadlineKind::TermProposal)
     }
@@ -177,8 +178,8 @@ impl EstateOverview {
     }
 }
 
-/// Returns up to `limit` estates of an office, starting after the id `after`. With `search`,
-/// returns only estates whose name or address matches.
+/// Returns up to `limit` communities of an office, starting after the id `after`. With `search`,
+/// returns only communities whose name or address matches.
 pub fn page(
     ctx: &mut Context<'_>,
     access: &OfficeAccess,
@@ -187,12 +188,14 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<EstateOverview>> {
     access.require_staff()?;
+
     let streets: HashMap<String, String> = office::list_streets(ctx.conn, &access.office().id)?
         .into_iter()
         .map(|street| (street.id, street.name))
         .collect();
     let filter = Filter { offices: Some(streets.keys().cloned().collect()), ..Filter::default() };
     let filter = estate_search::narrow_filter(ctx, filter, search)?;
+
     let mut rows = Vec::new();
     for batch in community::page(ctx.conn, &filter, after, limit)?.chunks(BATCH_SIZE) {
         rows.extend(load_batch(ctx, batch, &streets)?);
@@ -208,8 +211,8 @@ fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec
     groups
 }
 
-/// Builds the active polls of some estates, each with its extent, its first round, its petition,
-/// its decisions and its meeting's notice.
+/// Loads the active polls of these communities, including each poll's scope, first round, petition,
+/// decisions and meeting notice.
 fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
     let mut rows = overview::active_polls(ctx.conn, estates)?;
     rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
@@ -223,8 +226,8 @@ fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
         let mut poll = Poll::from_row(row)?;
         poll.origin.petition_id = petitions.remove(&poll.row.id).flatten();
         if let Some(agenda) = agendas.remove(&poll.row.id).into_iter().flatten().next() {
-            (poll.extent, poll.follows) =
-                (column::from_json("poll_agendas.extent", &agenda.extent)?, agenda.follows);
+            poll.extent = column::from_json("poll_agendas.extent", &agenda.extent)?;
+            poll.follows = agenda.follows;
         }
         polls.push(poll);
     }
@@ -402,6 +405,7 @@ fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview
             }),
             None => None,
         };
+
     Ok(PollOverview {
         id: poll.row.id.clone(),
         title: poll.title_with_extent(),

@@ -1,5 +1,5 @@
 //! Rehearsals 彩排: a preparatory group tries out a whole vote with its own staff and the flats of
-//! its estate.
+//! its community.
 //!
 //! A rehearsal is a separate community. Its owners are fictional, so it holds no owners' personal
 //! data. They all have the phone number of the person who started it, who therefore gets every

@@ -22,7 +22,7 @@ pub fn record_test_message(ctx: &mut Context<'_>, caller: &Caller) -> Result<()>
     sms_budget::spend(ctx, Share::Operator)
 }
 
-/// A test message that did not go out is not counted as sent.
+/// Refunds the SMS quota for a test message that could not be sent.
 pub fn refund_test_message(ctx: &mut Context<'_>, spent_at: Millis) -> Result<()> {
     sms_budget::refund(ctx, Share::Operator, spent_at)
 }

@@ -1,7 +1,7 @@
-//! Shows operators who uses how many SMS and how much of the disk, and lets them set the limits.
+//! Reports SMS and disk usage to operators, and lets them set the limits.
 //!
-//! An operator may also be on an estate's staff. So messages of petitions are only in the totals of
-//! the service.
+//! An operator may also be on a community's staff, so messages for petitions appear only in the
+//! service-wide totals.
 
 use std::collections::HashMap;
 
@@ -21,7 +21,7 @@ use crate::base::files::room::{self, Room, Storage};
 use crate::owners::sms_budget::{self, Share};
 use crate::{Context, Error, Result};
 
-const FIRST_DAY: Date = Date::constant(1970, 1, 1);
+const EPOCH_DATE: Date = Date::constant(1970, 1, 1);
 /// The UTC offset of China, in minutes.
 const UTC_OFFSET: i32 = 480;
 
@@ -30,23 +30,24 @@ const UTC_OFFSET: i32 = 480;
 pub struct Month(Date);
 
 impl Month {
-    /// Reads `2027-03`. Without a text it is the month of `now`.
+    /// Parses a month such as `2027-03`. The default is the month of `now`.
     pub fn parse(text: Option<&str>, now: Millis) -> Result<Self> {
         let day = match text {
             Some(text) => format!("{text}-01").parse::<Date>().ok().filter(|_| text.len() == 7),
             None => jiff::Span::new()
                 .try_days(sms_budget::to_day(now))
-                .and_then(|days| FIRST_DAY.checked_add(days))
+                .and_then(|days| EPOCH_DATE.checked_add(days))
                 .ok(),
         };
+
         let messages = ["月份请写成 2027-03 的样子", "Enter a month such as 2027-03"];
         day.map(|day| Self(day.first_of_month()))
             .ok_or_else(|| Error::field("/month", "unknown", messages))
     }
 
-    /// Its first and last day, counted from 1970.
+    /// Returns the month's first and last day, as days since the Unix epoch.
     fn days(self) -> (i64, i64) {
-        let count = |day: Date| day.duration_since(FIRST_DAY).as_hours().div_euclid(24);
+        let count = |day: Date| day.duration_since(EPOCH_DATE).as_hours().div_euclid(24);
         (count(self.0), count(self.0.last_of_month()))
     }
 }
@@ -57,25 +58,25 @@ impl std::fmt::Display for Month {
     }
 }
 
-/// What was sent today from one share.
+/// Today's usage of one SMS allocation.
 pub struct ShareUse {
     pub share: Share,
     pub sent: i64,
-    /// `None` if the share has no limit.
+    /// `None` if the allocation is unlimited.
     pub limit: Option<i64>,
 }
 
-/// What the whole service uses.
+/// The resource usage of the whole service.
 pub struct ServiceUse {
     pub sent_in_month: i64,
     pub today: Vec<ShareUse>,
     pub limits: Limits,
-    /// The limits that were set on the page 系统.
+    /// The limits that were set on the System page.
     pub own_limits: Vec<LimitName>,
     pub room: Room,
 }
 
-/// What an estate and its rehearsal use.
+/// The resource usage of a community, including its rehearsal.
 pub struct EstateUse {
     pub id: String,
     pub name: String,
@@ -83,7 +84,7 @@ pub struct EstateUse {
     pub sent_today: i64,
     pub sms_per_day: i64,
     pub storage: Storage,
-    /// The limits that were set for this estate alone.
+    /// The limits that were set for this community alone.
     pub own_limits: Vec<LimitName>,
 }
 
@@ -116,13 +117,13 @@ pub fn load_service_use(
     })
 }
 
-/// How many estates the pages have in all, without a search.
+/// Returns the total number of communities, ignoring any search.
 pub fn count_estates(ctx: &mut Context<'_>) -> Result<i64> {
     Ok(yepiao_store::upkeep::overview::count_estates(ctx.conn)?)
 }
 
-/// Returns up to `limit` estates after the id `after`, whose name or address has the words of
-/// `search`.
+/// Returns up to `limit` communities whose name or address matches `search`, starting after the id
+/// `after`.
 pub fn page_estates(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -176,8 +177,8 @@ pub fn page_estates(
     Ok(estates.into_iter().map(describe).collect())
 }
 
-/// Sets a limit for one estate, or for the service. Without an amount, the limit for all estates or
-/// the option applies again.
+/// Sets a limit for one community or for the service. An `amount` of `None` restores the
+/// service-wide or configured value.
 pub fn set_limit(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -228,18 +229,18 @@ pub fn set_limit(
     )
 }
 
-/// Whose limit is nearly reached.
+/// Identifies who is close to a limit.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Spender {
     Service,
     Estate {
         name: String,
     },
-    /// An estate that is not named, because the messages are those of petitions.
+    /// A community whose name is withheld, because the messages were for petitions.
     SomeEstate,
 }
 
-/// A limit of which four fifths or more are used.
+/// A limit that is at least 80% used.
 pub struct Shortage {
     pub spender: Spender,
     pub used: i64,
@@ -251,8 +252,8 @@ fn load_spender(conn: &mut Connection, estate: &str) -> Result<Spender, StoreErr
         .map_or(Spender::SomeEstate, |row| Spender::Estate { name: row.name }))
 }
 
-/// The smallest value that a limit has for anybody. Counts far below it need not be read.
-fn find_smallest(stored: &[StoredLimit], names: &[LimitName], option: i64) -> i64 {
+/// Returns the lowest value of a limit in any scope, so that counts far below it can be skipped.
+fn find_lowest_limit(stored: &[StoredLimit], names: &[LimitName], option: i64) -> i64 {
     stored
         .iter()
         .filter(|limit| names.contains(&limit.name))
@@ -260,14 +261,14 @@ fn find_smallest(stored: &[StoredLimit], names: &[LimitName], option: i64) -> i6
         .fold(option, i64::min)
 }
 
-/// The shares of today's SMS that are nearly spent.
+/// Lists the SMS allocations that are nearly used up today.
 pub fn list_sms_shortages(
     conn: &mut Connection,
     options: Limits,
     now: Millis,
 ) -> Result<Vec<(Share, Shortage)>, StoreError> {
     let stored = budget_limit::list_all(conn)?;
-    let smallest = find_smallest(
+    let smallest = find_lowest_limit(
         &stored,
         &[LimitName::SmsPerDay, LimitName::SmsPerEstate],
         options.sms_per_day.min(options.sms_per_estate),
@@ -302,14 +303,14 @@ pub fn list_sms_shortages(
     Ok(shortages)
 }
 
-/// The estates whose files nearly fill their quota, in bytes.
+/// Lists the communities that are close to their storage quota. Amounts are in bytes.
 pub fn list_storage_shortages(
     conn: &mut Connection,
     options: Limits,
 ) -> Result<Vec<Shortage>, StoreError> {
     let stored = budget_limit::list_all(conn)?;
     let smallest =
-        mib_to_bytes(find_smallest(&stored, &[LimitName::EstateMib], options.estate_mib));
+        mib_to_bytes(find_lowest_limit(&stored, &[LimitName::EstateMib], options.estate_mib));
 
     let mut shortages = Vec::new();
     for count in stored_bytes::list_large(conn, warning_level(smallest))? {

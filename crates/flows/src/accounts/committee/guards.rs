@@ -32,6 +32,7 @@ pub(crate) fn list_own_seats<'t>(
     {
         return Ok(linked.into_iter().collect());
     }
+
     let account_name = account::by_id(ctx.conn, account)?.map(|row| row.name).unwrap_or_default();
     let is_namesake = |member: &Member| {
         name::is_same(&member.name, &account_name)
@@ -77,7 +78,7 @@ pub(crate) fn note_renaming(ctx: &mut Context<'_>, account: &str) -> Result<()> 
     Ok(())
 }
 
-/// Whether a recall binds this member: one that is public, or a recent draft.
+/// Whether this member is restricted by a public recall or a recently drafted one.
 pub(crate) fn is_being_recalled(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
@@ -86,8 +87,8 @@ pub(crate) fn is_being_recalled(
     Ok(list_running_polls(ctx, stored_term)?.iter().any(|poll| poll.bound.contains(&member.id)))
 }
 
-/// The running polls that bind an account: its public recalls, and recent drafts.
-fn list_binding_polls(
+/// Lists the public and recently drafted recalls that restrict an account.
+fn list_recalls_against(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
     account: &str,
@@ -96,21 +97,22 @@ fn list_binding_polls(
     if seats.is_empty() {
         return Ok(Vec::new());
     }
+
     let mut polls = list_running_polls(ctx, stored_term)?;
     polls.retain(|poll| seats.iter().any(|member| poll.bound.contains(&member.id)));
     Ok(polls)
 }
 
-/// Whether this is the account of a member whom a recall binds.
+/// Whether the account belongs to a member who is restricted by a recall.
 pub(crate) fn is_account_being_recalled(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
     account: &str,
 ) -> Result<bool> {
-    Ok(!list_binding_polls(ctx, stored_term, account)?.is_empty())
+    Ok(!list_recalls_against(ctx, stored_term, account)?.is_empty())
 }
 
-/// Refuses a caller whom a recall binds. They could otherwise remove the people who run that poll.
+/// Refuses a caller who faces a recall. They could otherwise remove the people who run that poll.
 pub(crate) fn check_no_own_recall(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -123,7 +125,7 @@ pub(crate) fn check_no_own_recall(
     }
 }
 
-/// Refuses any change to the staff if a recall binds the caller.
+/// Refuses any change to the staff if the caller faces a recall.
 pub(crate) fn check_may_change_staff(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -146,6 +148,7 @@ pub(crate) fn check_may_displace(
     if account == caller || !term.is_caretaker(caller) || term.find_seat(account).is_none() {
         return Ok(());
     }
+
     let is_electing = list_running_polls(ctx, &stored_term)?
         .iter()
         .any(|poll| poll.is_public && poll.purpose == PollPurpose::Renewal);
@@ -163,7 +166,7 @@ pub(crate) fn is_under_recall(
     account: &str,
 ) -> Result<bool> {
     let Some(stored_term) = find_current(ctx, community)? else { return Ok(false) };
-    Ok(list_binding_polls(ctx, &stored_term, account)?.iter().any(|poll| poll.is_public))
+    Ok(list_recalls_against(ctx, &stored_term, account)?.iter().any(|poll| poll.is_public))
 }
 
 /// Refuses a caller whose recall is public.
@@ -203,11 +206,11 @@ pub(crate) fn spans_estate(extent: &[Part]) -> bool {
     extent.first().is_none_or(|first| extent.iter().any(|part| part.building != first.building))
 }
 
-/// Checks who may put a matter to the owners, in a poll or a signed vote.
+/// Checks that the caller may put a proposal to the owners in a poll or a recorded vote.
 ///
-/// A committee whose term has ended convenes nothing. Its people cannot convene the whole estate
-/// under another body's name either, because anybody can type any convener. They can still help the
-/// owners of a stair to decide on their lift.
+/// A committee cannot call a vote after its term has ended. Its members cannot call a
+/// community-wide vote under another body's name either, because the convener is not verified. They
+/// can still help the owners of one stairwell to vote, for example on a lift.
 pub(crate) fn check_may_convene(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -223,8 +226,8 @@ pub(crate) fn check_may_convene(
     Ok(())
 }
 
-/// Like [`check_may_convene`], for the election of a whole committee. The outgoing people may run
-/// it for another body, because an estate may have nobody else.
+/// Like [`check_may_convene`], for the election of a whole committee. The outgoing members may run
+/// it on behalf of another body, because the community may have no other staff.
 pub(crate) fn check_may_convene_election(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

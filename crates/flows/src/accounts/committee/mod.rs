@@ -1,8 +1,8 @@
-//! An estate's committee: its stored terms, and the roles that its members get. The rules are in
+//! A community's committee: its stored terms, and the roles that its members get. The rules are in
 //! [`yepiao_assembly::term`]; the flows that change a term are in
 //! [`terms`](crate::governance::terms).
 //!
-//! Only the newest term changes, and only under the community's lock. An estate without a term is
+//! Only the newest term changes, and only under the community's lock. A community without a term is
 //! not affected by anything here.
 
 pub(crate) mod guards;
@@ -40,7 +40,7 @@ const CONTENT_COLUMN: &str = "terms.content";
 pub struct StoredTerm {
     pub id: String,
     pub community: String,
-    /// The term's number among those recorded in this service. The estate may have had earlier,
+    /// The term's number among those recorded in this service. The community may have had earlier,
     /// unrecorded terms.
     pub number: i64,
     pub version: i64,
@@ -68,7 +68,7 @@ impl StoredTerm {
     }
 }
 
-/// The estate's law, and the local date at the time `at`.
+/// The community's law, and the local date at the time `at`.
 pub(crate) fn load_law_and_day(
     ctx: &mut Context<'_>,
     community: &str,
@@ -78,7 +78,7 @@ pub(crate) fn load_law_and_day(
     Ok((law::of_community(&community)?, communities::local_date(&community, at)?))
 }
 
-/// The estate's law and today's date.
+/// The community's law and today's date.
 pub fn load_law_and_today(ctx: &mut Context<'_>, community: &str) -> Result<(&'static Law, Date)> {
     let now = ctx.now;
     load_law_and_day(ctx, community, now)
@@ -131,8 +131,8 @@ pub fn lock_term(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> R
     Ok(stored_term)
 }
 
-/// Stores a new term after `previous`. The previous members' flats and invitations are no longer
-/// needed, and are removed, as are the proposals that waited.
+/// Stores a new term after `previous`. Removes the previous term's pending proposals and its
+/// members' flats and invitations, which are no longer needed.
 pub(crate) fn insert_term(
     ctx: &mut Context<'_>,
     community: &str,

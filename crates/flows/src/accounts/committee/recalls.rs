@@ -14,8 +14,9 @@ pub(crate) struct RecallItem<'p> {
 }
 
 impl RecallItem<'_> {
-    /// The id protects a namesake who joins later. The title must match as well, because owners see
-    /// only the title, and nobody may lose a seat through a ballot that names somebody else.
+    /// Whether this item recalls `member`. Comparing ids protects a later member with the same
+    /// name. The title must also match, because owners see only the title, and nobody may lose a
+    /// seat through a ballot that names somebody else.
     pub(crate) fn is_about(&self, term: &Term, member: &Member) -> bool {
         // Entering the committee again gives everybody a new id, which must not end a recall.
         let member_id = self.member_id.filter(|id| term.find_member(id).is_some());

@@ -124,8 +124,8 @@ pub(crate) fn sync_roles_with_offices(
         return Ok(());
     };
 
-    // Without a director, the highest-ranking member becomes chair, but only if the estate has no
-    // other chair.
+    // Without a director, the highest-ranking member becomes chair, but only if the community has
+    // no other chair.
     if highest_office == Office::Director
         || membership::count(ctx.conn, community, Role::Chair)? == 0
     {
@@ -216,6 +216,7 @@ pub(crate) fn check_linkable(
         ];
         return Err(Error::field("/account", "unknown", messages));
     }
+
     if stored_term.term.sitting().any(|member| member.id == id) {
         Ok(())
     } else {
@@ -332,7 +333,8 @@ pub fn invite_member(
             role,
             Some(member.name.chars().take(crate::base::fields::MAX_NAME_LEN).collect()),
         )?;
-        (member.invitation, member.is_invited_by_chair) = (Some(link.id.clone()), is_by_chair);
+        member.invitation = Some(link.id.clone());
+        member.is_invited_by_chair = is_by_chair;
         link
     } else {
         if !is_supervisor(access) || !needs_caretaker(ctx, stored_term)? {
@@ -392,6 +394,7 @@ fn note_invited_chair(
     if !sides::supervises(ctx, community, inviter)? {
         return Ok(());
     }
+
     let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
     stored_term.term.caretakers.push(account.to_owned());
     stored_term.save(ctx)
@@ -457,16 +460,17 @@ pub fn list_leaving_staff(
     if !chairs.any(|held| is_successor(&stored_term.term, today, &held.account_id)) {
         return Ok(None);
     }
+
     staff.retain(|row| {
         COMMITTEE_ROLES.contains(&row.membership.role)
-            && !stays(&stored_term.term, today, &row.membership.account_id)
+            && !keeps_role(&stored_term.term, today, &row.membership.account_id)
     });
     staff.dedup_by(|one, other| one.membership.account_id == other.membership.account_id);
     Ok(Some(staff))
 }
 
 /// Whether an account keeps its role in a hand-over.
-fn stays(term: &Term, today: Date, account: &str) -> bool {
+fn keeps_role(term: &Term, today: Date, account: &str) -> bool {
     if term.has_ended(today) {
         term.caretaker
             .as_ref()
@@ -479,7 +483,7 @@ fn stays(term: &Term, today: Date, account: &str) -> bool {
 /// Whether a chair with this account can take over. During the term, a caretaker who was given a
 /// seat cannot.
 pub(crate) fn is_successor(term: &Term, today: Date, chair: &str) -> bool {
-    stays(term, today, chair) && (term.has_ended(today) || !term.is_caretaker(chair))
+    keeps_role(term, today, chair) && (term.has_ended(today) || !term.is_caretaker(chair))
 }
 
 /// Performs the hand-over (交接): removes the roles of the previous committee or preparatory group.

@@ -46,12 +46,12 @@ pub struct RunningPoll {
     pub title: String,
     pub purpose: PollPurpose,
     pub is_public: bool,
-    /// The number of seats that it elects.
+    /// The number of seats to be filled.
     pub seats: Option<u16>,
     /// The ids of the members whom the poll proposes to recall.
     pub recalled: Vec<String>,
-    /// Those of them whom it binds today: all if the poll is public, and otherwise those whose
-    /// draft is recent.
+    /// The members in `recalled` whose rights are currently restricted. A public poll restricts all
+    /// of them, and a draft restricts only those who were added recently.
     pub bound: Vec<String>,
 }
 
@@ -74,6 +74,7 @@ pub(crate) fn note_recall_drafts(
     if recalls.is_empty() {
         return Ok(());
     }
+
     let Some(mut stored_term) = lock_current(ctx, access.community())? else { return Ok(()) };
     let (_, today) = load_law_and_today(ctx, access.community())?;
     let mut has_changed = false;

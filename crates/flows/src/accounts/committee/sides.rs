@@ -14,7 +14,7 @@ use crate::{CommunityAccess, Context, Result};
 /// access without the old committee's consent.
 const TAKING_OFFICE_DAYS: i64 = 90;
 
-/// How firmly a committee is in office.
+/// Whether a committee is able to function.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Footing {
     /// The term has ended, too few members are left, or nobody is chair.
@@ -59,8 +59,8 @@ pub(crate) fn find_footing(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> R
     Ok(if chairs.is_empty() || is_taking_office { Footing::Interim } else { Footing::Working })
 }
 
-/// The side of a caller who may change the term. A chair who is also a supervisor is on the
-/// committee's side.
+/// Returns which side the caller acts for when changing the term. A chair who is also a supervisor
+/// acts for the committee.
 pub(crate) fn find_side(access: &CommunityAccess, stored_term: Option<&StoredTerm>) -> Side {
     let is_caretaker = stored_term
         .is_some_and(|stored_term| stored_term.term.is_caretaker(&access.caller().account));
@@ -71,7 +71,7 @@ pub(crate) fn find_side(access: &CommunityAccess, stored_term: Option<&StoredTer
     }
 }
 
-/// Whether an account supervises the estate, by its role or through an office.
+/// Whether an account supervises the community, by its role or through an office.
 pub(crate) fn supervises(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<bool> {
     Ok(membership::list_in_community(ctx.conn, community, account)?
         .iter()
@@ -79,7 +79,7 @@ pub(crate) fn supervises(ctx: &mut Context<'_>, community: &str, account: &str) 
         || access::is_office_staff(ctx, account, community)?)
 }
 
-/// Whether anybody supervises the estate, apart from the account `except`.
+/// Whether anybody supervises the community, apart from the account `except`.
 pub(crate) fn has_supervisor(
     ctx: &mut Context<'_>,
     community: &str,
@@ -103,6 +103,7 @@ pub(crate) fn is_second_party(
     if caller.account == proposal.by {
         return Ok(false);
     }
+
     Ok(match proposal.waits_for {
         Side::Committee => {
             caller.is_operator || find_side(access, Some(stored_term)) == Side::Committee
@@ -118,7 +119,11 @@ pub(crate) fn is_second_party(
 
 /// Whether an account is a caretaker's, or was invited from outside the committee after its term
 /// had ended.
-fn is_brought_in(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str) -> Result<bool> {
+fn is_outside_appointee(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+    account: &str,
+) -> Result<bool> {
     let term = &stored_term.term;
     let community = stored_term.community.as_str();
     if term.find_seat(account).is_some() {
@@ -132,7 +137,7 @@ fn is_brought_in(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str)
         if !term.has_ended(load_law_and_day(ctx, community, held.granted_at)?.1) {
             continue;
         }
-        // Nobody is named as the inviter if the link came from the command line.
+        // Links created from the command line have no inviter.
         let Some(inviter) = held.granted_by else { return Ok(true) };
         if account::by_id(ctx.conn, &inviter)?.is_some_and(|row| row.operator)
             || supervises(ctx, community, &inviter)?
@@ -144,8 +149,8 @@ fn is_brought_in(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str)
     Ok(false)
 }
 
-/// Whether the caller runs the desk in place of a committee whose term has ended: they were brought
-/// in from outside, or invited by somebody who was.
+/// Whether the caller acts in place of a committee whose term has ended. This applies to people who
+/// were appointed from outside the committee, and to those they invited.
 pub(super) fn stands_in(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -155,11 +160,12 @@ pub(super) fn stands_in(
     if stored_term.term.find_seat(caller).is_some() {
         return Ok(false);
     }
+
     let inviters = roles::list_roles(ctx, access.community(), caller)?
         .into_iter()
         .filter_map(|held| held.granted_by);
     for account in inviters.chain([caller.to_owned()]) {
-        if is_brought_in(ctx, stored_term, &account)? {
+        if is_outside_appointee(ctx, stored_term, &account)? {
             return Ok(true);
         }
     }

@@ -1,5 +1,5 @@
-//! Tells what the holders of the roles `chair` and `member` are called: 组长 and 成员 in a group,
-//! 主任 and 委员 in a committee.
+//! Chooses the display titles for the roles `chair` and `member`. They are 组长 and 成员 in a
+//! preparatory group, and 主任 and 委员 in a committee.
 
 use yepiao_assembly::term::Office;
 
@@ -7,18 +7,18 @@ use crate::accounts::committee::{StoredTerm, find_current, load_law_and_today, s
 use crate::accounts::roles::Role;
 use crate::{CommunityAccess, Context, Result};
 
-/// The titles that one reader is shown in an estate.
+/// Determines which titles a user sees in a community.
 #[derive(Default)]
 pub struct Titles {
-    /// Whether the chair and the members are those of a committee.
+    /// Whether the chair and members belong to a committee.
     pub has_committee: bool,
-    /// The reader's own office on it.
+    /// The user's own office on the committee.
     pub seat: Option<Office>,
 }
 
 /// Whether the committee is in charge of the staff console. The preparatory group is in charge
 /// until the hand-over, and a caretaker is once the term has ended.
-fn runs_desk(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
+fn is_committee_in_charge(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<bool> {
     let term = &stored_term.term;
     if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some())
         && term.has_ended(load_law_and_today(ctx, &stored_term.community)?.1)
@@ -42,10 +42,11 @@ pub(crate) fn load_titles(ctx: &mut Context<'_>, access: &CommunityAccess) -> Re
     let Some(stored_term) = find_current(ctx, access.community())? else {
         return Ok(Titles::default());
     };
+
     let account = &access.caller().account;
     let seat = stored_term.term.find_seat(account).map(|member| member.office);
     let has_committee = seat.is_some()
-        || (!stored_term.term.is_caretaker(account) && runs_desk(ctx, &stored_term)?);
+        || (!stored_term.term.is_caretaker(account) && is_committee_in_charge(ctx, &stored_term)?);
     Ok(Titles { has_committee, seat })
 }
 
@@ -61,5 +62,5 @@ pub(crate) fn is_link_to_committee(
         return Ok(false);
     }
     Ok(term.sitting().any(|member| member.invitation.as_deref() == Some(invitation))
-        || runs_desk(ctx, &stored_term)?)
+        || is_committee_in_charge(ctx, &stored_term)?)
 }

@@ -9,8 +9,8 @@ use yepiao_election::rules::RuleSet;
 use crate::base::cache::{Cache, Cached};
 use crate::{Fault, Faults, ResultExt as _};
 
-/// Room for about a thousand rule sets. Polls of one region usually share one, but each estate may
-/// change its own.
+/// The cache holds about a thousand rule sets. Polls in one region usually share a rule set, but
+/// each community can customise it.
 const MAX_BYTES: u64 = 16 << 20;
 
 /// Keyed by the digest of the rule set's text, so no entry can be out of date.
@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_text_gets_its_own_rules() {
+    fn cached_rules_match_freshly_parsed_rules() {
         for number in (0..3).chain(0..3) {
             let text = format!("# {number}\n{}", BuiltIn::National.text());
             assert_eq!(parse_rules(&text).unwrap(), RuleSet::parse(text.as_bytes()).unwrap());

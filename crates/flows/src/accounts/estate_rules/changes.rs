@@ -1,5 +1,4 @@
-//! Applies the changes that an estate or a poll has chosen to a rule set, and explains why one is
-//! refused.
+//! Applies a community's or a poll's changes to a rule set, and explains any that are not allowed.
 
 use yepiao_election::language::Text;
 use yepiao_election::rules::{
@@ -11,11 +10,13 @@ use crate::{Error, Fault, InvalidField, Result};
 /// Maximum number of rule changes in one request. It is high enough to change every rule.
 const MAX_CHANGES: usize = 100;
 
-/// Returns the changed rules as text and parsed, or errors that point into `/changes`.
+/// Returns the changed rules both as text and in parsed form. Errors point to entries of
+/// `/changes`.
 pub(crate) fn apply_changes(base_rules: &str, changes: &[Adjustment]) -> Result<(String, RuleSet)> {
     if changes.len() > MAX_CHANGES {
         return Err(Error::field("/changes", "too_long", ["太多", "too many"]));
     }
+
     let text = adjusted(base_rules, changes)
         .map_err(|fault| adjustment_error(&fault, base_rules, changes))?;
     let rules = RuleSet::parse(text.as_bytes()).map_err(|faults| rules_error(&faults, changes))?;
@@ -53,6 +54,7 @@ fn explain_statute(base_rules: &str, key: &str) -> Text<String> {
     let rule = cited(base_rules).into_iter().flatten().find(|rule| rule.key == key);
     let (value, source) = rule.map(|rule| (rule.value, rule.source)).unwrap_or_default();
     let number = value.get("count").unwrap_or(&value);
+
     let (chinese, english) = match Latitude::new(key) {
         Latitude::Longer => (
             format!("法律规定至少 {number} 天，只能延长，不能缩短"),
@@ -72,6 +74,7 @@ fn explain_statute(base_rules: &str, key: &str) -> Text<String> {
             ("法律已有规定，不能另选".into(), "this rule is fixed by law".into())
         }
     };
+
     [format!("{chinese}。依据：{source}"), format!("{english}; see {source}")]
 }
 

@@ -1,8 +1,8 @@
-//! The holidays of years that an operator has entered, because neither the program nor the
-//! operator's file knows them.
+//! Public holidays that an operator enters for years missing from both the built-in table and the
+//! holiday file.
 //!
-//! They are read from the database each time, so all instances agree. They enter a poll's rules
-//! only until its roll is published.
+//! They are read from the database each time, so that all instances agree. They are added to a
+//! poll's rules only until its roll is published.
 
 use jiff::civil::{Date, Weekday};
 use serde::{Deserialize, Serialize};
@@ -22,22 +22,21 @@ const DAYS_COLUMN: &str = "holiday_years.days";
 /// The suffix of the holiday table's source in a rule set. It distinguishes years that an operator
 /// entered from a calendar that a chair chose.
 const ENTERED_MARK: &str = "（系统管理员录入）";
-/// A year is announced in the November before it. Anything further ahead is a typing error.
+/// A year's holidays are announced the previous November, so a year beyond this limit is a typo.
 const MAX_YEARS_AHEAD: i16 = 2;
 const MAX_HOLIDAYS: usize = 12;
 const MAX_WORKING_WEEKENDS: usize = 20;
-/// More than any holiday has had, so a longer one is a typing error.
+/// No holiday has ever been this long, so a longer one is a typo.
 const MAX_HOLIDAY_DAYS: i32 = 14;
 const MAX_NAME_LEN: usize = 20;
-/// The days off that 全国年节及纪念日放假办法 fixes by their date. A year without one of them is
-/// incomplete.
+/// The holidays whose dates are fixed by law (全国年节及纪念日放假办法). Every year must include them.
 const FIXED_DAYS: [(i8, i8, [&str; 2]); 3] = [
     (1, 1, ["元旦", "New Year’s Day"]),
     (5, 1, ["劳动节", "Labour Day"]),
     (10, 1, ["国庆节", "National Day"]),
 ];
 
-/// The days of one year. Dates are texts such as `2028-01-01`.
+/// One year's holidays and make-up working days. Dates have the form `2028-01-01`.
 #[derive(Serialize, Deserialize)]
 pub struct YearDays {
     pub holidays: Vec<DaysOff>,
@@ -51,31 +50,31 @@ pub struct DaysOff {
     pub to: String,
 }
 
-/// Years with their days, earliest first.
+/// The entered years and their holidays, earliest first.
 type EnteredYears = Vec<(i16, YearDays)>;
 
-/// Which years the service knows.
+/// Describes which years the service has holiday data for.
 pub struct KnownYears {
-    /// The first year from this one on that it lacks.
+    /// The first year without holiday data, counting from the current year.
     pub missing: i16,
     /// Whether the State Council is about to announce that year, or has done so.
     pub is_due: bool,
-    /// The entered years that are not over.
+    /// The current and future years that an operator has entered.
     pub entered: EnteredYears,
 }
 
-/// The State Council's dates are those of Beijing.
+/// Returns the date in Beijing time, which the State Council's announcements use.
 fn to_beijing_date(now: Millis) -> Option<Date> {
     Some(yepiao_election::time::to_beijing_time(now)?.date())
 }
 
-/// Whether `now` is in this month of the year before `year`, or later.
+/// Whether `now` is in or after the given month of the year before `year`.
 fn is_near(year: i16, month: i8, now: Millis) -> bool {
     to_beijing_date(now)
         .is_some_and(|today| (today.year(), today.month()) >= (year.saturating_sub(1), month))
 }
 
-/// Whether the operator has to be reminded of a missing year: from the December before it on.
+/// Whether to remind the operator about a missing year. Reminders start the previous December.
 pub fn is_urgent(year: i16, now: Millis) -> bool {
     is_near(year, 12, now)
 }
@@ -94,6 +93,7 @@ fn load_entered(
     if rows.is_empty() {
         return Ok(None);
     }
+
     let base = read_calendar(&add_holiday_file(file, "national")?)?;
     let mut years = Vec::new();
     for (year, days) in rows {
@@ -143,8 +143,8 @@ pub(super) fn load_entered_table(
     )))
 }
 
-/// Adds the entered years to a rule set that is not fixed yet. Those that it has from an earlier
-/// entry are brought up to date.
+/// Adds the entered years to a rule set that is not frozen yet, and updates any that were added
+/// earlier.
 pub(crate) fn add_entered_years(ctx: &mut Context<'_>, rules: String) -> Result<String> {
     let Some(table) = load_entered_table(ctx.conn, ctx.holidays)? else { return Ok(rules) };
     let has_entered_years = parse_rules(&rules)?.rules().calendar.source.contains(ENTERED_MARK);
@@ -156,13 +156,14 @@ pub fn load_known_years(ctx: &mut Context<'_>) -> Result<KnownYears> {
     let this_year = to_beijing_date(ctx.now).map_or(0, Date::year);
     let known = read_calendar(&load_region_rules(ctx.conn, ctx.holidays, "national")?)?.years;
     let missing = (this_year..i16::MAX).find(|year| !known.contains(year)).unwrap_or(i16::MAX);
+
     let mut entered =
         load_entered(ctx.conn, ctx.holidays)?.map(|(years, _)| years).unwrap_or_default();
     entered.retain(|(year, _)| *year >= this_year);
     Ok(KnownYears { missing, is_due: is_near(missing, 11, ctx.now), entered })
 }
 
-/// Enters or corrects a year.
+/// Saves or corrects a year's holidays.
 pub fn enter_year(
     ctx: &mut Context<'_>,
     caller: &Caller,

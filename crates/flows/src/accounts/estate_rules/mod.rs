@@ -1,6 +1,5 @@
-//! The rules that an estate has adopted in its 议事规则: saved changes to the rule set of its
-//! place, from which every new poll starts. A poll keeps its own copy, so saving changes no poll
-//! that exists.
+//! A community's rules of procedure (议事规则), stored as changes to its jurisdiction's rule set. Every
+//! new poll starts with its own copy, so saving the rules does not affect existing polls.
 
 mod cache;
 mod changes;
@@ -38,11 +37,11 @@ struct SavedChange {
 pub struct StartingRules {
     /// The text of `rules.toml`.
     pub text: String,
-    /// How they differ from the rules of the place.
+    /// The differences from the jurisdiction's rules.
     pub changes: Vec<Adjustment>,
-    /// The changes that are left out, because the rules of the place no longer allow them.
+    /// The changes that were dropped because the jurisdiction's rules no longer allow them.
     pub dropped: Vec<Adjustment>,
-    /// Whether the changes are those that the estate has saved.
+    /// Whether the changes come from the community's saved rules.
     pub is_saved: bool,
 }
 
@@ -83,8 +82,8 @@ pub fn load_starting_rules(
     Ok(rules)
 }
 
-/// Whether a new poll of the estate counts parking spaces as area. A roll has to be counted in the
-/// same way.
+/// Whether a new poll of the community counts parking spaces as area. A roll has to be counted in
+/// the same way.
 pub(crate) fn counts_parking(ctx: &mut Context<'_>, community: &Community) -> Result<bool> {
     let text = load_starting_rules(ctx, community, None)?.text;
     Ok(parse_rules(&text)?.rules().parking_as_area.value)
@@ -125,7 +124,7 @@ pub fn save_estate_rules(
     )
 }
 
-/// The saved changes. A rehearsal that has saved none has those of its estate.
+/// Loads the saved changes. A rehearsal without any inherits those of its real community.
 fn find_saved(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Vec<Adjustment>>> {
     for id in std::iter::once(&community.id).chain(&community.rehearsal_of) {
         if let Some(text) = community_rule::find(ctx.conn, id)? {

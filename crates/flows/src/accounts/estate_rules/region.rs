@@ -15,7 +15,7 @@ pub(crate) fn holiday_table_error<F>(_: F) -> Error {
     Fault::Impossible("a table of holidays that no rule set takes").into()
 }
 
-/// Returns a region's built-in rule set with the years of the operator's file.
+/// Returns a region's built-in rule set, extended with the years in the operator's holiday file.
 pub(super) fn add_holiday_file(file: Option<&HolidayTable>, id: &str) -> Result<String> {
     let text = built_in_rules(id)?;
     file.map_or_else(

@@ -1,15 +1,15 @@
-//! Recognises files that people try to attach and that cannot be annexes, so that the refusal can
-//! say how to convert them.
+//! Recognises common file types that are not accepted as attachments, so that the error can explain
+//! how to convert them.
 
 use memchr::memmem;
 
 use crate::Refusal;
 
-/// The container of `.doc`, `.xls`, `.ppt`, WPS's `.wps` and `.et`, and of Office files with a
-/// password.
+/// The magic bytes of `.doc`, `.xls`, `.ppt`, `.wps` and `.et` files, and of password-protected
+/// Office files.
 const COMPOUND_FILE: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
-/// Names and types that a zip holds uncompressed if it is Office Open XML, `OpenDocument`, or OFD
-/// (GB/T 33190).
+/// Strings that appear uncompressed in a zip file if it is an Office Open XML, `OpenDocument` or
+/// OFD (GB/T 33190) document.
 const ZIPPED_DOCUMENTS: [&[u8]; 3] =
     [b"[Content_Types].xml", b"application/vnd.oasis.opendocument", b"OFD.xml"];
 /// The major brands of HEIF pictures (ISO/IEC 23008-12).
@@ -17,13 +17,14 @@ const HEIF_BRANDS: [&[u8]; 6] = [b"heic", b"heix", b"hevc", b"hevx", b"mif1", b"
 /// How far from the start PDF readers look for the header.
 const PDF_HEADER_RANGE: usize = 1024;
 
-/// The refusal for an annex whose type is not accepted. The content decides, as people rename files
-/// to convert them.
+/// Chooses the error for an attachment of an unsupported type. It inspects the content, because
+/// people try to convert files by renaming them.
 pub(super) fn refuse_annex(bytes: &[u8]) -> Refusal {
     let is_zip = bytes.starts_with(b"PK\x03\x04");
     let is_zipped_document =
         is_zip && ZIPPED_DOCUMENTS.iter().any(|mark| memmem::find(bytes, mark).is_some());
     let brand = bytes.get(4..12).and_then(|header| header.strip_prefix(b"ftyp"));
+
     if bytes.is_empty() {
         Refusal::AnnexEmpty
     } else if is_zipped_document || bytes.starts_with(COMPOUND_FILE) || bytes.starts_with(br"{\rtf")

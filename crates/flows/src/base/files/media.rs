@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_bytes_decide() {
+    fn the_media_type_is_detected_from_magic_bytes() {
         for (bytes, media) in [
             (b"\xff\xd8\xff\xe0....".as_slice(), Some(MediaType::Jpeg)),
             (b"\x89PNG\r\n\x1a\n....", Some(MediaType::Png)),

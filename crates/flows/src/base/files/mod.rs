@@ -35,13 +35,13 @@ pub enum Kind {
     Nomination,
     /// A photo of a notice on its board.
     Posting,
-    /// The count sheet of the paper ballots, signed by hand. It belongs to the poll.
+    /// The tally sheet of the paper ballots, signed by hand. It belongs to the poll.
     PaperSheet,
     /// A scan or photo in one of a poll's folders ([`crate::voting::documents`]).
     Document,
-    /// A signed sheet or a mandate of a named list. It belongs to the list.
+    /// A signed sheet or proxy authorisation that belongs to a named list.
     ListScan,
-    /// A file that polls can name as an annex. It belongs to the community
+    /// A file that can be attached to polls. It belongs to the community
     /// ([`crate::voting::annexes`]).
     Annex,
 }
@@ -54,8 +54,8 @@ impl Kind {
     /// Converts this kind to the value that the database stores.
     const fn owner_kind(self) -> OwnerKind {
         match self {
-            // An issue's photos are a visitor's evidence too, and the ids of claims and issues
-            // differ.
+            // Issue photos are also evidence uploaded by visitors. They can share this value
+            // because claim ids and issue ids never collide.
             Self::Claim | Self::Issue => OwnerKind::Claim,
             Self::Nomination => OwnerKind::Nomination,
             Self::Posting => OwnerKind::Posting,
@@ -83,7 +83,7 @@ impl Kind {
         }
     }
 
-    /// How much of the estate's quota a file of this kind may fill.
+    /// How much of the community's quota a file of this kind may fill.
     const fn allowance(self) -> Allowance {
         match self {
             Self::Claim | Self::Issue => Allowance::Visitor,
@@ -175,6 +175,7 @@ pub fn sanitise(
             Refusal::FileKind
         });
     };
+
     if media == MediaType::Pdf {
         return Ok(SanitisedFile {
             kind,
@@ -182,6 +183,7 @@ pub fn sanitise(
             bytes: Zeroizing::new(bytes.to_vec()),
         });
     }
+
     let jpeg = encoder.redraw(media, bytes, kind.max_side_px()).map_err(|fault| match fault {
         PictureFault::Unreadable => Refusal::FileUnreadable,
         PictureFault::TooLarge => Refusal::PictureTooLarge,
@@ -248,6 +250,7 @@ pub fn open(
             Fault::Impossible("a file without its content").into()
         });
     };
+
     let bytes = ctx.vault.open(StorageLocation(CONTENT_COLUMN, id), &sealed)?;
     Ok((row, bytes))
 }
@@ -261,6 +264,7 @@ pub fn copy(
 ) -> Result<()> {
     let (original, bytes) = open(ctx, from, &source.id)?;
     room::check(ctx, &original.community_id, bytes.len(), Allowance::Essential)?;
+
     let row = File {
         id: ctx.new_id(),
         owner_kind: kind.owner_kind(),

@@ -1,6 +1,5 @@
-//! The budget of the disk. Every upload passes [`check`] before it is stored, and ballots never do:
-//! uploads are refused while there is still room for the ballots of all polls that are announced or
-//! open.
+//! Disk space limits. Every upload must pass [`check`] before it is stored, but ballots are exempt.
+//! Uploads are refused early enough to leave space for the ballots of all announced and open polls.
 
 use yepiao_store::base::budget_limit::{self, LimitName, SERVICE_SCOPE, StoredLimit};
 use yepiao_store::base::disk::{self, Disk};
@@ -17,16 +16,17 @@ const BYTES_PER_VOTE: u64 = 64 << 10;
 /// The lower bound is above the level at which the service reports that it is not ready.
 const MIN_BASE_BYTES: u64 = 48 << 20;
 const MAX_BASE_BYTES: u64 = 1 << 30;
-/// How much of that an [`Allowance::Essential`] upload may take. The service stays ready with the
-/// rest.
+/// How much of the reserve an [`Allowance::Essential`] upload may use. The remainder is enough to
+/// pass the readiness check.
 const ESSENTIAL_BYTES: u64 = 15 << 20;
-/// A file is stored as Base64, and written to the journal first.
+/// A file needs more disk space than its size, because it is stored as Base64 and written to the
+/// journal first.
 const DISK_BYTES_PER_BYTE: u64 = 3;
 
-/// How much of its estate's quota an upload may fill.
+/// How much of its community's quota an upload may fill.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Allowance {
-    /// Nine tenths, so that visitors cannot keep the staff from storing their files.
+    /// Visitors may fill 90% of the quota, so that they cannot block staff uploads.
     Visitor,
     Staff,
     /// Exempt from the quota, with space reserved that other communities' files cannot use. A poll
@@ -34,7 +34,7 @@ pub enum Allowance {
     Essential,
 }
 
-/// What an estate stores and may store, in bytes.
+/// A community's storage usage and quota, in bytes.
 #[derive(Debug, Clone, Copy)]
 pub struct Storage {
     pub used_bytes: i64,
@@ -51,8 +51,9 @@ impl Storage {
         count: Option<&StoredBytes>,
         import_bytes: i64,
     ) -> Self {
-        let (bytes, initial_bytes) =
-            count.map_or((0, 0), |count| (count.bytes.max(0), count.initial_bytes));
+        let bytes = count.map_or(0, |count| count.bytes.max(0));
+        let initial_bytes = count.map_or(0, |count| count.initial_bytes);
+
         let has_own_quota =
             stored.iter().any(|limit| limit.scope == estate && limit.name == LimitName::EstateMib);
         let min_quota = if has_own_quota { 0 } else { initial_bytes.saturating_mul(2) };
@@ -62,12 +63,12 @@ impl Storage {
     }
 }
 
-/// The room that the database has left, in bytes.
+/// The space available to the database, in bytes.
 #[derive(Debug, Clone, Copy)]
 pub struct Room {
     /// `None` if the disk cannot be measured and the database's size has no limit.
     pub free_bytes: Option<u64>,
-    /// The part of it that uploads may not take.
+    /// The part of the free space that uploads may not use.
     pub reserved_bytes: u64,
 }
 
@@ -122,11 +123,12 @@ pub fn check_disk(ctx: &mut Context<'_>, bytes: usize) -> Result<()> {
     check_reserve(ctx, bytes, 0)
 }
 
-/// Like [`check_disk`], but `lent_bytes` of the reserve may be taken.
-fn check_reserve(ctx: &mut Context<'_>, bytes: usize, lent_bytes: u64) -> Result<()> {
+/// Like [`check_disk`], but `usable_reserve_bytes` of the reserve may be taken.
+fn check_reserve(ctx: &mut Context<'_>, bytes: usize, usable_reserve_bytes: u64) -> Result<()> {
     let database_mib = ctx.budgets.load_for(ctx.conn, SERVICE_SCOPE)?.database_mib;
     let room = measure(ctx.conn, database_mib)?;
-    let room = Room { reserved_bytes: room.reserved_bytes.saturating_sub(lent_bytes), ..room };
+    let room =
+        Room { reserved_bytes: room.reserved_bytes.saturating_sub(usable_reserve_bytes), ..room };
     if room.fits(u64::try_from(bytes)?) { Ok(()) } else { Err(Refusal::DiskReserved.into()) }
 }
 

@@ -5,8 +5,8 @@
 //! upgrade, a restore or a hold. The transaction that erases the data checks again that the erasure
 //! is still due. Claims and issues have their own expiry dates.
 //!
-//! A petition is announced like any list, but only supervisors are shown that, and its erasure is
-//! not logged.
+//! A petition's erasure is announced like that of any list, but only to supervisors, and it is not
+//! logged.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
@@ -46,7 +46,7 @@ struct ErasurePlan {
     claims_to_postpone: Vec<String>,
     /// The issues whose erasure is postponed for the same reason.
     issues_to_postpone: Vec<(String, Millis)>,
-    /// The annex files that will no longer be referenced after `to_erase` is erased.
+    /// The attachment files that will no longer be referenced after `to_erase` is erased.
     unused_annexes: Vec<String>,
 }
 
@@ -80,8 +80,8 @@ fn list_expiries(
     }
 
     for row in named_list::list_by_community(ctx.conn, community)? {
-        // A petition that is not handed in expires years before its roll version, so that version's
-        // date does not reveal it.
+        // An unsubmitted petition expires years before its roll version, so the version's expiry
+        // date does not reveal that the petition exists.
         let at = match (row.purpose, row.ended_at.or(row.closes_at)) {
             (Purpose::Petition, _) if unerased_petitions.contains(&row.id) => {
                 petitions::erasure::find_expiry(&row)
@@ -197,6 +197,7 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> 
     if take_downs::copies::has_pending_work(ctx, community)? {
         return Ok(true);
     }
+
     let ErasurePlan {
         to_withdraw: withdraw,
         to_announce: announce,
@@ -206,6 +207,7 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> 
         issues_to_postpone,
         unused_annexes,
     } = plan_erasure(ctx, community)?;
+
     let postpones_nothing = postpone.is_empty() && issues_to_postpone.is_empty();
     let erases_nothing =
         erase.is_empty() && petitions_to_erase.is_empty() && unused_annexes.is_empty();
@@ -242,8 +244,8 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
 
     for id in &plan.petitions_to_erase {
         petitions::erasure::erase_petition(ctx, community, id)?;
-        // The petition's own row says that it is erased, and one that was not handed in leaves
-        // nothing behind.
+        // Remove the erasure record. A submitted petition records its erasure in its own row, and
+        // an unsubmitted one must leave no trace.
         erasure::cancel(ctx.conn, id)?;
     }
     for (kind, id) in &plan.to_erase {

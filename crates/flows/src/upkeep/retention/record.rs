@@ -1,5 +1,5 @@
 //! Decides who may read a poll's record. Some time after the poll ends, access is limited to the
-//! estate's staff and owners. An owner must enter a code sent to their phone number on the roll.
+//! community's staff and owners. An owner must enter a code sent to their phone number on the roll.
 //! Until they do, no response reveals whether they are on the roll.
 
 use subtle::ConstantTimeEq as _;
@@ -47,6 +47,7 @@ pub fn authorize_staff(
         Err(Error::NotFound | Error::Refused(_)) => return Err(Refusal::RecordNotPublic.into()),
         access => access?,
     };
+
     audit::record_in_community(
         ctx,
         &access,
@@ -64,6 +65,7 @@ pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &str, file: &s
         Some(unit) => unit.to_owned(),
         None => find_owners_unit(ctx, &community.id, secret)?,
     };
+
     audit::record(
         ctx,
         &community.id,
@@ -84,11 +86,12 @@ fn find_owners_unit(ctx: &mut Context<'_>, community: &str, secret: &str) -> Res
         return Err(Refusal::OwnerCodeNeeded.into());
     }
     pass::check_on_roll(ctx, community, &owner)?;
+
     let unit = roll_unit::by_sort_key(ctx.conn, community, &owner.unit.sort_key())?;
     Ok(unit.ok_or(Refusal::FormerOwner)?.id)
 }
 
-/// Earlier releases use the same format, so their tokens remain valid after an upgrade.
+/// Builds a signed download token. The format must not change, so that tokens survive an upgrade.
 fn sign_download_token(
     ctx: &Context<'_>,
     poll: &str,
@@ -101,11 +104,12 @@ fn sign_download_token(
     ))
 }
 
-/// The id of the unit that a token names, unless it is forged, of another poll, or too old.
+/// Returns the unit id in a token, or `None` if the token is forged, expired or for another poll.
 fn read_download_token<'t>(ctx: &Context<'_>, poll: &str, token: &'t str) -> Option<&'t str> {
     let mut parts = token.split('.');
     let unit = parts.next()?;
     let until = parts.next()?.parse::<Millis>().ok()?;
+
     let is_signed =
         bool::from(sign_download_token(ctx, poll, unit, until).as_bytes().ct_eq(token.as_bytes()));
     (is_signed && ctx.now < until).then_some(unit)

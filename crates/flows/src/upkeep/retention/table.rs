@@ -462,7 +462,7 @@ mod tests {
     }
 
     #[test]
-    fn the_security_notes_have_this_table_in_both_languages() {
+    fn the_documented_retention_tables_match_the_code() {
         let page = concat!(
             include_str!("../../../../../docs/manual/security.md"),
             include_str!("../../../../../docs/reference/privacy.md")

@@ -1,5 +1,5 @@
-//! Finds the annexes that are no longer referenced by any poll, named list, board entry or copy of
-//! something taken down.
+//! Finds the attachments that are no longer referenced by any poll, named list, board entry or copy
+//! of something taken down.
 
 use std::collections::HashSet;
 
@@ -13,8 +13,9 @@ use crate::{Context, Result};
 
 const UNUSED_ANNEX_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
 
-/// Returns the ids of the annex files to delete: those that are older than [`UNUSED_ANNEX_DAYS`]
-/// and are not referenced. References from the polls and lists in `erased_ids` are ignored.
+/// Returns the ids of the attachment files to delete: those that are older than
+/// [`UNUSED_ANNEX_DAYS`] and are not referenced. References from the polls and lists in
+/// `erased_ids` are ignored.
 pub(super) fn list(
     ctx: &mut Context<'_>,
     community: &str,
@@ -25,7 +26,8 @@ pub(super) fn list(
     if unused_files.is_empty() {
         return Ok(Vec::new());
     }
-    // In this order, a file that is taken down meanwhile is found in one of the two sets.
+
+    // The order of these queries ensures that a file taken down between them is in one of the sets.
     let named = files::list_named(ctx, community, erased_ids)?;
     let kept = files::list_kept(ctx, community)?;
     unused_files.retain(|file| !named.contains(&file.digest) && !kept.contains(&file.digest));

@@ -1,4 +1,4 @@
-//! What the list of tasks says about the things that are counted, and where they are dealt with.
+//! The task wording and target screen for each kind of backlog.
 
 use yepiao_election::language::Text;
 
@@ -40,12 +40,13 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
     ],
 ];
 
-/// The task for so many things of a kind. `None` for the kinds that the list breaks down into tasks
-/// of their own.
+/// Builds the task for a backlog of `count` items. Returns `None` for the kinds that are listed as
+/// individual tasks.
 pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> Option<Task> {
     let task = |area, roles, stakes, wording| {
         Task::new(TaskKind::Backlog(kind), area, roles, wording).with_stakes(stakes)
     };
+
     let task = match kind {
         BacklogKind::IssuesOverdue
         | BacklogKind::MembersInDoubt

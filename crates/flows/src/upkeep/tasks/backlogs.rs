@@ -1,7 +1,7 @@
-//! Counts what waits for a member of the staff in an estate and in its polls.
+//! Counts a staff member's pending work in a community and its polls.
 //!
-//! A street office may ask this for 200 estates at once, so it uses only database counts and loads
-//! no roll or package.
+//! A subdistrict office may ask this for 200 communities at once, so it uses only database counts
+//! and loads no roll or package.
 
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::duties::Law;
@@ -58,9 +58,9 @@ text_enum! {
         /// A committee member is no longer on the roll. Staff must confirm whether the member has
         /// sold their flat.
         MembersInDoubt,
-        /// Changes of the committee are waiting for the caller to confirm them.
+        /// Changes to the committee are waiting for the caller to confirm them.
         TermProposals,
-        /// Accounts have looked at many people's phone numbers in one day.
+        /// Accounts have viewed many people's phone numbers in one day.
         ManyLooks,
         /// Accounts still have the role of chair or member, although their term has ended.
         AccountsOutlived,
@@ -76,7 +76,7 @@ text_enum! {
         Objections,
         /// There are nominations to review.
         Nominations,
-        /// The voting will not start on time, because a preparation step is missing.
+        /// Voting will not start on time, because a preparation step is missing.
         OpeningBlocked,
         /// Some notices are due but not yet written.
         NoticesToWrite,
@@ -94,13 +94,13 @@ text_enum! {
         Envelopes,
         /// Paper ballots have to be counted.
         PaperCount,
-        /// The count sheet of the paper ballots has to be sealed.
+        /// The tally sheet of the paper ballots has to be sealed.
         PaperSeal,
         /// Some messages could not be sent.
         FailedMessages,
-        /// One-time codes may not arrive, in the whole service.
+        /// A service-wide SMS failure may prevent one-time codes from arriving.
         SmsOut,
-        /// The signature of the SMS is not filed with all carriers, and the community has a poll.
+        /// The SMS sender name is not registered with all carriers, and the community has a poll.
         SmsSignature,
         /// The database was restored from a backup, so the work done after that backup may have to
         /// be repeated.
@@ -111,12 +111,12 @@ text_enum! {
         Erasures,
         /// Erasure is on hold. The hold must be lifted when the dispute ends.
         ErasureHeld,
-        /// No offer won a majority, so a run-off poll can be created.
+        /// No option won a majority, so a run-off poll can be created.
         RunOff,
     }
 }
 
-/// The things of one kind that wait.
+/// The pending items of one kind.
 #[derive(Debug)]
 pub struct Backlog {
     pub kind: BacklogKind,
@@ -138,7 +138,7 @@ pub struct PollBacklogs {
     pub tasks: Vec<Backlog>,
     /// The caller's roles in this poll.
     pub(super) access: CommunityAccess,
-    /// Empty if the caller posts no notices.
+    /// Empty if the caller may not post notices.
     pub(super) required_notices: Vec<RequiredNotice>,
     pub(super) duties: Vec<OpenDuty>,
 }
@@ -153,7 +153,7 @@ pub struct EstateBacklogs {
     pub roles: Vec<Role>,
     /// Whether the caller supervises this community as a staff member of an office.
     pub is_office_staff: bool,
-    /// What the caller and their roles are called.
+    /// The display titles for the caller and their roles.
     pub titles: committee::Titles,
     /// The open tasks that belong to no poll.
     pub tasks: Vec<Backlog>,
@@ -190,7 +190,7 @@ impl Reach {
     }
 }
 
-/// Counts what waits for the caller in each of these communities.
+/// Counts the caller's pending work in each of these communities.
 pub fn list(
     ctx: &mut Context<'_>,
     caller: &Caller,
@@ -219,7 +219,7 @@ pub(super) fn load_estate(
     // After a community has filed a poll, starting another one is optional.
     let has_filed = all_polls.iter().any(|row| row.state == Phase::Filed);
     let mut tasks = count_community_backlogs(ctx, access, reach, ids.is_empty() && !has_filed)?;
-    // Some texts can be taken down again only by a supervisor.
+    // Supervisors get this task too, because only they can repeat some take-downs.
     if access.has_right(Right::Conduct) || roles.contains(&Role::Supervisor) {
         tasks.extend(find_restore_task(ctx, &community)?);
     }
@@ -237,7 +237,7 @@ pub(super) fn load_estate(
         );
     }
 
-    // An operator does not see the polls of an estate in which they have no role.
+    // An operator does not see the polls of a community in which they have no role.
     let ids = if roles.is_empty() { Vec::new() } else { ids };
     let law = law::of_community(&community)?;
     let polls: Vec<PollBacklogs> =
@@ -294,7 +294,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::Claims, task::claim_backlog(ctx.conn, community)?);
     }
 
-    // A member whose recall is public would be refused all of these.
+    // A member facing a public recall may not do any of these tasks.
     let is_about_roll = |task: &Backlog| {
         matches!(task.kind, BacklogKind::RollMissing | BacklogKind::Imports | BacklogKind::Claims)
     };
@@ -312,8 +312,8 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::IssuesOpen, open_issues);
     }
 
-    let keeps_term = access.has_right(Right::KeepTerm);
-    let current_term = if keeps_term || access.caller().is_operator {
+    let may_edit_term = access.has_right(Right::KeepTerm);
+    let current_term = if may_edit_term || access.caller().is_operator {
         committee::find_current(ctx, community)?
     } else {
         None
@@ -328,7 +328,7 @@ fn count_community_backlogs(
             .term
             .members
             .iter()
-            .filter(|member| keeps_term && member.is_in_doubt())
+            .filter(|member| may_edit_term && member.is_in_doubt())
             .count();
         tasks.add(BacklogKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
     }
@@ -536,6 +536,7 @@ pub(crate) fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
             return None;
         }
     };
+
     let dates =
         poll.timetable().into_iter().find(|dates| dates.period == period && dates.began <= now)?;
     dates.ends.ok().map(|(_, end)| end).filter(|end| *end > now)
@@ -556,7 +557,7 @@ fn count_undelivered_slips(
     Ok(i64::try_from(register::count_due_deliveries(ctx, poll, access.allowed_buildings())?)?)
 }
 
-/// A teller's next task after the voting: enter the envelopes from the boxes, then count, then seal
+/// A teller's next task after voting: enter the envelopes from the boxes, then count, then seal
 /// the sheet.
 fn next_teller_task(
     ctx: &mut Context<'_>,

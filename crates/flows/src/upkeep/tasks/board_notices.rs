@@ -21,8 +21,7 @@ enum Topic {
 }
 
 impl BoardNotice {
-    /// If the entry announces this change to a poll, returns what it refers to the poll by: the id
-    /// or the title.
+    /// If the entry announces this change, returns the id or title by which it refers to the poll.
     pub(super) fn find_reference<'p>(
         &self,
         change: PollChange,
@@ -44,7 +43,7 @@ impl BoardNotice {
     }
 }
 
-/// The entries that the staff have written since then, oldest first.
+/// Lists the entries that staff have posted since the given time, oldest first.
 pub(super) fn list_notices(
     ctx: &mut Context<'_>,
     community: &str,

@@ -15,8 +15,8 @@ use crate::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::{CommunityAccess, Context, Result};
 
-/// How long a cancellation causes tasks, in days. The staff may have told the owners on paper,
-/// which no data show.
+/// How many days a cancellation's tasks are shown. They expire because staff may have notified the
+/// owners on paper, which the service cannot detect.
 const FOLLOW_UP_DAYS: i64 = 14;
 const FOLLOW_UP_MS: Millis = FOLLOW_UP_DAYS * DAY_MS;
 
@@ -54,10 +54,11 @@ pub(super) fn list_recent(
     ctx: &mut Context<'_>,
     community: &Community,
 ) -> Result<Vec<Cancellation>> {
-    // No owner has heard of a rehearsal.
+    // Owners are never told about a rehearsal, so there is nobody to notify.
     if community.rehearsal_of.is_some() {
         return Ok(Vec::new());
     }
+
     Ok(rows::list_public_cancellations(
         ctx.conn,
         &community.id,
@@ -80,7 +81,7 @@ pub(super) fn list_notice_tasks(
     let Some(oldest) = cancellations.first() else { return Ok(Vec::new()) };
     let notices = list_notices(ctx, access.community(), oldest.at)?;
 
-    // One notice can name several polls. But a title that two polls share counts for only one.
+    // One notice can refer to several polls, but a title that two polls share counts for only one.
     let mut counted = HashSet::new();
     let mut tasks = Vec::new();
     for Cancellation { poll, title, at } in cancellations {

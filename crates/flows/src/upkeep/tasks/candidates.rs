@@ -1,5 +1,5 @@
-//! The tasks of checking who sent a form, and of checking a candidate whom the roll no longer
-//! supports.
+//! The tasks to verify who submitted a nomination form, and to check a candidate who no longer
+//! matches the roll.
 
 use yepiao_assembly::course::Phase;
 

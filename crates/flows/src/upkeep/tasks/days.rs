@@ -1,15 +1,15 @@
-//! Days as the list of tasks counts and names them.
+//! Date arithmetic and formatting for the task list.
 
 use jiff::civil::Date;
 use yepiao_election::language::Text;
 use yepiao_election::rules::{Calendar, Period};
 
-/// Negative if `to` comes first.
+/// Counts the days between two dates. The result is negative if `to` is earlier.
 pub(super) fn count_days(from: Date, to: Date) -> i64 {
     to.duration_since(from).as_hours().div_euclid(24)
 }
 
-/// The year is named only if it is not this year.
+/// Formats a date, omitting the year if it is the current one.
 pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
     let zh = format!("{}月{}日", day.month(), day.day());
     let en = format!("{} {}", day.day(), day.strftime("%B"));
@@ -20,13 +20,13 @@ pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
     }
 }
 
-/// Puts a day into both halves of a text, in the place of `{}`.
+/// Replaces `{}` with a formatted date in both languages.
 pub(super) fn fill_day([zh, en]: Text, day: Date, today: Date) -> Text<String> {
     let [day_zh, day_en] = name_day(day, today);
     [zh.replace("{}", &day_zh), en.replace("{}", &day_en)]
 }
 
-/// Names the holiday that makes a period end later, as an addition to its last day.
+/// Returns a suffix for a period's end date that names the holiday that extended it.
 pub(super) fn describe_holiday(
     calendar: &Calendar,
     start: Date,
@@ -36,7 +36,7 @@ pub(super) fn describe_holiday(
     Some([format!("（遇{name}放假，顺延）"), format!(" (extended for the {name} holiday)")])
 }
 
-fn count_english_days(count: u64) -> String {
+fn format_english_days(count: u64) -> String {
     if count == 1 { "1 day".to_owned() } else { format!("{count} days") }
 }
 
@@ -47,7 +47,7 @@ pub(super) fn describe_due(due: Date, today: Date) -> Text<String> {
         2.. => fill_day(["{}前", "by {}"], due, today),
         left => [
             format!("已逾期 {} 天", left.unsigned_abs()),
-            format!("{} overdue", count_english_days(left.unsigned_abs())),
+            format!("{} overdue", format_english_days(left.unsigned_abs())),
         ],
     }
 }
@@ -58,7 +58,7 @@ pub(super) fn describe_wait(since: Date, today: Date) -> Text<String> {
         100.. => fill_day(["{}起", "since {}"], since, today),
         count => [
             format!("已等 {count} 天"),
-            format!("waiting {}", count_english_days(count.unsigned_abs())),
+            format!("waiting {}", format_english_days(count.unsigned_abs())),
         ],
     }
 }

@@ -24,16 +24,17 @@ const POST_DELAY: Template = Template {
     },
 };
 
-/// The task to tell the owners the expected start, until an entry of the board does.
+/// Returns the task to announce the new start date, unless it is already on the notice board.
 pub(super) fn find_notice_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
     let Some(meeting) =
         poll.course.announced().filter(|_| poll.find_expected_start(ctx.now).is_some())
     else {
         return Ok(None);
     };
+
     let notices = list_notices(ctx, &poll.row.community_id, meeting.at)?;
-    let is_told = notices.iter().any(|notice| {
+    let is_announced = notices.iter().any(|notice| {
         notice.find_reference(PollChange::Delayed, &poll.row.id, &poll.row.title).is_some()
     });
-    Ok((!is_told).then(|| POST_DELAY.build().with_subject(&poll.row.id).with_poll(poll)))
+    Ok((!is_announced).then(|| POST_DELAY.build().with_subject(&poll.row.id).with_poll(poll)))
 }

@@ -1,4 +1,4 @@
-//! A poll's tasks at the owners' doors.
+//! A poll's door-to-door tasks: delivering slips and reminding voters.
 
 use yepiao_assembly::course::Phase;
 use yepiao_election::language::Text;
@@ -26,10 +26,11 @@ use crate::{Context, Result};
 /// thirds.
 const EXTENSION_LEAD_DAYS: i64 = 3;
 
-/// A team's members check owners' documents, which they may not do after delivering their slips.
+/// Team members are excluded, because they check owners' documents and may not do so for an owner
+/// whose slip they delivered.
 const DELIVERERS_WITH_TEAM: &[Role] = &[Role::Chair, Role::Canvasser];
 
-/// How many people and how much area are missing. `None` if nothing is.
+/// Describes how far turnout is below the quorum in people and area. Returns `None` if it is met.
 fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>> {
     let people = needed.people.saturating_sub(took_part.people);
     let area = needed.area.saturating_sub(took_part.area);
@@ -50,8 +51,8 @@ fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>>
     }
 }
 
-/// After the voting, says that the two thirds are missed. Envelopes from the boxes may still change
-/// that.
+/// Warns after voting that turnout is below two thirds. Envelopes that are still in the ballot
+/// boxes may change that.
 pub(super) fn warn_of_shortfall(
     ctx: &mut Context<'_>,
     poll: &Poll,
@@ -60,6 +61,7 @@ pub(super) fn warn_of_shortfall(
     let Some([zh, en]) = describe_shortfall(least_participation(entitled), took_part) else {
         return Ok(None);
     };
+
     let [so_far_zh, so_far_en] = if offline::envelope_deadline(ctx, poll)?.is_some() {
         ["按已经登记的票，", " so far"]
     } else {
@@ -82,7 +84,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     }
 
     let due = find_readiness_day(poll)?;
-    // How many people can be left out without losing the two thirds.
+    // The number of voters who can stay away without turnout falling below two thirds.
     let mut spare_count = usize::MAX;
     if poll.phase() == Phase::Open
         && let Some(PhaseProgress::Voting { turnout, required_turnout }) =

@@ -1,4 +1,4 @@
-//! What the list of tasks says about each legal duty, and where it is done.
+//! The task wording and target screen for each legal duty.
 
 use yepiao_assembly::duties::Duty;
 use yepiao_election::language::Text;
@@ -7,7 +7,7 @@ use crate::accounts::roles::Role;
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, SUPERVISOR, Screen, Wording};
 
 /// The button of a duty that is done outside the service.
-const TICK: Text = ["标为已办", "Mark as done"];
+const MARK_AS_DONE: Text = ["标为已办", "Mark as done"];
 const TERM: Screen = Screen::Estate("term");
 /// An election takes longer than the duty allows, so the duty ends once the poll is public.
 const ELECTION_HINT: Text = [
@@ -15,7 +15,8 @@ const ELECTION_HINT: Text = [
     "Set up the election and publish its roll by this date. Voting comes later",
 ];
 
-/// `{}` in a title stands for the duty's `about`, and `ID` in a screen for its subject.
+/// Returns a duty's wording. `{}` in the title is a placeholder for the duty's `about`, and `ID` in
+/// the screen path is a placeholder for its subject.
 pub(super) const fn describe_duty(duty: Duty) -> Wording {
     match duty {
         Duty::PostResult => Wording {
@@ -60,7 +61,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         Duty::ReturnPapers => Wording {
             title: ["收回{}保管的资料", "Collect committee property from {}"],
             hint: ["印章、档案和其他财物", "Seals, files and whatever else belongs to the owners"],
-            button: TICK,
+            button: MARK_AS_DONE,
             screen: TERM,
         },
         Duty::FillSeat => Wording {
@@ -75,7 +76,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "Report the committee change ({}) to the subdistrict office",
             ],
             hint: ["带上变动的公告", "Bring the notice announcing the change"],
-            button: TICK,
+            button: MARK_AS_DONE,
             screen: TERM,
         },
         Duty::ElectAnew => Wording {
@@ -108,7 +109,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "要在开会以前听取它的建议；会开过以后，这一条就不再列出",
                 "Ask for its suggestions beforehand. This task disappears after the meeting date",
             ],
-            button: TICK,
+            button: MARK_AS_DONE,
             screen: Screen::Estate("meetings/ID"),
         },
         Duty::PostResolutions => Wording {
@@ -201,7 +202,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "要提前 60 天通知，合同另有约定的除外（民法典 946）",
                 "Give 60 days' notice, unless the contract says otherwise (Civil Code, Article 946)",
             ],
-            button: TICK,
+            button: MARK_AS_DONE,
             screen: Screen::Estate("board"),
         },
         Duty::ChooseCompany => Wording {
@@ -225,7 +226,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "定了哪一家的，签订并公布合同；解聘的，提前 60 天书面通知物业",
                 "If they chose a company, sign and post its contract. If they dismissed one, give 60 days' written notice",
             ],
-            button: TICK,
+            button: MARK_AS_DONE,
             screen: Screen::Estate("board"),
         },
         Duty::PostSettlement => Wording {
@@ -237,7 +238,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
     }
 }
 
-/// What a duty is about, and who may do it.
+/// Returns a duty's area and the roles that may carry it out.
 pub(super) const fn assign_duty(duty: Duty) -> (Area, &'static [Role]) {
     match duty {
         Duty::PostResult => (Area::Poll, CHAIR),
@@ -269,7 +270,7 @@ pub(super) const fn assign_duty(duty: Duty) -> (Area, &'static [Role]) {
     }
 }
 
-/// A duty's name in a cell of an office's overview.
+/// Returns a duty's short label for the office overview.
 pub const fn label_duty(duty: Duty) -> Text {
     match duty {
         Duty::PostResult => ["公布结果", "publish the result"],

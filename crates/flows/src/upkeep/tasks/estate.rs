@@ -1,5 +1,5 @@
-//! The tasks of an estate that belong to no poll and are no legal duty: its staff, roll, issues,
-//! lists and data.
+//! Tasks about a community's staff, roll, issues, lists and data. Poll tasks and legal duties are
+//! in other modules.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::Phase;
@@ -43,7 +43,7 @@ pub(super) fn list_estate_tasks(
 ) -> Result<Vec<Task>> {
     let community = &counted.community;
     let mut tasks = Vec::new();
-    // The kinds are declared in the order of a new estate's first steps.
+    // The kinds are declared in the order in which a new community should handle them.
     for backlog in BacklogKind::ALL
         .iter()
         .filter_map(|kind| counted.tasks.iter().find(|backlog| backlog.kind == *kind))
@@ -62,11 +62,11 @@ pub(super) fn list_estate_tasks(
             (BacklogKind::PollMissing, Some(cancellation)) => {
                 Some(cancellations::describe_new_attempt(cancellation))
             }
-            _ => describe_counted(ctx, community, backlog)?,
+            _ => build_backlog_task(ctx, community, backlog)?,
         };
         let Some(task) = task else { continue };
 
-        // These are counted only for those who may do them, which can be the operator too.
+        // These backlogs are counted only for callers who may act on them, including the operator.
         let is_own = matches!(
             backlog.kind,
             BacklogKind::ChairMissing | BacklogKind::TermProposals | BacklogKind::FailedMessages
@@ -76,6 +76,7 @@ pub(super) fn list_estate_tasks(
         } else {
             task.offer_to(access.roles())
         });
+
         if backlog.kind == BacklogKind::PollMissing
             && community.rehearsal_of.is_none()
             && access.has_right(Right::Conduct)
@@ -93,7 +94,7 @@ pub(super) fn list_estate_tasks(
     Ok(tasks)
 }
 
-fn describe_counted(
+fn build_backlog_task(
     ctx: &mut Context<'_>,
     community: &Community,
     backlog: &Backlog,
@@ -132,8 +133,8 @@ fn describe_counted(
         }
         (BacklogKind::ErasureHeld, _) => {}
         (BacklogKind::Claims, _) => {
-            (task.waits_since, task.due) =
-                (since, claims::find_earliest_due_day(ctx, &community.id)?);
+            task.waits_since = since;
+            task.due = claims::find_earliest_due_day(ctx, &community.id)?;
             if task.due.is_some() {
                 task.hint = [
                     "有业主要换手机号，请在答应的期限内答复",
@@ -148,7 +149,7 @@ fn describe_counted(
     Ok(Some(task))
 }
 
-/// Once an invitation is out, it is the other person's turn.
+/// Turns an invitation task into an optional reminder once the invitation has been sent.
 pub(super) fn await_invited(task: Task) -> Task {
     Task {
         title: ["邀请已经发出，对方还没有加入", "The invitation has not been used yet"]

@@ -12,7 +12,7 @@ pub enum TaskKind {
     Errand(Errand),
 }
 
-/// A task that is neither a legal duty nor a count of things that wait.
+/// A task that is neither a legal duty nor a backlog.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Errand {
@@ -70,7 +70,7 @@ pub enum Errand {
 }
 
 impl TaskKind {
-    /// Its name in the API, and the beginning of its tasks' keys.
+    /// Returns the kind's name in the API, which is also the prefix of its task keys.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Duty(duty) => duty.as_str(),

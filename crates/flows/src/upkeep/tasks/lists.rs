@@ -16,12 +16,12 @@ use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wo
 use crate::{Context, Result};
 
 /// How long a list's result is shown as a task, in milliseconds.
-const NEWS_MS: Millis = 7 * DAY_MS;
+const RESULT_TASK_TTL_MS: Millis = 7 * DAY_MS;
 /// How many days before a list ends staff are reminded to check its turnout.
 const REMINDER_DAYS: i64 = 4;
 
-/// It stays until the end, because whether enough have answered is known only by opening every
-/// line.
+/// This reminder is shown until the list closes, because checking the turnout would require
+/// decrypting every response.
 const REMIND_OWNERS: Template = Template {
     kind: TaskKind::Errand(Errand::ListEnding),
     area: Area::List,
@@ -38,7 +38,7 @@ const REMIND_OWNERS: Template = Template {
     },
 };
 
-const ENTER_LATE_LINES: Template = Template {
+const ENTER_LATE_RESPONSES: Template = Template {
     kind: TaskKind::Backlog(BacklogKind::ListsToClose),
     area: Area::List,
     roles: GROUP,
@@ -90,7 +90,7 @@ pub(super) fn list_tasks_after_deadline(
         ctx.conn,
         &community.id,
         ctx.now,
-        ctx.now.saturating_sub(NEWS_MS),
+        ctx.now.saturating_sub(RESULT_TASK_TTL_MS),
     )? {
         let NamedList { row, content, .. } = NamedList::from_row(row)?;
         let task = if row.ended_at.is_some() {
@@ -98,7 +98,7 @@ pub(super) fn list_tasks_after_deadline(
         } else {
             let last_moment =
                 row.entry_ends_at.filter(|end| *end > ctx.now).map(|end| end.saturating_sub(1));
-            ENTER_LATE_LINES
+            ENTER_LATE_RESPONSES
                 .build()
                 .with_due(last_moment.map(|at| communities::local_date(community, at)).transpose()?)
         };

@@ -1,12 +1,12 @@
-//! The one list of what has to be done in an estate: in its polls, lists, term, meetings, accounts,
-//! issues and roll.
+//! A community's task list, which covers its polls, lists, term, meetings, accounts, issues and
+//! roll.
 //!
-//! Tasks follow from the facts and are never stored. Each has one date, and can be done now: what
-//! only waits for a day or for another task is not listed. The desk shows parts of this list and
-//! works out no deadline itself.
+//! Tasks are computed on each request and never stored. Each has at most one deadline and can be
+//! done now. Work that is waiting for a date or for another task is not listed. The staff console
+//! displays parts of this list and never calculates deadlines itself.
 //!
-//! [`backlogs`] counts what waits, which is also all that `GET /api/v1/work` says. The other
-//! modules add dates, words and order.
+//! [`backlogs`] counts the pending items, which is all that `GET /api/v1/work` returns. The other
+//! modules add dates, wording and order.
 
 mod backlog_words;
 pub mod backlogs;
@@ -65,13 +65,13 @@ use crate::upkeep::tasks::kind::TaskKind;
 use crate::voting::polls::propose_voting_year;
 use crate::{CommunityAccess, Context, Result, Right};
 
-/// Maximum number of ticks that are listed as done.
+/// Maximum number of completed duties to list.
 const MAX_DONE: i64 = 20;
 
-/// What the first screen of the desk shows about an estate.
+/// The data for a community's home screen in the staff console.
 pub struct EstateTasks {
     pub today: Date,
-    /// The caller's own tasks first, and each half by urgency.
+    /// The caller's own tasks, followed by other people's. Each group is sorted by urgency.
     pub tasks: Vec<Task>,
     pub polls: Vec<RunningPoll>,
     pub lists: Vec<RunningList>,
@@ -80,8 +80,8 @@ pub struct EstateTasks {
     pub done: Vec<DoneTask>,
     /// The newest term, if the caller may see it.
     pub term: Option<StoredTerm>,
-    /// The year of the voting if an election is begun today, and if another poll is. `None` unless
-    /// the caller may begin one.
+    /// The year in which voting would take place for an election started today, and for any other
+    /// poll. `None` if the caller may not start a poll.
     pub voting_years: Option<(i16, i16)>,
 }
 
@@ -93,10 +93,10 @@ pub struct DoneTask {
     pub at: Millis,
 }
 
-/// Works out an estate's tasks. Chairs, members and supervisors also get each other's; everybody
-/// else gets only their own.
+/// Computes a community's tasks. Chairs, members and supervisors also see each other's tasks, while
+/// other staff see only their own.
 pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTasks> {
-    let oversees = access.has_right(Right::SeeTerm);
+    let sees_all_tasks = access.has_right(Right::SeeTerm);
     let community = communities::get(ctx, access)?;
     let outage = sms_health::read_outage(ctx)?;
     let today = communities::local_date(&community, ctx.now)?;
@@ -105,9 +105,10 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         access,
         community,
         &outage,
-        if oversees { Reach::Estate } else { Reach::Own },
+        if sees_all_tasks { Reach::Estate } else { Reach::Own },
     )?;
-    let term = if oversees { committee::find_current(ctx, access.community())? } else { None };
+    let term =
+        if sees_all_tasks { committee::find_current(ctx, access.community())? } else { None };
     let open_duties = list_all_duties(ctx, access, &backlogs)?;
     let recalls = term::list_own_recalls(ctx, access, term.as_ref())?;
 
@@ -117,9 +118,10 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
         tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
-        // These two are acts of the estate, which a candidate or a member under recall is not
-        // refused.
-        if oversees {
+
+        // These two tasks are community-level actions, so even a candidate or a member facing
+        // recall may do them.
+        if sees_all_tasks {
             tasks.extend(
                 delays::find_notice_task(ctx, &counted.poll)?
                     .map(|task| task.offer_to(access.roles())),
@@ -129,7 +131,8 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
             failed_polls.extend(repeat_task.as_ref().map(|_| &counted.poll));
             tasks.extend(repeat_task.map(|task| task.offer_to(access.roles())));
         }
-        // A poll that decided nothing is not filed, so it ends with its period for objections.
+
+        // A poll that reached no decision is not filed, so it ends when its objection period does.
         let has_ended = counted.poll.has_ended() && counted.poll.has_decided_nothing();
         if !has_ended || tasks.iter().any(|task| task.poll.as_ref() == Some(&counted.poll.row.id)) {
             running_polls.push(running::describe_poll(ctx, counted, today)?);
@@ -137,11 +140,16 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     }
     running_polls
         .sort_by_key(|poll| !matches!(poll.phase, Phase::Open | Phase::Closed | Phase::Counted));
-    let cancelled =
-        if oversees { cancellations::list_recent(ctx, &backlogs.community)? } else { Vec::new() };
+
+    let cancelled = if sees_all_tasks {
+        cancellations::list_recent(ctx, &backlogs.community)?
+    } else {
+        Vec::new()
+    };
     tasks.extend(estate::list_estate_tasks(ctx, access, &backlogs, cancelled.last())?);
+
     let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
-    if oversees {
+    if sees_all_tasks {
         let mut list_tasks = lists::list_tasks_after_deadline(ctx, &backlogs.community)?;
         list_tasks.extend(lists.iter().filter_map(|list| lists::find_reminder(list, today)));
         tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
@@ -162,7 +170,8 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
             tasks.push(task.offer_to(access.roles()));
             continue;
         }
-        // The tasks of a draft take the place of the duty to begin it.
+
+        // If a draft poll exists, its tasks replace the duty to start one.
         let mut drafts = backlogs
             .polls
             .iter()
@@ -177,6 +186,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         if failed_polls.iter().any(|poll| repeats::stands_for(poll, open_duty, term.as_ref())) {
             continue;
         }
+
         if open_duty.duty == Duty::AnswerPetition && answer.is_none() {
             tasks.push(
                 petitions::describe_beginning(ctx, &backlogs.community, open_duty)?
@@ -184,16 +194,19 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
             );
             continue;
         }
+
         let Some(task) = duty_facts.find_task(open_duty) else {
             continue;
         };
         tasks.push(adapt_to_meeting(ctx, access, task, today)?.offer_to(access.roles()));
     }
+
     if let Some(stored_term) = &term {
         tasks.extend(term::list_undated_tasks(ctx, access, stored_term, &backlogs, &open_duties)?);
     }
+
     for task in &mut tasks {
-        // The committee and the supervisors tick separate lists.
+        // The committee and the supervisors each mark only their own duties as done.
         let is_own = |duty: &Duty| {
             backlogs
                 .duties
@@ -202,7 +215,8 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         };
         task.tickable_duty = task.tickable_duty.filter(is_own);
     }
-    tasks.retain(|task| oversees || task.is_mine);
+
+    tasks.retain(|task| sees_all_tasks || task.is_mine);
     task::sort_by_urgency(&mut tasks, today);
     tasks.sort_by_key(|task| !task.is_mine);
 
@@ -211,9 +225,10 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         |stored| running::list_coming_meetings(ctx, stored, today),
     )?;
     let done = list_done(ctx, access, term.as_ref())?;
+
     let voting_years = if access.has_right(Right::Prepare) {
         let election = propose_voting_year(ctx, &backlogs.community, true)?;
-        // An election takes longest.
+        // An election takes longest, so if it fits in this year, any other poll does too.
         let other = if election == today.year() {
             election
         } else {
@@ -223,6 +238,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     } else {
         None
     };
+
     Ok(EstateTasks {
         today,
         tasks,
@@ -266,6 +282,7 @@ fn adapt_to_meeting(
     if meetings::parse_stored_day(&row.day)? != today {
         return Ok(task);
     }
+
     let time = meetings::parse_stored_plan(&row.plan)?.time;
     let hint = [
         format!("会议定在今天 {time}，开完会再填"),
@@ -274,7 +291,7 @@ fn adapt_to_meeting(
     Ok(Task { hint, ..task })
 }
 
-/// The caller's duties. A supervisor also sees those that are the committee's alone.
+/// Lists the caller's duties. A supervisor also sees the duties that only the committee has.
 fn list_all_duties(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -287,7 +304,7 @@ fn list_all_duties(
         for other in
             duties::list_duties_of(ctx, DutyHolder::Committee, &backlogs.community, poll_duties)?
         {
-            // A petition is settled for the supervisors by their own tick.
+            // Supervisors track petition duties separately and mark them as done themselves.
             if !other.duty.is_about_petition()
                 && !open_duties
                     .iter()
@@ -300,7 +317,8 @@ fn list_all_duties(
     Ok(open_duties)
 }
 
-/// The task for a duty, as the law has it. `poll` is the id of the poll that the duty arises from.
+/// Builds the default task for a legal duty. `poll` is the id of the poll that the duty arises
+/// from.
 fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     let OpenDuty { duty, subject, about, due } = open_duty;
     // A duty that follows from a decision outlasts the poll, so its task is not attached to the
@@ -324,7 +342,7 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     }
 
     // Until the result is final there is no term, and the meeting is recorded with the poll's
-    // papers.
+    // documents.
     Task {
         hint: [
             "不用等结果生效；打印《当选名单》，开完会手填分工、签字，先只传这一份",

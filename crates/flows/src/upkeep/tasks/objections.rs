@@ -1,5 +1,4 @@
-//! The task to answer a poll's objections: what they hold up, and by which day they should be
-//! answered.
+//! The hint and due date of the task to answer a poll's objections.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
@@ -13,8 +12,8 @@ use crate::upkeep::tasks::polls::{find_duty, find_last_day};
 use crate::upkeep::tasks::task::Task;
 use crate::voting::polls::Poll;
 
-/// What waits for the answers while a poll is in this phase.
-const fn describe_hold(phase: Phase) -> Option<Text> {
+/// Describes the step that unanswered objections block in this phase.
+const fn describe_blocked_step(phase: Phase) -> Option<Text> {
     Some(match phase {
         Phase::RollPublished => {
             ["答复完，才能进入下一步", "Answer them before you take the next step"]
@@ -43,8 +42,9 @@ pub(super) fn date_objections(
     duties: &[OpenDuty],
     now: Millis,
 ) -> Result<Task> {
-    let Some(hint) = describe_hold(poll.phase()) else { return Ok(task) };
+    let Some(hint) = describe_blocked_step(poll.phase()) else { return Ok(task) };
     let task = Task { hint: hint.map(str::to_owned), ..task };
+
     if matches!(poll.phase(), Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
     {
         return Ok(task.with_due(

@@ -41,8 +41,8 @@ pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
     Task { hint: hint.map(str::to_owned), stakes: Stakes::Vote, ..task }
 }
 
-/// Turns the task of delivering slips into that of delivering ballots. There is none once voting
-/// has ended, because a hand-over can then no longer be recorded.
+/// Rewords the slip delivery task to refer to paper ballots. Returns `None` once voting has ended,
+/// because hand-overs can no longer be recorded.
 pub(super) fn adapt_delivery(task: Task, poll: &Poll, count: usize) -> Option<Task> {
     if !poll.is_paper_only() {
         return Some(task);

@@ -52,6 +52,7 @@ pub(super) fn find_sealing_task(
     else {
         return Ok(None);
     };
+
     let last_day = local_day(poll, ends.saturating_sub(1))?;
     let is_due = count_days(facts.today, last_day) <= 1
         && facts.counted.access.is_appointed(ctx, id, &[Role::Teller])?

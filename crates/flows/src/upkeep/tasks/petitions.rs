@@ -1,5 +1,5 @@
-//! The tasks for a petition. Voting must begin by its deadline, after weeks of notices, so each
-//! task on the way is due on the last day that still meets that deadline.
+//! The tasks for a petition. Voting must begin by the petition's deadline, after weeks of notice
+//! periods, so each earlier task is due on the last day that still meets that deadline.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::{LegalPeriod, Phase};
@@ -21,7 +21,7 @@ pub(super) struct PetitionPlan {
     today: Date,
     /// The last day on which the voting may begin.
     limit: Date,
-    /// The day on which it is planned to begin.
+    /// The day on which voting is planned to begin.
     voting_day: Date,
     /// The last day for the poll's next step and its notice.
     step_day: Date,
@@ -30,7 +30,7 @@ pub(super) struct PetitionPlan {
 }
 
 impl PetitionPlan {
-    /// `None` unless there is a petition, and its days are within the calendar.
+    /// Returns `None` if there is no petition, or if its dates are outside the calendar.
     fn new(planner: &Planner<'_>, history: &History, next: Phase) -> Option<Self> {
         let limit = history.petition_limit?;
         let stages = planner.plan(history).ok()?;
@@ -39,6 +39,7 @@ impl PetitionPlan {
         let voting_day = find_day(Phase::Open)?;
         let holiday = planner.find_notice_holiday(find_day(Phase::Announced)?);
         let step_day = planner.find_petition_day(next, history).ok()??;
+
         Some(Self {
             today: history.today,
             limit,
@@ -60,7 +61,7 @@ impl PetitionPlan {
         Ok(Self::new(&Planner::new(rules.rules()), &history, Phase::RollPublished))
     }
 
-    /// `None` once the voting is announced, because its days are fixed then.
+    /// Returns the plan for an existing poll, or `None` once the announcement has fixed its dates.
     pub(super) fn of_poll(poll: &Poll, history: &History) -> Result<Option<Self>> {
         let (next, period) = match poll.phase() {
             Phase::Draft => (Phase::RollPublished, None),
@@ -73,6 +74,7 @@ impl PetitionPlan {
         let Some(plan) = Self::new(&Planner::new(poll.rules.rules()), history, next) else {
             return Ok(None);
         };
+
         // A step is not overdue on the first day on which it can be taken.
         let first_day = period
             .and_then(|period| poll.period_end(period))
@@ -84,8 +86,8 @@ impl PetitionPlan {
         }))
     }
 
-    /// Names the limit in a task of the poll. The next step gets its day, and so does everything
-    /// that a draft needs.
+    /// Adds the petition deadline to a task's details. The poll's next step and all tasks of a
+    /// draft poll also get a due date.
     pub(super) fn adapt_task(&self, task: Task, phase: Phase) -> Task {
         if task.stakes == Stakes::Nothing {
             return task;
@@ -93,37 +95,39 @@ impl PetitionPlan {
         let leads_to_step = phase == Phase::Draft
             || matches!(task.step, Some(StepAction::OpenNomination | StepAction::Announce));
 
-        self.date_task(task, leads_to_step)
+        self.apply_deadline(task, leads_to_step)
     }
 
-    fn date_task(&self, mut task: Task, leads_to_step: bool) -> Task {
-        let mut origin = None;
+    fn apply_deadline(&self, mut task: Task, leads_to_step: bool) -> Task {
+        let mut overdue_note = None;
         if leads_to_step && self.today > self.limit {
-            // The petition's page counts the delay from the limit, and so must the task.
-            (task.due, task.law) = (Some(self.limit), None);
-            origin = Some([
+            // The petition's page counts overdue days from the deadline, so the task must too.
+            task.due = Some(self.limit);
+            task.law = None;
+            overdue_note = Some([
                 "逾期天数从联名的期限（{}）算起。",
                 "Days overdue are counted from the petition deadline, {}.",
             ]);
         } else if leads_to_step && task.due.is_none_or(|due| self.step_day < due) {
-            (task.due, task.law) = (Some(self.step_day), None);
-            origin = Some([
+            task.due = Some(self.step_day);
+            task.law = None;
+            overdue_note = Some([
                 "逾期天数从最晚该办这一步的{}算起。",
                 "Days overdue are counted from this step's deadline, {}.",
             ]);
         }
 
-        task.details.push(self.describe_limit());
+        task.details.push(self.describe_deadline());
         let missed_day = task.due.filter(|due| *due < self.today);
         task.details.extend(
-            origin.zip(missed_day).map(|(words, day)| days::fill_day(words, day, self.today)),
+            overdue_note.zip(missed_day).map(|(words, day)| days::fill_day(words, day, self.today)),
         );
         if task.stakes == Stakes::Usual { task.with_stakes(Stakes::High) } else { task }
     }
 
-    fn describe_limit(&self) -> Text<String> {
-        let [[limit_zh, limit_en], [voting_zh, voting_en]] =
-            [self.limit, self.voting_day].map(|day| days::name_day(day, self.today));
+    fn describe_deadline(&self) -> Text<String> {
+        let [limit_zh, limit_en] = days::name_day(self.limit, self.today);
+        let [voting_zh, voting_en] = days::name_day(self.voting_day, self.today);
         if self.voting_day <= self.limit {
             return [
                 format!(
@@ -134,10 +138,11 @@ impl PetitionPlan {
                 ),
             ];
         }
-        let rest = self.holiday.as_deref().unwrap_or("节假日");
+
+        let holiday = self.holiday.as_deref().unwrap_or("节假日");
         [
             format!(
-                "已经赶不上业主联名的期限（{limit_zh}开始投票）。现在办，留出贴公告的时间、遇周末和{rest}顺延，预计{voting_zh}开始投票。"
+                "已经赶不上业主联名的期限（{limit_zh}开始投票）。现在办，留出贴公告的时间、遇周末和{holiday}顺延，预计{voting_zh}开始投票。"
             ),
             format!(
                 "Voting can no longer start by the petition deadline, {limit_en}. Allowing for notices, weekends and holidays, it will start around {voting_en}."
@@ -168,8 +173,8 @@ impl PetitionPlan {
     }
 }
 
-/// Says why a notice is due before the last day that an earlier task named for it: its step was
-/// taken early.
+/// Explains that a notice is due sooner than an earlier task said, because the step was taken
+/// early.
 pub(super) fn explain_posting_day(
     poll: &Poll,
     history: &History,
@@ -178,8 +183,9 @@ pub(super) fn explain_posting_day(
 ) -> Option<Text<String>> {
     let last_day = Planner::new(poll.rules.rules()).find_petition_day(phase, history).ok()??;
     let step_day = *history.reached.get(&phase).filter(|_| phase != Phase::Announced)?;
-    let [[step_zh, step_en], [last_zh, last_en]] =
-        [step_day, last_day].map(|day| days::name_day(day, history.today));
+    let [step_zh, step_en] = days::name_day(step_day, history.today);
+    let [last_zh, last_en] = days::name_day(last_day, history.today);
+
     let has_spare_days = history.posting_days(phase) > 0;
     due.is_some_and(|due| has_spare_days && history.today <= due && due < last_day).then(|| {
         [
@@ -193,8 +199,8 @@ pub(super) fn explain_posting_day(
     })
 }
 
-/// An announced voting that is delayed keeps its petition waiting, and cancelling it does not end
-/// that duty.
+/// Reminds staff of the petition deadline when voting is delayed. Cancelling the poll would not end
+/// the duty to hold the vote.
 pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Option<Text<String>> {
     let limit = history.petition_limit.filter(|_| poll.is_start_delayed(now))?;
     let words = if poll.find_expected_start(now).is_some_and(|day| limit < day) {
@@ -230,7 +236,7 @@ pub(super) fn describe_supervision(
             "Urge the committee to set up the vote and publish the roll. The deadline for that is {}",
         ];
         let hint = days::fill_day(words, plan.step_day, plan.today);
-        return Ok(plan.date_task(Task { hint, ..task }, true));
+        return Ok(plan.apply_deadline(Task { hint, ..task }, true));
     };
 
     let task = describe_answered_petition(open_duty, &poll.title_with_extent());
@@ -238,12 +244,12 @@ pub(super) fn describe_supervision(
 
     Ok(match PetitionPlan::of_poll(poll, &history)? {
         // While nominations are open, the committee's tasks follow the announced deadline.
-        Some(plan) => plan.date_task(task, poll.phase() != Phase::Nominating),
+        Some(plan) => plan.apply_deadline(task, poll.phase() != Phase::Nominating),
         None => task,
     })
 }
 
-/// What is left for a supervisor once the estate has begun a poll on a petition.
+/// Builds the supervisor's task after the community has started a poll in response to a petition.
 fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
     let hint = [
         format!(
@@ -258,7 +264,7 @@ fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
     Task { title, hint, ..describe_duty(open_duty, None) }
 }
 
-/// The committee's first task for a petition that no poll answers yet.
+/// Builds the committee's task to start a poll in response to a petition.
 pub(super) fn describe_beginning(
     ctx: &mut Context<'_>,
     community: &Community,

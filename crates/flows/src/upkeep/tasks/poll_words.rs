@@ -1,4 +1,5 @@
-//! The tasks on a poll's road, in its order. `ID` in a screen stands for the task's subject.
+//! Templates for a poll's tasks, in chronological order. `ID` in a screen path is a placeholder for
+//! the task's subject.
 
 use yepiao_assembly::duties::Duty;
 
@@ -379,7 +380,7 @@ pub(super) const SEAL_BOXES: Template = Template {
     },
 };
 
-/// Only a suggestion, because it may be that no owner wants paper.
+/// This task is optional, because there may be no owner who wants a paper ballot.
 pub(super) const ASK_FOR_PAPERS: Template = Template {
     kind: TaskKind::Errand(Errand::PrintPapers),
     area: Area::Poll,
@@ -499,7 +500,7 @@ pub(super) const MAKE_FINAL: Template = Template {
     },
 };
 
-/// The filing, with the row of the list of the elected marked.
+/// The filing screen, with the list of elected members highlighted.
 pub(super) const OFFICERS_SCREEN: &str = "filing?paper=members";
 
 pub(super) const UPLOAD_OFFICERS: Template = Template {
@@ -563,7 +564,7 @@ pub(super) const RECORD_ANSWER: Template = Template {
     },
 };
 
-/// The same wait, as the office sees it.
+/// The subdistrict office's counterpart to [`RECORD_ANSWER`].
 pub(super) const REVIEW_FILING: Template = Template {
     roles: &[Role::Supervisor],
     stakes: Stakes::High,

@@ -1,5 +1,5 @@
-//! The tasks of one poll: its questions, its notices and what is counted. [`road`], [`doors`] and
-//! [`papers`] add theirs.
+//! The tasks for one poll's questions, notices and backlogs, combined with those from [`road`],
+//! [`doors`] and [`papers`].
 
 use jiff::civil::Date;
 use yepiao_assembly::course::Phase;
@@ -32,7 +32,8 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::{nominations, review};
 use crate::{Context, Error, Result, Right};
 
-/// The count's task comes first, but ends the time for these records.
+/// A warning for the counting task, which is listed first although deliveries cannot be recorded
+/// after it.
 const DELIVERIES_FIRST: Text = [
     "计票完成以后就不能再补送达记录；送到了还没登记的，请先登记。",
     "Deliveries cannot be recorded after the count, so record them first.",
@@ -43,7 +44,7 @@ const NOTICE_TOO_LATE: Text = [
     "The posting date has passed. Doing this now only completes the record",
 ];
 
-const PERIOD_WAITS: Text = [
+const LATE_POSTING_NOTE: Text = [
     "现在贴仍然有效。公示期按贴好的日子算，贴得越晚，下一步就越晚。",
     "You can still post it now. The notice period runs from the day you post it, so the next step will be later too.",
 ];
@@ -62,13 +63,14 @@ pub(super) fn is_draft_for(poll: &Poll, duty: Duty) -> bool {
     poll.row.public_since.is_none() && (settles_company || fills_seats)
 }
 
-/// Whether the poll was begun on the petition that the duty arises from.
+/// Whether the poll was started in response to the duty's petition.
 pub(super) fn is_answer_to(poll: &Poll, open_duty: &OpenDuty) -> bool {
     open_duty.duty == Duty::AnswerPetition
         && poll.origin.petition_id.as_ref() == Some(&open_duty.subject)
 }
 
-/// The date of the task to file a poll's result, with its source. `None` if there is no such task.
+/// Returns the deadline for filing a poll's result and its legal source, or `None` if no filing is
+/// due.
 pub fn find_filing_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ruled<Date>>> {
     let estate = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
     let poll_duties = duties::list_poll_duties(law::of_community(&estate)?, poll)?;
@@ -77,13 +79,13 @@ pub fn find_filing_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option
         .map(|open_duty| open_duty.due.clone()))
 }
 
-/// What is known about a poll before its tasks are worked out.
+/// The data from which a poll's tasks are computed.
 pub(super) struct PollFacts<'f> {
     pub(super) poll: &'f Poll,
     pub(super) counted: &'f PollBacklogs,
-    /// The open duties of the whole estate.
+    /// The open duties of the whole community.
     pub(super) duties: &'f [OpenDuty],
-    /// `None` in a rehearsal, which needs no notices and waits for no period.
+    /// `None` in a rehearsal, which has no required notices or waiting periods.
     pub(super) history: Option<History>,
     pub(super) today: Date,
 }
@@ -101,7 +103,7 @@ impl PollFacts<'_> {
             .is_some_and(|day| self.today <= day)
     }
 
-    /// Whether the chair's next step has to wait for a notice or for an answer.
+    /// Whether the chair's next step is blocked by an unposted notice or an unanswered objection.
     pub(super) fn is_step_held(&self) -> bool {
         let is_missing =
             |notice: &RequiredNotice| notice.phase == self.poll.phase() && !notice.is_posted();
@@ -110,8 +112,8 @@ impl PollFacts<'_> {
     }
 }
 
-/// Lists a poll's tasks in the order in which they are best done. `is_recalled` says that it asks
-/// for the caller's recall.
+/// Lists a poll's tasks in the recommended order. `is_recalled` is true if the poll proposes to
+/// recall the caller.
 pub(super) fn list_poll_tasks(
     ctx: &mut Context<'_>,
     counted: &PollBacklogs,
@@ -123,7 +125,8 @@ pub(super) fn list_poll_tasks(
     let history = polls::read_history(ctx, poll)?;
     let facts =
         PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
-    let oversees = access.has_right(Right::SeeTerm);
+    let sees_all_tasks = access.has_right(Right::SeeTerm);
+
     let petition_note =
         facts.history.as_ref().and_then(|history| petitions::recall_limit(poll, history, ctx.now));
     if let Some(mut task) = find_lapse_task(poll, ctx.now)? {
@@ -134,21 +137,24 @@ pub(super) fn list_poll_tasks(
             access.roles()
         })]);
     }
+
     let mut tasks = Vec::from_iter(find_question_task(poll));
     tasks.extend(super::team::find_naming_task(ctx, &facts)?);
-    if oversees {
+    if sees_all_tasks {
         tasks.extend(seats::find_seat_task(ctx, poll)?);
     }
-    if oversees || access.roles().contains(&Role::Canvasser) {
+    if sees_all_tasks || access.roles().contains(&Role::Canvasser) {
         tasks.extend(doors::list_door_tasks(ctx, &facts)?);
     }
+
     tasks.extend(list_notice_tasks(ctx, &facts)?);
-    if oversees && facts.history.is_some() && poll.phase() <= Phase::Open {
+    if sees_all_tasks && facts.history.is_some() && poll.phase() <= Phase::Open {
         tasks.extend(
             notices::list_unposted_corrections(ctx, poll)?.iter().map(|id| describe_correction(id)),
         );
     }
-    tasks.extend(list_counted_tasks(ctx, &facts)?);
+
+    tasks.extend(list_backlog_tasks(ctx, &facts)?);
     if access.has_right(Right::SeeNominations) {
         tasks.extend(candidates::find_form_task(ctx, poll)?);
     }
@@ -161,18 +167,19 @@ pub(super) fn list_poll_tasks(
     tasks.extend(doubts.iter().map(|doubt| candidates::describe_doubt(doubt, poll.phase())));
 
     let is_list_blocked = !doubts.is_empty() && poll.phase() < Phase::Announced;
-    if oversees && !is_list_blocked {
+    if sees_all_tasks && !is_list_blocked {
         tasks.extend(super::roll::list_roll_tasks(ctx, poll)?);
-        let lacks_deliveries =
+        let has_pending_deliveries =
             tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
         for mut task in road::list_road_tasks(ctx, &facts)? {
-            if lacks_deliveries && poll.phase() == Phase::Closed {
+            if has_pending_deliveries && poll.phase() == Phase::Closed {
                 task.details.push(DELIVERIES_FIRST.map(str::to_owned));
             }
             task.details.extend(road::describe_group_limit(&facts));
             tasks.push(task);
         }
     }
+
     super::team::warn_before_announcing(ctx, poll, &mut tasks)?;
     super::team::add_key_task(ctx, &facts, &mut tasks)?;
     if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
@@ -188,12 +195,13 @@ pub(super) fn list_poll_tasks(
     let mut roles = access.roles().to_vec();
     let leads_election =
         access.has_right(Right::Prepare) && poll.election().is_some() && !poll.has_ended();
-    // Somebody whom a poll is about would be refused whatever they did in it.
+    // A nominee or a member facing recall may not act in this poll, so no task is theirs.
     if is_recalled
         || (leads_election && nominations::is_nominee(ctx, poll, &access.caller().account)?)
     {
         roles.clear();
     }
+
     let draft_duty = duties.iter().find(|open_duty| is_draft_for(poll, open_duty.duty));
     let petition_plan = facts
         .history
@@ -201,6 +209,7 @@ pub(super) fn list_poll_tasks(
         .map(|history| PetitionPlan::of_poll(poll, history))
         .transpose()?
         .flatten();
+
     let finish = |task: Task| {
         let task = super::paper_only::adapt_task(task, poll)
             .with_deadline(draft_duty.map(|open_duty| &open_duty.due))
@@ -214,16 +223,17 @@ pub(super) fn list_poll_tasks(
     Ok(tasks.into_iter().map(finish).collect())
 }
 
-/// The only task of a poll whose days of voting have passed without its opening.
+/// Returns the task to cancel a poll whose voting period passed without voting being opened. Such a
+/// poll has no other tasks.
 pub(super) fn find_lapse_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
     let end = poll.course.ends().filter(|_| poll.has_lapsed(now));
     let last_day = end.map(|end| find_last_day(poll, end)).transpose()?;
     Ok(last_day.map(|day| Task { waits_since: Some(day), ..words::CANCEL_LAPSED.build() }))
 }
 
-/// What is wrong with the questions in such a way that a step would be refused.
+/// Describes any problem with the questions that would block the next step.
 fn find_question_fault(poll: &Poll) -> Option<Text> {
-    let lacks_offers =
+    let has_too_few_options =
         |item: &AgendaItem| matches!(item, AgendaItem::Choice(choice) if choice.offers.len() < 2);
     if poll.items.is_empty() {
         Some(["还没有要表决的事项", "There is nothing to vote on yet"])
@@ -232,7 +242,7 @@ fn find_question_fault(poll: &Poll) -> Option<Text> {
     } else {
         poll.items
             .iter()
-            .any(lacks_offers)
+            .any(has_too_few_options)
             .then_some(["至少要有两个方案", "The question needs at least two options"])
     }
 }
@@ -241,38 +251,39 @@ pub(super) fn find_question_task(poll: &Poll) -> Option<Task> {
     if poll.phase() >= Phase::Announced {
         return None;
     }
+
     let fault = find_question_fault(poll).map(|fault| fault.map(str::to_owned));
     let hint = fault.or_else(|| review::list_text_findings(poll).first().map(Finding::words))?;
     let stakes = if poll.phase() == Phase::Draft { Stakes::Usual } else { Stakes::High };
     Some(Task { hint, stakes, ..words::FINISH_QUESTIONS.build() })
 }
 
-/// Groups the unposted notices into rounds that are written, or posted, in one go.
-fn list_rounds<'f>(
+/// Groups the unposted notices into batches that are written or posted together.
+fn list_notice_batches<'f>(
     ctx: &mut Context<'_>,
     facts: &PollFacts<'f>,
 ) -> Result<Vec<Vec<&'f RequiredNotice>>> {
-    let mut rounds: Vec<Vec<&RequiredNotice>> = Vec::new();
+    let mut batches: Vec<Vec<&RequiredNotice>> = Vec::new();
     for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
         if notice.kind == Kind::Candidates && nominations::is_list_outdated(ctx, facts.poll)? {
             continue;
         }
 
-        match rounds.iter_mut().find(|round| round.iter().all(|other| notice.goes_with(other))) {
-            Some(round) => round.push(notice),
-            None => rounds.push(vec![notice]),
+        match batches.iter_mut().find(|batch| batch.iter().all(|other| notice.goes_with(other))) {
+            Some(batch) => batch.push(notice),
+            None => batches.push(vec![notice]),
         }
     }
-    Ok(rounds)
+    Ok(batches)
 }
 
-/// Each round is one task, which takes its deadline and urgency from its first notice.
+/// Returns one task per batch of notices, with the deadline and urgency of its first notice.
 fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
     let poll = facts.poll;
     let mut tasks = Vec::new();
-    for round in list_rounds(ctx, facts)? {
-        let Some(notice) = round.first() else { continue };
-        let kinds: Vec<Kind> = round.iter().map(|notice| notice.kind).collect();
+    for batch in list_notice_batches(ctx, facts)? {
+        let Some(notice) = batch.first() else { continue };
+        let kinds: Vec<Kind> = batch.iter().map(|notice| notice.kind).collect();
         let task = describe_notices(&kinds, notice.is_frozen());
 
         let is_late = notice.phase < poll.phase();
@@ -294,7 +305,7 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
             (Kind::Roll | Kind::Candidates, _)
                 if !is_late && task.due.is_some_and(|due| due < facts.today) =>
             {
-                task.details.push(PERIOD_WAITS.map(str::to_owned));
+                task.details.push(LATE_POSTING_NOTE.map(str::to_owned));
                 task
             }
             _ => task,
@@ -304,7 +315,8 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
     Ok(tasks)
 }
 
-/// Owners who read only the boards go on believing the old notice until its correction hangs.
+/// Builds the task to post a correction. Until it is posted, owners who read only the physical
+/// boards will rely on the old notice.
 fn describe_correction(id: &str) -> Task {
     Task {
         screen: format!("notices/{id}"),
@@ -332,7 +344,7 @@ fn urge_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task>
     })
 }
 
-/// The task for the meeting's notice of an announced poll, from the poll alone.
+/// Returns the task for an announced poll's meeting notice, without querying the database.
 pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
     let notice = poll
         .notice
@@ -344,8 +356,8 @@ pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Optio
     urge_meeting_notice(task, poll, now).map(Some)
 }
 
-/// The tasks that are only counted: objections, nominations, requests and the tellers' work.
-fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
+/// Lists the tasks for a poll's backlogs: objections, nominations, requests and the tellers' work.
+fn list_backlog_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
     let poll = facts.poll;
     let mut tasks = Vec::new();
     for backlog in
@@ -381,8 +393,8 @@ fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
     Ok(tasks)
 }
 
-/// Two people review each nomination. The caller's task counts those that they can still act on;
-/// the others wait for a colleague.
+/// Builds the task to review nominations, each of which needs two reviewers. It counts those that
+/// the caller can still review or, if there are none, those waiting for a colleague.
 fn describe_reviews(
     ctx: &mut Context<'_>,
     facts: &PollFacts<'_>,
@@ -402,7 +414,7 @@ fn describe_reviews(
     ];
 
     let community = facts.poll.row.community_id.as_str();
-    // An estate without a committee has a task of its own for that.
+    // A community without a committee already has a separate task to invite a colleague.
     if backlogs::lacks_colleague(ctx, community)?
         && committee::find_current(ctx, community)?.is_some()
     {
@@ -420,7 +432,7 @@ fn describe_reviews(
         }));
     }
 
-    // After the deadline, the list of candidates waits for this.
+    // After the deadline, these reviews block publishing the candidates.
     Ok(Some(Task {
         title,
         hint: [
@@ -444,17 +456,17 @@ pub(super) fn find_duty<'d>(
         .find(|open_duty| kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id)
 }
 
-/// The day that ends with `end`, or in which it lies.
+/// Returns the last day of a period whose exclusive end is `end`.
 pub(super) fn find_last_day(poll: &Poll, end: Millis) -> Result<Date> {
     polls::local_day(poll, end.saturating_sub(1))
 }
 
-/// The day before the voting begins, by which everything has to be ready, unless it was announced
-/// on its first day.
+/// Returns the deadline for preparations. It is the day before voting begins, but never earlier
+/// than the announcement.
 pub(super) fn find_eve_of_voting(poll: &Poll) -> Result<Option<Date>> {
     let Some(meeting) = poll.course.announced() else { return Ok(None) };
-    // After a late notice, nothing is needed before the start that the owners were told, even once
-    // that has passed.
+    // After a late notice, use the postponed start date that the owners were given, even if it has
+    // passed.
     let start = poll
         .find_expected_start(meeting.at)
         .map_or_else(|| polls::local_day(poll, meeting.opens), Ok)?;
@@ -462,7 +474,7 @@ pub(super) fn find_eve_of_voting(poll: &Poll) -> Result<Option<Date>> {
     Ok(eve.max(Some(polls::local_day(poll, meeting.at)?)))
 }
 
-/// The day for what the voting needs from its start, but can still get while it runs.
+/// Returns the due date for work that should be done before voting but is still possible during it.
 pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
     if poll.phase() == Phase::Announced {
         return find_eve_of_voting(poll);
@@ -470,8 +482,8 @@ pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
     poll.course.ends().map(|end| find_last_day(poll, end)).transpose()
 }
 
-/// Once the voting runs, such a task's date is only the last chance, and must not be read as time
-/// to spare.
+/// Tells staff to act now if voting has begun, so that the due date does not suggest that there is
+/// time to spare.
 pub(super) fn urge_during_voting(mut task: Task, poll: &Poll) -> Task {
     if poll.phase() == Phase::Open {
         let [zh, en] = &task.hint;

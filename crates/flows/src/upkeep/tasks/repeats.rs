@@ -1,4 +1,4 @@
-//! What follows when an election gives nobody a seat.
+//! The follow-up task after an election in which nobody was elected.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
@@ -65,8 +65,8 @@ pub(super) fn find_repeat_task(
         .map(|duty| task.with_deadline(Some(&duty.due))))
 }
 
-/// Whether to repeat the poll is the way to fulfil the duty. A seat that an alternate can take
-/// needs no election.
+/// Whether repeating the poll would fulfil the duty. No election is needed for a seat that an
+/// alternate can take.
 pub(super) fn stands_for(poll: &Poll, open_duty: &OpenDuty, term: Option<&StoredTerm>) -> bool {
     let has_alternate = open_duty.duty == Duty::FillSeat
         && term.is_some_and(|stored| stored.term.next_alternate().is_some());

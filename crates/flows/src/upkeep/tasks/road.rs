@@ -1,5 +1,5 @@
-//! A poll's next step as a task. It is listed only when it can be taken: until then its place is
-//! taken by what is missing.
+//! The task for a poll's next step. Until the step can be taken, its missing prerequisites are
+//! listed instead.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::{CourseRefusal, LegalPeriod, Phase};
@@ -36,7 +36,7 @@ use crate::{Context, Error, Refusal, Result, Right};
 const FINAL_GRACE_MS: Millis = 15 * 60 * 1000;
 const MIN_TELLERS: usize = 2;
 
-/// The chair's next step, or what it needs first.
+/// Lists the chair's next step or its missing prerequisites.
 pub(super) fn list_road_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
     let poll = facts.poll;
     Ok(match poll.phase() {
@@ -58,14 +58,15 @@ pub(super) fn list_road_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     })
 }
 
-/// Says that the planned voting ends after the preparatory group's time. At the announcement it is
-/// late to ask for more.
+/// Warns if voting is planned to end after the preparatory group's deadline, so that the group can
+/// request an extension well before the announcement.
 pub(super) fn describe_group_limit(facts: &PollFacts<'_>) -> Option<Text<String>> {
     let history = facts.history.as_ref().filter(|history| history.voting.is_none())?;
     let planner = Planner::new(facts.poll.rules.rules());
     let limit = planner.group_limit(history.formed?).ok()?;
     let last_day =
         planner.plan(history).ok()?.into_iter().find(|stage| stage.phase == Phase::Open)?.until?;
+
     let [zh, en] = Finding::GroupLimit(limit).words();
     (last_day > limit).then(|| {
         [
@@ -78,7 +79,7 @@ pub(super) fn describe_group_limit(facts: &PollFacts<'_>) -> Option<Text<String>
 fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
     let poll = facts.poll;
     let access = &facts.counted.access;
-    // Without a roll, the estate has the task to import one.
+    // If there is no roll, the community already has a task to import one.
     let Some(version) = rolls::latest(ctx, access.community())? else { return Ok(None) };
     if version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Ok(Some(words::IMPORT_AGAIN.build()));
@@ -104,8 +105,8 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     }))
 }
 
-/// Whether the legal period of the poll's phase ended before `at`. Without the year's holidays, the
-/// provisional plan decides.
+/// Whether the legal period of the poll's phase ended before `at`. If the year's holidays are
+/// unknown, the provisional schedule is used.
 fn is_period_over(
     ctx: &mut Context<'_>,
     facts: &PollFacts<'_>,
@@ -118,6 +119,7 @@ fn is_period_over(
     if let Some(end) = facts.poll.period_end(period) {
         return Ok(end <= at);
     }
+
     let stage = polls::plan_calendar(ctx, facts.poll)?
         .stages
         .into_iter()
@@ -133,7 +135,7 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
         let hint =
             ["名单公布以后有了变化，要重新公布", "The list has changed since it was published"]
                 .map(str::to_owned);
-        // Owners are reading a wrong list, so only the remaining reviews come before this.
+        // The published list is wrong, so only the remaining reviews take priority over this task.
         let stakes =
             if facts.has_backlog(BacklogKind::Nominations) { Stakes::High } else { Stakes::Vote };
         return Ok(Some(Task { hint, stakes, ..words::PUBLISH_CANDIDATES.build() }));
@@ -151,6 +153,7 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
             .is_none()
             .then(|| words::ANNOUNCE.build().with_step(StepAction::Announce))
     };
+
     let waits_since = poll
         .period_end(period)
         .filter(|end| *end <= now)
@@ -166,6 +169,7 @@ fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<
     {
         return Ok(None);
     }
+
     let (candidates, _) = nominations::preview_candidates(ctx, facts.poll)?;
     if candidates.is_empty() && nominations::count_forms(ctx, facts.poll)?.waiting > 0 {
         return Ok(None);
@@ -184,7 +188,7 @@ fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<
     Ok(Some(task))
 }
 
-/// The next of the preparations for the voting, given what is missing.
+/// Returns the task for the first preparation step in `missing`.
 pub(super) fn find_preparation_task(
     poll: &Poll,
     missing: &[Refusal],
@@ -246,8 +250,8 @@ pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Te
         return Ok(Some(days::fill_day(words, day, today)));
     }
 
-    let [[since_zh, since_en], [last_zh, last_en]] =
-        [late.since, late.last_day].map(|day| days::name_day(day, today));
+    let [since_zh, since_en] = days::name_day(late.since, today);
+    let [last_zh, last_en] = days::name_day(late.last_day, today);
     let [holiday_zh, holiday_en] =
         days::describe_holiday(&rules.calendar.value, late.since, rules.notice_days.value)
             .unwrap_or_default();
@@ -280,6 +284,7 @@ fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
             ),
         ]);
     }
+
     describe_deadline(&rules.calendar.value, last_start).ok().map(|[zh, en]| {
         [
             format!("最晚 {zh} 开始，才够规定的 {min} 天。"),
@@ -357,6 +362,7 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
     {
         return Ok(None);
     }
+
     let mut task = words::NAME_TELLERS.build().with_due(find_readiness_day(facts.poll)?);
     if membership::count(ctx.conn, &facts.poll.row.community_id, Role::Teller)?
         < i64::try_from(MIN_TELLERS)?
@@ -370,7 +376,7 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
     Ok(Some(urge_during_voting(task, facts.poll)))
 }
 
-/// No rule sets a day for the count, so its task says how long it has waited.
+/// Sets how long a counting task has been waiting, because the count has no legal deadline.
 pub(super) fn date_count(task: Task, poll: &Poll) -> Result<Task> {
     Ok(Task {
         waits_since: poll.course.ends().map(|end| polls::local_day(poll, end)).transpose()?,
@@ -388,6 +394,7 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     if own_work.into_iter().any(|kind| facts.has_backlog(kind)) {
         return Ok(None);
     }
+
     let mut task = match timeline::load_phase_progress(ctx, facts.poll)? {
         Some(PhaseProgress::Counting { entries_until: Some(until), .. }) => {
             warn_of_envelopes(words::CALL_TELLERS.build(), facts.poll, until)
@@ -400,11 +407,12 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
         }
         _ => return Ok(None),
     };
+
     task.details.extend(doors::warn_of_shortfall(ctx, facts.poll)?);
     date_count(task, facts.poll).map(Some)
 }
 
-/// The task to publish a result that is counted.
+/// Returns the task to publish the result, once the votes are counted.
 pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<Task> {
     let deadline = find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due);
     let mut task =
@@ -428,7 +436,7 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
     (poll.phase() == Phase::Counted).then_some(task)
 }
 
-/// The one task that stands for a poll's filing.
+/// Returns the single task for filing a poll's result.
 pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) -> Option<Task> {
     let open_duty = find_duty(duties, poll, &[Duty::FileResult, Duty::ReportDecision])?;
     let mut task = describe_duty(open_duty, Some(&poll.row.id));
@@ -463,7 +471,7 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
         }
     }
 
-    // Handing in ends the duty, so what is left has no date.
+    // Submitting the filing fulfils the duty, so the remaining tasks have no deadline.
     tasks.extend(filing::find_progress(ctx, poll)?.and_then(|(_, wait)| {
         match wait {
             FilingWait::Answer if !facts.counted.access.has_right(Right::Prepare) => {

@@ -1,5 +1,4 @@
-//! What is under way in an estate (正在进行): its polls, named lists and committee meetings, each
-//! in a line.
+//! One-line summaries of a community's ongoing polls, named lists and committee meetings (正在进行).
 
 use jiff::civil::Date;
 use yepiao_assembly::convener::Convener;
@@ -27,7 +26,7 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::timeline::{self, PhaseProgress};
 use crate::{CommunityAccess, Context, Result, Right};
 
-/// The stages of a poll's bar. Only an election has those of the candidates.
+/// The stages of a poll's progress bar. The two candidate stages apply only to elections.
 const STAGES: [Phase; 9] = [
     Phase::RollPublished,
     Phase::Nominating,
@@ -44,17 +43,17 @@ pub struct RunningPoll {
     pub id: String,
     pub title: String,
     pub phase: Phase,
-    /// Whether the preparatory group convenes it.
+    /// Whether the poll is convened by the preparatory group.
     pub is_first: bool,
-    /// The id of the petition that it answers.
+    /// The id of the petition that requested the poll.
     pub petition: Option<String>,
-    /// How many of its stages it has reached.
+    /// The number of stages that the poll has reached.
     pub stage: usize,
     pub stage_count: usize,
     pub tag: Text<String>,
-    /// What it waits for.
+    /// A short description of what the poll is waiting for.
     pub note: Text<String>,
-    /// While it is open: the turnout so far, and the least that makes it valid.
+    /// The current turnout and the quorum. Present only while voting is open.
     pub turnout: Option<(Turnout, Weight)>,
 }
 
@@ -62,7 +61,7 @@ pub struct RunningList {
     pub id: String,
     pub title: String,
     pub purpose: Purpose,
-    /// `None` until it takes answers.
+    /// `None` until the list accepts responses.
     pub(super) last_day: Option<Date>,
     pub note: Text<String>,
 }
@@ -71,17 +70,18 @@ pub struct RunningMeeting {
     pub id: String,
     pub title: String,
     pub tag: Text,
-    /// Its hour and place.
+    /// The time and place of the meeting.
     pub note: String,
 }
 
-/// A phase's tag, its note if the day is known, and its note otherwise.
+/// Returns a phase's tag and two versions of its note, with and without a date.
 const fn describe_phase(phase: Phase) -> [Text; 3] {
     const ON_DISPLAY: Text = ["公示到 {}", "On display until {}"];
     const PERIOD_OVER: Text = ["可以进行下一步", "Ready for the next step"];
     const fn undated(tag: Text, note: Text) -> [Text; 3] {
         [tag, note, note]
     }
+
     match phase {
         Phase::Draft => undated(
             ["准备中", "in preparation"],
@@ -119,7 +119,7 @@ const fn describe_phase(phase: Phase) -> [Text; 3] {
     }
 }
 
-/// How many of its stages a poll has reached, and how many it has.
+/// Returns the number of stages that a poll has reached, and its total number of stages.
 pub(crate) fn count_stages(poll: &Poll) -> (usize, usize) {
     let stages = STAGES.iter().filter(|stage| match stage {
         Phase::Nominating | Phase::CandidatesPublished => poll.election().is_some(),
@@ -166,7 +166,7 @@ pub(super) fn describe_poll(
             "The voting dates have passed, but voting never started",
         ]
         .map(str::to_owned),
-        // Nobody should rely on a day that will move.
+        // Show no end date, because it will change when the notice is posted.
         _ if awaits_notice => {
             ["公告贴好以后才开始算公示期", "The display period starts once the notice is posted"]
                 .map(str::to_owned)
@@ -238,7 +238,7 @@ pub(super) fn describe_poll(
     })
 }
 
-/// Names the holiday that makes the present period longer than its notice says in days.
+/// Names the holiday that extends the current period, if there is one.
 fn explain_period_end(poll: &Poll) -> Option<Text<String>> {
     let rules = poll.rules.rules();
     let (period, length) = match poll.phase() {
@@ -247,12 +247,14 @@ fn explain_period_end(poll: &Poll) -> Option<Text<String>> {
         Phase::Published => (LegalPeriod::ResultComment, rules.result_comment_days.value),
         _ => return None,
     };
+
     let calendar = &rules.calendar.value;
     let began = poll.timetable().into_iter().find(|dates| dates.period == period)?.began;
     describe_holiday(calendar, calendar.date_at(began).ok()?, length)
 }
 
-/// A poll that waits has no task, and a petition may leave it only one day for its next step.
+/// Describes when the next step is due under a petition. A waiting poll has no task to show that
+/// date, and staff may have only one day in which to act.
 fn describe_petition_day(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
     if poll.origin.petition_id.is_none() {
         return Ok(None);
@@ -261,8 +263,7 @@ fn describe_petition_day(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Te
     Ok(PetitionPlan::of_poll(poll, &history)?.map(|plan| plan.describe_next_day()))
 }
 
-/// The committee's meetings that are still to be held, the next one first. One that is past has a
-/// task instead.
+/// Lists the committee's upcoming meetings, earliest first. Past meetings appear as tasks instead.
 pub(super) fn list_coming_meetings(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
@@ -282,6 +283,7 @@ pub(super) fn list_coming_meetings(
             MeetingState::Called => ["议程已公告", "agenda posted"],
             MeetingState::Held | MeetingState::Posted | MeetingState::Cancelled => continue,
         };
+
         let day = meetings::parse_stored_day(&row.day)?;
         if today <= day {
             let plan = meetings::parse_stored_plan(&row.plan)?;

@@ -53,8 +53,8 @@ pub(super) fn find_seat_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Optio
     let Some(election) = poll.election().filter(|_| poll.phase() < Phase::Announced) else {
         return Ok(None);
     };
-    // A re-vote is only for the seats of its tie, and an alternate takes a seat without any
-    // election.
+
+    // A re-vote covers only the tied seats, and an alternate takes a seat without an election.
     if election.scope == Scope::Vacancies
         && poll.revote_of.is_none()
         && let Some(stored_term) = committee::find_current(ctx, &poll.row.community_id)?
@@ -63,6 +63,7 @@ pub(super) fn find_seat_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Optio
     {
         return Ok(Some(ADD_SEATS.build().with_count(stored_term.term.count_vacancies())));
     }
+
     Ok(notices::find_outdated_seats(ctx, poll)?
         .map(|_| CORRECT_CALL.build().with_subject(Kind::CallForCandidates.word())))
 }

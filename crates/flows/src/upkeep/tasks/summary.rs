@@ -24,24 +24,24 @@ use crate::voting::polls::{Poll, load_as_system};
 use crate::voting::timeline;
 use crate::{Context, Refusal, Result};
 
-/// What an overview knows about one estate.
+/// The data that the overview has loaded for one community.
 pub(crate) struct EstateFacts<'f> {
     pub(crate) now: Millis,
     pub(crate) today: Date,
     pub(crate) chair: ChairState,
-    /// The accounts of its chairs.
+    /// The account ids of the community's chairs.
     pub(crate) chairs: Vec<&'f str>,
     pub(crate) has_roll: bool,
     pub(crate) polls: &'f [Poll],
     pub(crate) counts: &'f PollCounts,
     pub(crate) term: Option<&'f StoredTerm>,
-    /// How many changes of the committee wait for the office.
+    /// The number of committee changes awaiting the office's approval.
     pub(crate) proposal_count: usize,
     pub(crate) duties: &'f [OpenDuty],
     pub(crate) issues: &'f [IssueBacklog],
 }
 
-/// The tasks by urgency, as a supervisor sees them.
+/// Lists the tasks that a supervisor sees, most urgent first.
 pub(crate) fn summarize_tasks(
     ctx: &mut Context<'_>,
     community: &Community,
@@ -52,8 +52,8 @@ pub(crate) fn summarize_tasks(
         tasks.extend(summarize_poll(facts, poll)?.into_iter().map(|task| task.with_poll(poll)));
     }
 
-    // With a term, the duty to elect says the same. A draft must not hide the failure from the
-    // office.
+    // If there is a term, the duty to hold an election already covers this. Drafts are ignored, so
+    // that they cannot hide a failed election from the office.
     let last_election = facts
         .polls
         .iter()
@@ -113,7 +113,7 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         .get(id)
         .and_then(|count| describe_backlog(BacklogKind::Objections, *count));
 
-    let road_task = match poll.phase() {
+    let next_step_task = match poll.phase() {
         Phase::Announced if !counts.preparations.prepared.contains(id) => {
             let mut missing = timeline::list_missing_preparations(&counts.preparations, id);
             missing.push(Refusal::Course(CourseRefusal::NoOpening));
@@ -138,6 +138,6 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
     Ok(polls::find_meeting_notice_task(poll, facts.now)?
         .into_iter()
         .chain(objections)
-        .chain(road_task)
+        .chain(next_step_task)
         .collect())
 }

@@ -1,4 +1,4 @@
-//! One task: its words, its date, who may do it and where, and how urgent it is.
+//! A single task, with its wording, due date, roles, screen and urgency.
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Duty;
@@ -12,7 +12,7 @@ use crate::upkeep::tasks::kind::TaskKind;
 use crate::upkeep::tasks::{days, duty_words};
 use crate::voting::polls::Poll;
 
-/// A task is due soon this many days before its date.
+/// A task counts as due soon when its deadline is at most this many days away.
 pub(super) const SOON_DAYS: i64 = 7;
 /// A task without a date is due soon once it has waited this many days.
 const LONG_WAIT_DAYS: i64 = 2;
@@ -21,7 +21,7 @@ pub(super) const CHAIR: &[Role] = &[Role::Chair];
 pub(super) const GROUP: &[Role] = &[Role::Chair, Role::Member];
 pub(super) const SUPERVISOR: &[Role] = &[Role::Supervisor];
 pub(super) const TELLER: &[Role] = &[Role::Teller];
-/// Those who call at the owners' doors, or arrange that.
+/// The roles that make or organise home visits.
 pub(super) const CALLERS: &[Role] = &[Role::Chair, Role::Member, Role::Canvasser];
 
 /// What a task is about.
@@ -45,34 +45,34 @@ pub enum Area {
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Urgency {
-    /// A voting or a count stands still, or will within days.
+    /// Voting or counting is blocked, or will be within days.
     Blocking,
     Overdue,
     Soon,
     Normal,
-    /// A suggestion, or news.
+    /// The task is only a suggestion or a notification.
     Optional,
 }
 
-/// What is lost if a task is left undone. Together with the date, this gives its urgency.
+/// The consequence of leaving a task undone. Together with the due date, it determines the urgency.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stakes {
     /// The voting or the count cannot go on.
     Vote,
-    /// Owners wait for it.
+    /// Owners are waiting for this task to be done.
     High,
     Usual,
     Nothing,
 }
 
-/// The path of a screen of the desk, below the estate or below the task's poll.
+/// The path of a staff console screen, relative to the community or to the task's poll.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Screen {
     Estate(&'static str),
     Poll(&'static str),
 }
 
-/// The fixed words of a kind of task. `{}` in the title stands for a count or a name.
+/// The text for a kind of task. `{}` in the title is a placeholder for a count or a name.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Wording {
     pub(super) title: Text,
@@ -81,7 +81,7 @@ pub(super) struct Wording {
     pub(super) screen: Screen,
 }
 
-/// Everything about a kind of task that does not depend on the facts.
+/// The properties that all tasks of one kind share.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Template {
     pub(super) kind: TaskKind,
@@ -97,37 +97,37 @@ impl Template {
     }
 }
 
-/// Something that somebody in an estate can do now.
+/// An action that a staff member can take now.
 #[derive(Debug)]
 pub struct Task {
     pub kind: TaskKind,
     pub area: Area,
     pub title: Text<String>,
-    /// The title of its poll, or the name of its meeting or period, in Chinese.
+    /// The title of the related poll, meeting or period, in Chinese.
     pub about: Option<String>,
     pub hint: Text<String>,
     pub details: Vec<Text<String>>,
     pub button: Text,
     pub(super) stakes: Stakes,
-    /// The last day.
+    /// The last day on which the task can be done on time.
     pub due: Option<Date>,
     pub law: Option<Ruled<()>>,
-    /// The day since which the oldest of its items has waited.
+    /// The day on which the oldest pending item arrived.
     pub(super) waits_since: Option<Date>,
     pub count: i64,
     pub roles: &'static [Role],
-    /// Whether the caller may do it.
+    /// Whether the caller may do this task.
     pub is_mine: bool,
     pub screen: String,
     pub is_screen_of_poll: bool,
     pub poll: Option<String>,
-    /// What tells it from other tasks of its kind in the same poll or estate.
+    /// Distinguishes this task from others of the same kind in the same poll or community.
     pub subject: Option<String>,
-    /// The step of the poll that it consists of.
+    /// The poll step that completes this task.
     pub step: Option<StepAction>,
-    /// The id of the committee's member whom it is about.
+    /// The id of the committee member that the task concerns.
     pub member: Option<String>,
-    /// The duty that it stands for, if the caller can mark that as done.
+    /// The task's legal duty, if the caller can mark it as done.
     pub tickable_duty: Option<Duty>,
 }
 
@@ -164,7 +164,7 @@ impl Task {
         }
     }
 
-    /// Fills the gap in the title.
+    /// Fills the placeholder in the title.
     pub(super) fn with_words(self, [zh, en]: Text<&str>) -> Self {
         let [title_zh, title_en] = &self.title;
         let title = [title_zh.replacen("{}", zh, 1), title_en.replacen("{}", en, 1)];
@@ -214,7 +214,7 @@ impl Task {
         Self { due, ..self }
     }
 
-    /// Gives the task the date and the article of a duty that it stands for.
+    /// Sets the task's due date and legal source from a duty's deadline.
     pub(super) fn with_deadline(self, deadline: Option<&Ruled<Date>>) -> Self {
         match deadline {
             Some(deadline) => {
@@ -229,13 +229,12 @@ impl Task {
         Self { is_mine: self.roles.iter().any(|role| roles.contains(role)), ..self }
     }
 
-    /// Whether it is done outside the service, so that marking it as done is all there is to do
-    /// here.
+    /// Whether the task is carried out elsewhere and can only be marked as done here.
     pub fn is_only_ticked(&self) -> bool {
         self.tickable_duty.is_some_and(duty_words::is_done_elsewhere)
     }
 
-    /// Unique in the estate, and the same from day to day and for every reader.
+    /// Returns a key that is unique within the community, and stable across days and users.
     pub fn key(&self) -> String {
         let subject =
             self.subject.as_deref().filter(|subject| self.poll.as_deref() != Some(*subject));
@@ -246,7 +245,7 @@ impl Task {
             .join(":")
     }
 
-    /// Negative once the last day has passed.
+    /// Counts the days until the due date. The result is negative if the task is overdue.
     pub fn count_days_left(&self, today: Date) -> Option<i64> {
         self.due.map(|due| days::count_days(today, due))
     }
@@ -264,7 +263,7 @@ impl Task {
         }
     }
 
-    /// When it is due or how long it has waited, in a few words.
+    /// Briefly describes when the task is due or how long it has been waiting.
     pub fn describe_time(&self, today: Date) -> Option<Text<String>> {
         match self.due {
             Some(due) => Some(days::describe_due(due, today)),
@@ -273,8 +272,8 @@ impl Task {
     }
 }
 
-/// Sorts by urgency and date. Of tasks that are equal in both, what a voting needs comes first, and
-/// the others stay in the order in which they are best done.
+/// Sorts by urgency, then by due date. In a tie, tasks that block voting come first, and the rest
+/// keep their recommended order.
 pub(super) fn sort_by_urgency(tasks: &mut [Task], today: Date) {
     // A high-stakes task becomes urgent weeks ahead, but must not outrank tasks that are due
     // earlier.
@@ -283,6 +282,7 @@ pub(super) fn sort_by_urgency(tasks: &mut [Task], today: Date) {
         .filter(|task| task.rate_urgency(today) == Urgency::Soon)
         .filter_map(|task| task.due)
         .max();
+
     tasks.sort_by_key(|task| {
         let undated = if task.stakes == Stakes::Vote { today } else { Date::MAX };
         let urgency = match task.rate_urgency(today) {

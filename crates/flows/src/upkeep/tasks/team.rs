@@ -1,4 +1,4 @@
-//! The tasks of naming a poll's team, and of its members as trustees.
+//! The tasks for appointing a poll's team, and its members' tasks as trustees.
 
 use yepiao_assembly::course::Phase;
 use yepiao_store::voting::trustee;
@@ -86,10 +86,10 @@ pub(super) fn find_naming_task(
         return Ok(None);
     }
 
-    // The poll may have been paper only when the chair was given its only key.
+    // The chair may have become the sole trustee while the poll was still paper-only.
     let key_count = members.iter().filter(|member| member.row.is_trustee).count();
-    let lacks_keys = key_count == 1 && !poll.is_paper_only();
-    if lacks_keys || members.iter().any(|member| member.state == MemberState::Left) {
+    let needs_more_trustees = key_count == 1 && !poll.is_paper_only();
+    if needs_more_trustees || members.iter().any(|member| member.state == MemberState::Left) {
         return Ok(Some(NAME_TEAM.build()));
     }
 
@@ -141,20 +141,20 @@ pub(super) fn add_key_task(
         return Ok(());
     }
     let account = &facts.counted.access.caller().account;
-    let Some(place) = team::find_trustee_place(ctx, poll, account)? else { return Ok(()) };
+    let Some(trustee_number) = team::find_trustee_place(ctx, poll, account)? else { return Ok(()) };
 
     let ceremony = trustee::find_ceremony(ctx.conn, &poll.row.id)?;
     if ceremony.is_some_and(|ceremony| ceremony.list.is_none()) {
         tasks.retain(|task| task.kind != poll_words::MAKE_KEYS.kind);
         tasks.push(MAKE_OWN_KEY.build().with_due(find_eve_of_voting(poll)?));
-    } else if is_share_awaited(ctx, poll, place)? {
+    } else if is_share_awaited(ctx, poll, trustee_number)? {
         tasks.retain(|task| task.kind != poll_words::CALL_TRUSTEES.kind);
         tasks.push(USE_OWN_KEY.build());
     }
     Ok(())
 }
 
-fn is_share_awaited(ctx: &mut Context<'_>, poll: &Poll, place: i64) -> Result<bool> {
+fn is_share_awaited(ctx: &mut Context<'_>, poll: &Poll, trustee_number: i64) -> Result<bool> {
     let Some(PhaseProgress::Counting {
         papers_pending: false,
         entries_until: None,
@@ -167,7 +167,8 @@ fn is_share_awaited(ctx: &mut Context<'_>, poll: &Poll, place: i64) -> Result<bo
     };
 
     let trustees = counting::progress(ctx, &poll.row.id)?.trustees;
-    let has_submitted =
-        trustees.iter().any(|one| one.number == place && one.shares_submitted_at.is_some());
+    let has_submitted = trustees
+        .iter()
+        .any(|one| one.number == trustee_number && one.shares_submitted_at.is_some());
     Ok(!has_submitted && submitted_count < required_trustee_count)
 }

@@ -1,5 +1,5 @@
-//! The tasks of a committee's term: the next move in each of its duties, and what its members and
-//! the roll call for.
+//! The tasks for a committee's term, such as inviting members and following up on changes to the
+//! roll.
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Duty;
@@ -60,7 +60,7 @@ pub(super) fn describe_invitation(director: &Member) -> Task {
     template.build().with_member(director)
 }
 
-/// What the term needs apart from its legal duties.
+/// Lists the term's tasks other than its legal duties.
 pub(super) fn list_undated_tasks(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -146,7 +146,8 @@ pub(super) fn list_undated_tasks(
     Ok(tasks.into_iter().map(|task| task.offer_to(access.roles())).collect())
 }
 
-/// Without a director, all offices are chosen anew, which is a legal duty of its own.
+/// Whether the last deputy left recently. Returns false if there is no director either, because a
+/// separate legal duty then requires choosing all officers again.
 fn has_lost_deputy(term: &Term, today: Date) -> bool {
     let deputies = term.members.iter().filter(|member| member.office == Office::Deputy);
     let has_left = deputies

@@ -1,5 +1,4 @@
-//! The tasks of a committee's term that are not in the table of legal duties, or that are a step
-//! towards one.
+//! Templates for committee tasks other than legal duties, including steps that lead up to a duty.
 
 use yepiao_assembly::duties::Duty;
 
@@ -9,12 +8,12 @@ use crate::upkeep::tasks::task::{
     Area, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, Template, Wording,
 };
 
-const KEEPERS: &[Role] = &[Role::Chair, Role::Supervisor];
+const TERM_MANAGERS: &[Role] = &[Role::Chair, Role::Supervisor];
 
 pub(super) const INVITE_DIRECTOR: Template = Template {
     kind: TaskKind::Errand(Errand::InviteDirector),
     area: Area::Term,
-    roles: KEEPERS,
+    roles: TERM_MANAGERS,
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["邀请主任{}加入工作台", "Invite the director, {}"],
@@ -24,7 +23,7 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
     },
 };
 
-/// The same task, once a link has been made.
+/// Replaces [`INVITE_DIRECTOR`] once the invitation has been created.
 pub(super) const REMIND_DIRECTOR: Template = Template {
     wording: Wording {
         title: [
@@ -89,7 +88,7 @@ pub(super) const STEP_IN: Template = Template {
 pub(super) const MEMBER_IN_DOUBT: Template = Template {
     kind: TaskKind::Errand(Errand::MemberInDoubt),
     area: Area::Term,
-    roles: KEEPERS,
+    roles: TERM_MANAGERS,
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["核对{}是否卖了房", "Check whether {} has sold the flat"],
@@ -134,7 +133,7 @@ pub(super) const SETTLE_TIE: Template = Template {
 pub(super) const CORRECT_TERM: Template = Template {
     kind: TaskKind::Errand(Errand::CorrectTerm),
     area: Area::Term,
-    roles: KEEPERS,
+    roles: TERM_MANAGERS,
     stakes: Stakes::High,
     wording: Wording {
         title: [
@@ -169,7 +168,7 @@ pub(super) const TERM_ENDED: Template = Template {
 pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
     kind: TaskKind::Duty(Duty::HandOver),
     area: Area::Term,
-    roles: KEEPERS,
+    roles: TERM_MANAGERS,
     stakes: Stakes::High,
     wording: Wording {
         title: ["向临时负责人交接", "Hand over to the caretaker"],
