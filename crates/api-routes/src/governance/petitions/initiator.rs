@@ -170,7 +170,8 @@ async fn create_initiator_pass(
             proven.sign_out_everywhere(ctx, &path.community)?;
         }
 
-        let pass = PetitionPass::from(proven.write_pass(ctx, &path.community)?);
+        let (secret, until) = proven.write_pass(ctx, &path.community)?;
+        let pass = PetitionPass::new(secret, until);
         Ok(Ok(reply::json(201, &pass)?))
     })
     .await
@@ -190,7 +191,8 @@ async fn create_initiator_pass(
 fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_initiator(&call);
     call.query_anonymous(move |ctx| {
-        let pass = remembered::resume(ctx, &path.community, &cookie.value)?.map(PetitionPass::from);
+        let pass = remembered::resume(ctx, &path.community, &cookie.value)?
+            .map(|(secret, until)| PetitionPass::new(secret, until));
         reply::json(200, &RememberedInitiator { pass })
     })
 }

@@ -318,7 +318,8 @@ async fn open_petition(
             &new_petition,
         )? {
             Ok((petition, initiator)) => {
-                let pass = initiator.write_long_lived_pass(ctx, &path.community)?.into();
+                let (secret, until) = initiator.write_long_lived_pass(ctx, &path.community)?;
+                let pass = PetitionPass::new(secret, until);
                 let new_cookie = remembered::remember(ctx, &path.community, &petition.row.id)?;
                 let response = reply::json(201, &OpenedPetition { id: petition.row.id, pass })?;
                 Ok(Ok(cookie.set(response, &path.community, &new_cookie, ctx.now)))
@@ -420,7 +421,7 @@ async fn create_signer_pass(
         let PetitionerProof { owner, challenge, code } = body.read()?;
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
         match signing::issue_pass(ctx, &petition, &owner.into(), &challenge, &code)? {
-            Ok(pass) => Ok(Ok(reply::json(201, &PetitionPass::from(pass))?)),
+            Ok((secret, until)) => Ok(Ok(reply::json(201, &PetitionPass::new(secret, until))?)),
             Err(refusal) => Ok(Err(refusal)),
         }
     })

@@ -43,8 +43,8 @@ pub(super) struct PetitionPass {
     expires_at: String,
 }
 
-impl From<(Zeroizing<String>, Millis)> for PetitionPass {
-    fn from((secret, until): (Zeroizing<String>, Millis)) -> Self {
+impl PetitionPass {
+    pub(super) fn new(secret: Zeroizing<String>, until: Millis) -> Self {
         Self { secret, expires_at: to_rfc3339(until) }
     }
 }
