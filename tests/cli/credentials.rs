@@ -182,8 +182,8 @@ fn never_overwrites_files_or_leaves_partial_output() {
     assert_eq!(nowhere.status.code(), Some(2));
 
     for (from, to, why) in [
-        ("\"v3\"", "\"v1\"", "voters.json: voters[2].voter: the same as voters[0]"),
-        (&serial(3), &serial(2), "voters.json: voters[2].serial: the same as voters[1]"),
+        ("\"v3\"", "\"v1\"", "voters.json: voters[2].voter: duplicate of voters[0]"),
+        (&serial(3), &serial(2), "voters.json: voters[2].serial: duplicate of voters[1]"),
         (
             "\"people\":1",
             "\"people\":2",

@@ -236,7 +236,7 @@ fn accepts_a_note_as_a_link_and_rejects_unusable_input() {
     folder.put("words", b"hello");
     folder.put("picture.png", b"\x89PNG\r\n\x1a\n");
     for (arguments, complaint) in [
-        (["--receipt", "words"], "no receipt or head"),
+        (["--receipt", "words"], "not a receipt or checkpoint"),
         (["--receipt", "picture.png"], "scan the QR code"),
         (["--against", "kept"], "--against: not for"),
     ] {

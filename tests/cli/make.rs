@@ -228,7 +228,10 @@ fn a_ballot_is_made_and_checked_and_a_changed_one_refused() {
     fs::write(folder.path().join("hints"), "AAAA").unwrap();
     let slow = check(folder.path(), "ballot.json");
     assert_eq!(slow.status.code(), Some(0), "bad hints never decide");
-    assert_eq!(said(&slow), "hints: the hints cannot be used: not base64 of 32-byte strings\n");
+    assert_eq!(
+        said(&slow),
+        "hints: the hints cannot be used: expected 32-byte strings in base64\n"
+    );
 }
 
 #[test]
@@ -245,13 +248,17 @@ fn secrets_are_not_repeated_in_errors() {
         (
             CREDENTIAL,
             "[[0,1],[1,1,0]]",
-            "choices: not JSON with an array of 0 and 1 for each question",
+            "choices: expected JSON with an array of 0s and 1s for each question",
         ),
-        (CREDENTIAL, "[[0,1]]", "choices: not JSON with an array of 0 and 1 for each question"),
+        (
+            CREDENTIAL,
+            "[[0,1]]",
+            "choices: expected JSON with an array of 0s and 1s for each question",
+        ),
         (
             CREDENTIAL,
             "[[0,2],[1,0,0]]",
-            "choices: not JSON with an array of 0 and 1 for each question",
+            "choices: expected JSON with an array of 0s and 1s for each question",
         ),
     ] {
         let refused = make(folder.path(), credential, choices);

@@ -165,7 +165,7 @@ fn json_report_describes_failures() {
 
     let ran = workspace.run(&["verify", "none.bel", "--json", "--lang", "zh"]);
     assert_eq!(ran.code, Some(2));
-    let line = r#"{"format":"yepiao/verify/v1","file":"none.bel","verdict":"unusable","error":"none.bel: there is no such file; check its name and folder"}"#;
+    let line = r#"{"format":"yepiao/verify/v1","file":"none.bel","verdict":"unusable","error":"none.bel: no such file; check its name and folder"}"#;
     assert_eq!(ran.out.trim_end(), line);
     assert!(ran.err.contains("没有这个文件"));
 }
@@ -346,8 +346,8 @@ fn unreadable_files_are_reported_as_unusable() {
 
     let mut cases = vec![
         ("folder", "文件夹", "a folder"),
-        ("a", "没有尽头", "lead in a circle"),
-        ("broken", "不在了", "a file that is not there"),
+        ("a", "没有尽头", "symbolic link loop"),
+        ("broken", "不在了", "broken symbolic link"),
         ("none", "没有这个文件", "no such file"),
         ("mini.bel/x", "读不出来", "cannot be read"),
         ("/dev/zero", "管道或设备", "pipe or device"),
@@ -362,7 +362,7 @@ fn unreadable_files_are_reported_as_unusable() {
     fs::set_permissions(&locked, fs::Permissions::from_mode(0o000)).unwrap();
     // Permissions do not apply to root.
     if fs::read(&locked).is_err() {
-        cases.push(("locked", "没有权限", "no permission"));
+        cases.push(("locked", "没有权限", "permission denied"));
     }
 
     for (file, zh, en) in cases {

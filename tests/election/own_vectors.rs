@@ -589,10 +589,10 @@ fn hints_are_the_points_divided_by_eight_in_the_specified_order() {
     }
 
     let faults: Vec<&str> = vectors.wrong.iter().map(|wrong| wrong.fault.as_str()).collect();
-    let text = "not base64 of 32-byte strings";
+    let text = "expected 32-byte strings in base64";
     let point = |index: usize| format!("hint {index} is not a point");
-    let other = "the hints do not fit the ciphertexts";
-    let fit = "the hints do not fit the proofs";
+    let other = "the hints do not match the ciphertexts";
+    let fit = "the hints do not match the proofs";
     // Hexadecimal text is also valid base64, and decodes to 39 hints.
     let count = |found: usize| format!("{found} instead of 26 hints");
     assert_eq!(

@@ -47,7 +47,7 @@ pub enum EncryptedFault {
     #[error("beta: {0}")]
     Beta(NotAPoint),
     /// The data is not lower-case hexadecimal with a tag at its end.
-    #[error("data: not in lower-case hexadecimal with an authentication tag")]
+    #[error("data: expected lower-case hexadecimal with an authentication tag")]
     Data,
     /// The message was encrypted for another key, or altered in transit.
     #[error("encrypted for a different key, or altered in transit")]

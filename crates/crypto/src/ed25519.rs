@@ -29,13 +29,13 @@ pub struct VerifyingKey([u8; 32]);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum KeyFault {
     /// Not 44 characters of base64.
-    #[error("not the base64 of 32 bytes")]
+    #[error("expected 32 bytes in base64")]
     Text,
     /// Not the canonical encoding of a prime-order point.
     #[error("not a key: {0}")]
     Point(#[from] NotAPoint),
     /// The key is the identity, for which anyone can sign.
-    #[error("not a key: the identity")]
+    #[error("not a key: it is the identity element")]
     Identity,
 }
 

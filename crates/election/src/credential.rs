@@ -21,7 +21,9 @@ pub struct PrivateCredential(String);
 
 /// The text is not of the form `XXXXX-XXXXXX-XXXXX-XXXXXX` in Base58.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("not a credential: five, six, five and six letters or digits with dashes between")]
+#[error(
+    "not a credential: expected groups of 5, 6, 5 and 6 letters or digits, separated by dashes"
+)]
 pub struct NotACredential;
 
 /// A list with at most this many quotation marks is always parsed, so that each invalid entry is

@@ -38,13 +38,13 @@ pub struct Extract {
 /// Why a note is not an extract of a record.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ExtractFault {
-    #[error("not the six lines of an extract")]
+    #[error("not a proof of participation: expected six lines")]
     Form,
-    #[error("of another poll")]
+    #[error("belongs to another poll")]
     OtherPoll,
     #[error("{0}")]
     Note(#[from] NoteFault),
-    #[error("the extract names a certificate that the record does not have")]
+    #[error("the proof of participation refers to a certificate that is not in the record")]
     OtherCertificate,
 }
 

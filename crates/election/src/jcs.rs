@@ -169,7 +169,7 @@ impl Formatter for Canonical<'_> {
 
     /// Refuses raw JSON, which need not be canonical.
     fn write_raw_fragment<W: io::Write + ?Sized>(&mut self, _: &mut W, _: &str) -> io::Result<()> {
-        Err(io::Error::other("a JSON text in the place of a value"))
+        Err(io::Error::other("raw JSON text cannot be used as a value"))
     }
 }
 
@@ -196,7 +196,7 @@ fn sort_fields(text: &mut Vec<u8>, members: &[Member]) -> io::Result<()> {
 
     named.sort_by(|(a, _), (b, _)| a.cmp(b));
     if !is_strictly_sorted(&named) {
-        return Err(io::Error::other("a name stands twice"));
+        return Err(io::Error::other("duplicate field name"));
     }
 
     let mut sorted = Vec::with_capacity(text.len().saturating_sub(start));

@@ -135,7 +135,7 @@ pub fn from_canonical_secret<T: Serialize + DeserializeOwned>(
     bytes: &[u8],
 ) -> Result<T, JsonFault> {
     // Omit the path and reason, because the parser's message could quote the secret.
-    let shape = || JsonFault::Shape { path: ".".into(), reason: "not of the form expected".into() };
+    let shape = || JsonFault::Shape { path: ".".into(), reason: "unexpected format".into() };
     let value = serde_json::from_slice::<T>(bytes).map_err(|_| shape())?;
     let canonical = to_canonical_secret(&value)?;
     if canonical.as_slice() == bytes { Ok(value) } else { Err(shape()) }

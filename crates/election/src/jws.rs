@@ -71,7 +71,7 @@ pub enum JwsFault {
     #[error("longer than {0} bytes")]
     TooLong(usize),
     /// The document does not have three dot-separated parts.
-    #[error("not three parts with points between")]
+    #[error("expected three parts separated by dots")]
     Parts,
     /// A part is not canonical, unpadded base64url.
     #[error("{part}: not canonical base64url without padding")]
@@ -87,7 +87,7 @@ pub enum JwsFault {
         member: &'static str,
     },
     /// The signature does not match the key.
-    #[error("the signature is false")]
+    #[error("the signature is invalid")]
     Signature,
     /// The payload is not canonical JSON of the expected type.
     #[error("payload: {0}")]

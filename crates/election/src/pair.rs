@@ -51,7 +51,7 @@ pub enum PairFault {
     #[error("{0}")]
     Parameters(#[from] ParametersFault),
     /// The trustees or credentials are invalid, or the two lists have different points.
-    #[error("the trustees or the lists of credentials are not in order")]
+    #[error("the trustees or the credential lists are invalid")]
     Setup,
     /// The ballot's credential is not listed.
     #[error("credential {0} is not listed")]
@@ -60,13 +60,13 @@ pub enum PairFault {
     #[error("the ballot is not the one that was checked")]
     Unchecked,
     /// An identical ballot has already been added.
-    #[error("the same ballot once more")]
+    #[error("duplicate ballot")]
     Copy,
     /// Writing one of the two archives failed earlier, so the pair cannot be continued.
     #[error("the two archives are no longer the same, because writing one of them failed")]
     Uneven,
     /// The trustee is unknown or has already submitted a share.
-    #[error("there is no trustee {0} whose share could be taken now")]
+    #[error("a share from trustee {0} cannot be accepted now")]
     Trustee(usize),
     /// A share is invalid.
     #[error("{0}")]
@@ -75,7 +75,7 @@ pub enum PairFault {
     #[error("{0}")]
     Quorum(#[from] QuorumFault),
     /// A total is too large to decrypt.
-    #[error("a total exceeds what can be opened")]
+    #[error("a total is too large to decrypt")]
     TooLarge,
 }
 

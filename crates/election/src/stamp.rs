@@ -41,11 +41,11 @@ pub struct Stamp {
 /// Why a timestamp reply was rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum StampFault {
-    #[error("not a time stamp by RFC 3161 in DER")]
+    #[error("not a DER-encoded RFC 3161 timestamp")]
     Form,
-    #[error("the authority did not grant the time stamp")]
+    #[error("the authority did not grant the timestamp")]
     NotGranted,
-    #[error("the time stamp is for another digest")]
+    #[error("the timestamp is for another digest")]
     OtherDigest,
 }
 

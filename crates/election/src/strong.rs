@@ -63,7 +63,7 @@ pub enum StrongFault {
     #[error("of trustee {0}")]
     Owner(usize),
     /// A share's factors do not match the ciphertexts one to one.
-    #[error("{archive}: not one factor for each ciphertext of the tally")]
+    #[error("{archive}: expected one factor for each ciphertext of the tally")]
     Shape {
         /// `people` or `area`.
         archive: &'static str,

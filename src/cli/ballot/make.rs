@@ -88,7 +88,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
                 credential_path,
                 lang.pick(
                     "不是投票资格码：应为 5、6、5、6 位字母或数字，中间用 - 连接",
-                    "not a credential: five, six, five and six letters or digits with dashes between",
+                    "not a credential: expected groups of 5, 6, 5 and 6 letters or digits, separated by dashes",
                 ),
             )
         })?;
@@ -111,7 +111,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
                     choices_path,
                     lang.pick(
                         "不是每个问题一个 0/1 数组的 JSON",
-                        "not JSON with an array of 0 and 1 for each question",
+                        "expected JSON with an array of 0s and 1s for each question",
                     ),
                 )
             })?;

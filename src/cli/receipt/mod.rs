@@ -227,7 +227,7 @@ impl Inputs<'_> {
         let words = |_: &Receipt| {
             lang.pick(
                 "是本次表决的系统签的，没有改过",
-                "signed by the service of this poll, and unchanged",
+                "signed by this poll's service and unchanged",
             )
             .to_owned()
         };
@@ -247,7 +247,7 @@ impl Inputs<'_> {
         let lang = self.lang;
         let words = |checkpoint: &Checkpoint| match lang {
             Language::Chinese => format!("公开记录 {} 条，签名是真的", checkpoint.size),
-            Language::English => format!("truly signed, for {} entries", checkpoint.size),
+            Language::English => format!("valid signature, covering {} entries", checkpoint.size),
         };
         findings.step(lang.pick("防改码", "Head"), outcome, words, lang)
     }
@@ -344,19 +344,18 @@ impl Inputs<'_> {
         }
 
         let words = if sound {
-            lang.pick("各项检查都通过", "every check of it passed")
+            lang.pick("各项检查都通过", "all checks passed")
         } else {
-            lang.pick("没有通过检查，请看 yepiao verify", "is not valid: see yepiao verify")
+            lang.pick("没有通过检查，请看 yepiao verify", "invalid; run yepiao verify for details")
         };
         findings.steps.push((lang.pick("选举档案", "Record"), sound, words.to_owned()));
 
         if let Some(outcome) = checkpoint {
             let words = |checkpoint: &Checkpoint| match lang {
                 Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                Language::English => format!(
-                    "the first {} entries of the log are those it was signed for",
-                    checkpoint.size
-                ),
+                Language::English => {
+                    format!("matches the first {} entries of the log", checkpoint.size)
+                }
             };
             findings.step(lang.pick("防改码", "Head"), outcome, words, lang);
         }

@@ -52,21 +52,21 @@ impl Limit {
             }
             Self::Weights => lang.pick(
                 "每票按多少计，是不是与业主名册一致。",
-                "Whether the weights are those of the owners' roll.",
+                "Whether the weights match the owner roll.",
             ),
             Self::Credentials => lang.pick(
                 "投票通知单是不是都在本人手里。",
-                "Whether each credential was in its owner's hands.",
+                "Whether each credential was held by its owner.",
             ),
             Self::DecryptionProof => lang.pick(
                 "保管人与最后投票的人串通时，开出的数字是不是真的。",
-                "Whether the numbers are true if a trustee and the last voter worked together.",
+                "Whether the totals are correct if a trustee colluded with the last voter.",
             ),
             Self::LegalOutcome => {
-                lang.pick("表决在法律上有没有通过。", "Whether the decision is carried by law.")
+                lang.pick("表决在法律上有没有通过。", "Whether the proposal legally passed.")
             }
             Self::ThisProgram => {
-                lang.pick("这个程序自己有没有算错。", "Whether this program itself is right.")
+                lang.pick("这个程序自己有没有算错。", "Whether this program itself is correct.")
             }
         }
     }

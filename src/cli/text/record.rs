@@ -164,23 +164,24 @@ impl RecordLimit {
     /// What is not proved.
     pub(crate) const fn what(self, lang: Language) -> &'static str {
         match self {
-            Self::Omitted => {
-                lang.pick("有没有选票根本没进公开记录。", "Whether a ballot never reached the log.")
-            }
+            Self::Omitted => lang.pick(
+                "有没有选票根本没进公开记录。",
+                "Whether any ballot failed to reach the log.",
+            ),
             Self::Roll => lang.pick(
                 "名册上的人和面积对不对。",
-                "Whether people and areas on the roll are right.",
+                "Whether the owners and areas on the roll are correct.",
             ),
             Self::Credentials => lang.pick(
                 "投票通知单是不是都在本人手里。",
-                "Whether each credential was in its owner's hands.",
+                "Whether each credential was held by its owner.",
             ),
             Self::Devices => lang.pick(
                 "投票人的手机有没有被动过手脚。",
-                "Whether a voter's device sealed what the voter chose.",
+                "Whether a voter's device encrypted what the voter chose.",
             ),
             Self::ThisProgram => {
-                lang.pick("这个程序自己有没有算错。", "Whether this program itself is right.")
+                lang.pick("这个程序自己有没有算错。", "Whether this program itself is correct.")
             }
         }
     }

@@ -84,24 +84,25 @@ impl Obstacle {
         let text = match self {
             Self::Missing => lang.pick(
                 "没有这个文件；请核对文件名和所在的文件夹",
-                "there is no such file; check its name and folder",
+                "no such file; check its name and folder",
             ),
             Self::BrokenLink => lang.pick(
                 "这是一个快捷链接，它指向的文件不在了；请直接指定原文件",
-                "a link to a file that is not there; give the file itself",
+                "broken symbolic link; pass the file itself",
             ),
             Self::LinkLoop => lang.pick(
                 "这是一个快捷链接，绕来绕去没有尽头；请直接指定原文件",
-                "links that lead in a circle; give the file itself",
+                "symbolic link loop; pass the file itself",
             ),
             Self::Forbidden => lang.pick(
                 "没有权限读取；请复制一份到自己的文件夹，或请管理员开放权限",
-                "no permission to read it; copy it to a folder of yours, or ask for permission",
+                "permission denied; copy the file to a folder you own, or ask for access",
             ),
-            Self::Folder => lang.pick("这是文件夹；请指定里面的文件", "a folder; give the file in it"),
+            Self::Folder => lang.pick("这是文件夹；请指定里面的文件", "this is a folder; pass the file inside it"),
             Self::OtherFolder => lang.pick(
                 "这个文件夹不是单独解压的选举档案或证据文件；请指定 record.zip 或 evidence.zip，或把它解压到一个空文件夹",
-                "a folder, but not just an unpacked record or evidence file; pass record.zip or evidence.zip, or unpack it into an empty folder",
+                "this folder is not an unpacked record or evidence file, or has extra files; \
+                 pass record.zip or evidence.zip, or unpack it into an empty folder",
             ),
             Self::StrayFile(fault) => {
                 let fault = printable(&fault.say(lang), 200);
@@ -119,7 +120,8 @@ impl Obstacle {
             }
             Self::NoteAlone => lang.pick(
                 "这是回执或防改码；请指定 record.zip、evidence.zip 或公开页的网址，把它写在 --receipt 或 --checkpoint 后面",
-                "a receipt or checkpoint; pass record.zip, evidence.zip or the poll's URL, and add this file with --receipt or --checkpoint",
+                "this is a receipt or checkpoint; pass record.zip, evidence.zip or the poll's \
+                 URL, and add this file with --receipt or --checkpoint",
             ),
             Self::OtherLink => lang.pick(
                 "不是表决公开页的网址（https://…/p/…）；请从那个页面下载 record.zip 或 evidence.zip，再指定文件",
@@ -134,22 +136,25 @@ impl Obstacle {
             }
             Self::Special => lang.pick(
                 "不是普通文件（是管道或设备）；请先存成文件再检查",
-                "not a regular file but a pipe or device; save it as a file first",
+                "this is a pipe or device, not a regular file; save it as a file first",
             ),
             Self::Foreign(true) => {
-                lang.pick("空文件；请重新取得一份", "byte 0: the file is empty; fetch it again")
+                lang.pick("空文件；请重新取得一份", "byte 0: the file is empty; download it again")
             }
             Self::Foreign(false) => lang.pick(
                 "字节 0：不是选举文件（开头不是 BELENIOS，也不是完整的 zip）；请指定 record.zip 或 .bel 文件，下载来的请重新下载",
-                "byte 0: not an election archive, it does not begin with BELENIOS, nor a complete zip; give record.zip or a .bel file, or load it again",
+                "byte 0: not an election archive (no BELENIOS header) or a complete zip; pass \
+                 record.zip or a .bel file, or download it again",
             ),
             Self::NoManifest => lang.pick(
                 "是 zip，但不是选举档案（没有 manifest.json）；请指定 record.zip。备案材料 filing.zip 请先解压，record.zip 在里面",
-                "a zip, but no record: there is no manifest.json; give record.zip. Unpack filing.zip first: it has one",
+                "this zip is not a record, because it has no manifest.json; pass record.zip. If \
+                 this is filing.zip, unpack it to find record.zip",
             ),
             Self::NoEntries => lang.pick(
                 "不是公开记录的条目；请照检查报告里的网址重新下载",
-                "not entries of a log; fetch them again from the address in the report",
+                "this file does not contain log entries; download them again from the URL in the \
+                 report",
             ),
             Self::Picture => lang.pick(
                 "这是图片，命令行读不了；请扫图上的二维码，用扫出的链接（加引号）代替文件名，或在 /verify 页面打开图片",
@@ -165,7 +170,8 @@ impl Obstacle {
                     }
                     Language::English => {
                         format!(
-                            "{file}: no receipt or head, or damaged in copying ({fault}); use the file as it was first saved"
+                            "{file}: not a receipt or checkpoint, or damaged when copied \
+                             ({fault}); use the file as it was first saved"
                         )
                     }
                 };

@@ -17,8 +17,11 @@ pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {
     match read {
         Ok(1..) => Ok(Zeroizing::new(line.trim().to_owned())),
         _ => Err(Unusable(
-            lang.pick("输入到此为止，还缺一个回答", "the input ended, and an answer is missing")
-                .into(),
+            lang.pick(
+                "输入到此为止，还缺一个回答",
+                "the input ended before all questions were answered",
+            )
+            .into(),
         )),
     }
 }

@@ -66,8 +66,8 @@ pub(super) fn cast(
         let Some(pause) = pauses.next() else {
             let what = lang.pick(
                 "还不知道选票有没有收下。请过一会儿用同一个链接再运行一次：收下了会给您回执，没有收下可以重新投",
-                "it is not known whether the ballot was taken. Run this again later with the same \
-                 link: if it was taken you get the receipt, otherwise you can vote",
+                "could not confirm that the ballot was accepted. Run this again later with the \
+                 same link to get your receipt, or to vote if it was not accepted",
             );
             return Err(Failure::new(what));
         };
@@ -94,7 +94,7 @@ pub(super) fn save_and_verify_receipt(
             "{}: {what}",
             lang.pick(
                 "回执不对，请保留并告诉计票人",
-                "the receipt is wrong; keep it and tell the tellers"
+                "the receipt is invalid; save it and report this to the tellers"
             )
         ))
     };
@@ -103,7 +103,7 @@ pub(super) fn save_and_verify_receipt(
     let receipt =
         Receipt::open(&note, &key, poll.election.phi()).map_err(|fault| invalid_receipt(&fault))?;
     if !note.text().lines().any(|line| line == tracker) {
-        return Err(invalid_receipt(&lang.pick("是另一张选票的", "of another ballot")));
+        return Err(invalid_receipt(&lang.pick("是另一张选票的", "belongs to another ballot")));
     }
 
     // The receipt is valid even if the log is unreachable, and can be checked against it later.

@@ -148,7 +148,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
     let link = Link::parse(&text).ok_or_else(|| {
         let what = lang.pick(
             "不是通知单上的链接：https://网址/v/表决#资格码.编号",
-            "not a slip's link: https://host/v/poll#credential.serial",
+            "not a voting link; expected https://host/v/poll#credential.serial",
         );
         Unusable(what.to_owned())
     })?;
@@ -205,7 +205,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
         Some(path) => read_choices(&files::read_text(path, lang)?, questions).ok_or_else(|| {
             let what = lang.pick(
                 "不是每个问题一个 0/1 数组的 JSON",
-                "not JSON with an array of 0 and 1 for each question",
+                "expected JSON with an array of 0s and 1s for each question",
             );
             Unusable(format!("{}: {what}", super::terminal::shown(path)))
         })?,
@@ -292,7 +292,7 @@ impl Poll {
             Unusable(
                 lang.pick(
                     "服务给出的表决资料前后不符",
-                    "what the service shows of the poll contradicts itself",
+                    "the service returned inconsistent data for this poll",
                 )
                 .into(),
             )

@@ -175,7 +175,7 @@ pub(super) fn verify_identity(
     if !accepts("digits") {
         let what = lang.pick(
             "这里不能确认您的身份，请用纸质选票投票",
-            "nothing here can confirm you; vote on paper",
+            "your identity cannot be verified here; vote on paper",
         );
         return Err(Failure::new(what));
     }
@@ -229,5 +229,5 @@ fn wait_for_confirmation(
             Err(refused) => return Err(refused.into()),
         }
     }
-    Err(Failure::new(lang.pick("没有人确认", "nobody confirmed it")))
+    Err(Failure::new(lang.pick("没有人确认", "the ballot was not confirmed")))
 }

@@ -221,7 +221,7 @@ describe('a sealed ballot', () => {
       caught(() => Sealed.seal(two, key.credential, selectionsOf(marks), namedSource('x'))).message;
     expect(of([])).toBe('the election has 2 questions, not 0');
     expect(of([[1, 0], [1, 0]])).toBe('question 0: it has 3 answers, not 2');
-    expect(of([null, [1, 0]])).toBe('question 0: a blank vote is not possible');
+    expect(of([null, [1, 0]])).toBe('question 0: blank votes are not allowed');
     expect(of([[0, 0, 0], [1, 0]])).toBe('question 0: choose at least 1 and at most 2');
     expect(of([[1, 1, 1], [1, 0]])).toBe('question 0: choose at least 1 and at most 2');
     expect(of([[1, 0, 0], [0, 0]])).toBe('question 1: choose at least 1 and at most 1');

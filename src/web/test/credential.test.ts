@@ -19,7 +19,7 @@ const key = VotingKey.derive(SLIP, UUID);
 it('what is not on a slip is not a credential, and is not repeated', () => {
   for (const wrong of ['', 'My9nJ', SLIP.slice(0, -1), `${SLIP}0`, SLIP.replace('y', '0'), `${SLIP}-`, `${SLIP}\n`, ` ${SLIP}`, SLIP.replaceAll('-', ''), SLIP.replaceAll('-', '−')]) {
     expect(faultOf(() => VotingKey.derive(wrong, UUID)), wrong).toBe(
-      'credential-text: not a credential: five, six, five and six letters or digits with dashes between',
+      'credential-text: not a credential: expected groups of 5, 6, 5 and 6 letters or digits, separated by dashes',
     );
   }
 });

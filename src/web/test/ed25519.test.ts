@@ -26,7 +26,7 @@ it('a key has one text, and is of prime order', () => {
   const text = 'PUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=';
   expect(VerifyingKey.parse(text).toString()).toBe(text);
   for (const wrong of ['', 'PUAX', text.slice(0, 43), text.replace('w=', 'x='), text.replace('+', '-')]) {
-    expect(faultOf(() => VerifyingKey.parse(wrong)), wrong).toBe('key: not the base64 of 32 bytes');
+    expect(faultOf(() => VerifyingKey.parse(wrong)), wrong).toBe('key: expected 32 bytes in base64');
   }
   for (const torsion of ED25519_TORSION_SUBGROUP) {
     expect(caught(() => VerifyingKey.fromBytes(bytes(torsion))).code).toBe('key');

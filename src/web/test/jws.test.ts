@@ -90,7 +90,7 @@ it('a signature is of this text by this key in one spelling', () => {
     ['a byte too long', Uint8Array.of(...bytes, 0)],
     ['zeros', new Uint8Array(64)],
   ] as const) {
-    expect(faultOf(() => read(`${signed}.${base64url(wrong)}`)), name).toBe('jws: the signature is false');
+    expect(faultOf(() => read(`${signed}.${base64url(wrong)}`)), name).toBe('jws: the signature is invalid');
   }
   const last = signature.at(-1) as string;
   for (const spare of ['B', 'R', 'h', 'x'].filter((letter) => letter !== last)) {
@@ -122,7 +122,7 @@ it('other forms are refused', () => {
   ]) {
     expect(caught(() => read(other)).code, other).toBe('jws');
   }
-  expect(faultOf(() => openJws('paper', key, Uint8Array.of(0xff)))).toBe('jws: not three parts with points between');
+  expect(faultOf(() => openJws('paper', key, Uint8Array.of(0xff)))).toBe('jws: expected three parts separated by dots');
   expect(faultOf(() => openJws('paper', key, new Uint8Array(2 ** 21 + 1)))).toBe('jws: longer than 2097152 bytes');
   expect(faultOf(() => openJws('certificate', key, new Uint8Array(2 ** 26 + 1)))).toBe('jws: longer than 67108864 bytes');
 });

@@ -64,8 +64,8 @@ describe('a receipt', () => {
     const ballots = report.ballots.map((ballot) => ({ ...ballot, time: ballot.time + 1 }));
     const held = (losses: RecordReport['losses']) => hold(receipt(index), { ...report, leafHashes, losses, ballots });
     // A ballot that is as old as the receipt was not logged after a restore that lost the receipt's.
-    expect(hold(receipt(index), { ...report, leafHashes, losses: [loss] }).said.en).toContain('the promise was broken');
-    expect(held([]).said.en).toContain('the promise was broken');
+    expect(hold(receipt(index), { ...report, leafHashes, losses: [loss] }).said.en).toContain('although the receipt promised it');
+    expect(held([]).said.en).toContain('although the receipt promised it');
     const { holds, said } = held([loss]);
     expect(holds).toBe(false);
     expect(said.en).toBe(`the ballot was lost in a restore and does not count (see entry ${index + 1}); the voter voted again, and entry ${index} counts`);
@@ -102,7 +102,7 @@ describe('a receipt', () => {
     expect(hold(utf8(readSavedText(Buffer.from(`\ufeff${text}`, 'utf16le'))), report).holds).toBe(true);
     expect(hold(utf8(text.slice(0, 200)), report).unreadable).toBe(true);
     const { holds, said } = hold(utf8(text.replace('"index"', '"indeX"')), report);
-    expect([holds, said.en]).toEqual([false, expect.stringContaining('is false')]);
+    expect([holds, said.en]).toEqual([false, expect.stringContaining('is invalid')]);
   });
 
   it('that the log does not keep is told so', () => {
@@ -147,12 +147,12 @@ describe('a head that was signed after the record was made', () => {
   it('refutes a log that goes on otherwise, and one that was cut', () => {
     const note = head([...leaves, since(next)]);
     const other = entry(next, { sha256: '2'.repeat(64), type: 'notice' });
-    expect(hold(note, report, page(other)).said.en).toContain('are not those that the checkpoint was signed for');
+    expect(hold(note, report, page(other)).said.en).toContain('do not match the checkpoint');
     const cut = { ...report, leafHashes: report.leafHashes.slice(0, -1) };
-    expect(hold(note, cut, page(since(next))).said.en).toContain(`it says it has index ${next}`);
+    expect(hold(note, cut, page(since(next))).said.en).toContain(`the entry claims to have index ${next}`);
     // The service shows another entry in its place.
     expect(hold(note, cut, page(since(next - 1))).needs).toBeDefined();
-    expect(hold(note, cut, page(since(next - 1), since(next))).said.en).toContain('are not those that');
+    expect(hold(note, cut, page(since(next - 1), since(next))).said.en).toContain('do not match the checkpoint');
   });
 
   it.each([
@@ -168,6 +168,6 @@ describe('a head that was signed after the record was made', () => {
   it('is not deceived by an entry of the record that was changed', () => {
     const note = head([...leaves, since(next)]);
     const { holds, said } = hold(note, report, page(since(next - 1), since(next)));
-    expect([holds, said.en]).toEqual([false, expect.stringContaining('another one in the record')]);
+    expect([holds, said.en]).toEqual([false, expect.stringContaining('differs from the record')]);
   });
 });

@@ -56,7 +56,7 @@ describe('the checkpoint of the vectors', () => {
     );
     const changed = hashes.map((hash, i) => (i === 3 ? (hashes[4] as Digest) : hash));
     expect(faultOf(() => agreesWith(checkpoint, changed))).toBe(
-      'checkpoint-refutes: the first 16 entries of the log are not those that the checkpoint was signed for',
+      'checkpoint-refutes: the first 16 entries of the log do not match the checkpoint',
     );
     agreesWith(checkpoint, [...hashes, hashes[0] as Digest]);
   });
@@ -81,7 +81,7 @@ describe('a checkpoint', () => {
       `\n16\n${root}\n`,
       `${ORIGIN}\n99999999999999999999\n${root}\n`,
     ]) {
-      expect(faultOf(() => open(text)), text).toBe('checkpoint: not the three lines of a checkpoint: origin, size, root');
+      expect(faultOf(() => open(text)), text).toBe('checkpoint: expected a checkpoint with three lines: origin, size, root');
     }
     expect(faultOf(() => open(`${ORIGIN}\n9007199254740992\n${root}\n`))).toBe('checkpoint: a log of 2^53 entries or more');
     expect(faultOf(() => open(`${ORIGIN}x\n16\n${root}\n`))).toBe('checkpoint: of another log');
@@ -98,7 +98,7 @@ describe('a note', () => {
     expect(read(good).verify([noteKey('other', 1)])).toEqual([]);
     expect(read(`${text}\n${line(LOG, 1, text)}${line(LOG, 1, text)}`).verify([LOG])).toHaveLength(1);
     expect(faultOf(() => read(`${text}\n${line(LOG, 1, text)}${line(LOG, 1, 'other\n')}`).verify([LOG]))).toBe(
-      `note-false: the signature by ${ORIGIN} is false`,
+      `note-false: the signature by ${ORIGIN} is invalid`,
     );
     expect(faultOf(() => read(good.replace('a', 'c')).verifyBy(LOG))).toContain('note-false');
     expect(faultOf(() => read(`${text}\n${line(RECEIPT, 2, text)}`).verifyBy(LOG))).toBe(`note-unsigned: not signed by ${ORIGIN}`);
@@ -152,7 +152,7 @@ describe('a receipt', () => {
     verifyReceipt(receipt, checkpoint, proof);
     expect(caught(() => verifyReceipt(receipt, checkpoint, proof.slice(1))).code).toBe('proof');
     expect(faultOf(() => verifyReceipt(receipt, { ...checkpoint, size: 4 }, proof))).toBe(
-      'receipt-early: the checkpoint counts 4 entries only; this one has index 4',
+      'receipt-early: the checkpoint covers only 4 entries, but this entry has index 4',
     );
     expect(faultOf(() => verifyReceipt(receipt, { ...checkpoint, origin: 'other' }, proof))).toBe('receipt: of another election');
   });
@@ -167,14 +167,14 @@ describe('a receipt', () => {
       [7, '1795375730001'],
     ] as const) {
       const changed = lines.map((own, i) => (i === number - 1 ? to : own)).join('\n');
-      expect(faultOf(() => open(changed))).toBe(`receipt: line ${number} is not what the entry says`);
+      expect(faultOf(() => open(changed))).toBe(`receipt: line ${number} does not match the entry`);
     }
     const replaced = (number: number, to: string): string => lines.map((own, i) => (i === number - 1 ? to : own)).join('\n');
-    expect(caught(() => open(replaced(1, 'yepiao/receipt/v2'))).message).toBe('not the eight lines of a receipt');
-    expect(caught(() => open(`${text}x\n`)).message).toBe('not the eight lines of a receipt');
+    expect(caught(() => open(replaced(1, 'yepiao/receipt/v2'))).message).toBe('expected a receipt with eight lines');
+    expect(caught(() => open(`${text}x\n`)).message).toBe('expected a receipt with eight lines');
     expect(caught(() => open(replaced(2, 'other.example.cn/x'))).message).toBe('of another election');
     expect(caught(() => open(replaced(3, phi.toLowerCase()))).message).toBe('of another election');
-    expect(caught(() => open(replaced(8, v.log.leaves[3] as string))).message).toBe('the entry is not of a ballot');
+    expect(caught(() => open(replaced(8, v.log.leaves[3] as string))).message).toBe('the entry is not a ballot');
     expect(caught(() => open(replaced(8, `${lines[7]} `))).code).toBe('not-canonical');
     expect(caught(() => openReceipt(read(good), LOG, phi)).code).toBe('note-unsigned');
     expect(caught(() => openReceipt(read(good.replace('1795375730000', '1795375730001')), RECEIPT, phi)).code).toBe('note-false');

@@ -115,9 +115,9 @@ describe('trees up to 20 leaves', () => {
   });
 
   it('cannot be proved anything of where there is nothing', () => {
-    expect(faultOf(() => verifyInclusion(hashes[0] as Digest, 0, head(0), []))).toBe('proof: a log of 0 entries has none with index 0');
-    expect(faultOf(() => verifyConsistency(head(0), head(3), []))).toBe('proof: nothing can be proved from 0 entries to 3');
-    expect(faultOf(() => verifyConsistency(head(4), head(3), []))).toBe('proof: nothing can be proved from 4 entries to 3');
+    expect(faultOf(() => verifyInclusion(hashes[0] as Digest, 0, head(0), []))).toBe('proof: a log of 0 entries has no entry at index 0');
+    expect(faultOf(() => verifyConsistency(head(0), head(3), []))).toBe('proof: no consistency proof exists from 0 entries to 3');
+    expect(faultOf(() => verifyConsistency(head(4), head(3), []))).toBe('proof: no consistency proof exists from 4 entries to 3');
     for (const wrong of [-1, 0.5, Number.NaN, 2 ** 53, Number.POSITIVE_INFINITY]) {
       expect(caught(() => verifyInclusion(hashes[0] as Digest, wrong, head(3), [])).code).toBe('proof');
       expect(caught(() => verifyInclusion(hashes[0] as Digest, 0, { ...head(3), size: wrong }, [])).code).toBe('proof');

@@ -86,7 +86,7 @@ fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(postgres: 
     for (mood, failure) in [
         (Mood::Rejects, "did not grant"),
         (Mood::StampsAnotherDigest, "another digest"),
-        (Mood::Chats, "not a time stamp"),
+        (Mood::Chats, "not a DER-encoded RFC 3161 timestamp"),
     ] {
         authority.set_mood(mood);
         server.wait(301);

@@ -282,7 +282,7 @@ impl Open<'_> {
 
         let alone = program(&["verify", &record, "--checkpoint", &head]);
         assert_eq!(alone.code, Some(1), "{alone:?}");
-        assert!(!alone.out.contains("is false"), "nobody is accused: {}", alone.out);
+        assert!(!alone.out.contains("contradicts"), "nobody is accused: {}", alone.out);
 
         let address = alone
             .out

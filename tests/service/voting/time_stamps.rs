@@ -142,7 +142,7 @@ fn timestamps_are_off_by_default_and_an_invalid_url_is_reported() {
     assert_eq!(find_doctors_line(&server, ""), None);
     let line = find_doctors_line(&server, "ftp://127.0.0.1/").unwrap();
     assert!(
-        line.starts_with("BAD ") && line.contains("(--tsa-url) has to begin with https://"),
+        line.starts_with("BAD ") && line.contains("(--tsa-url) must begin with https://"),
         "{line}"
     );
 }

@@ -34,7 +34,7 @@ pub enum ArchiveFault {
         reason: String,
     },
     /// The file does not begin like an archive. Reading stops.
-    #[error("not a Belenios archive: it does not begin with the member BELENIOS")]
+    #[error("not a Belenios archive: its first member is not BELENIOS")]
     NotAnArchive,
     /// The file ends inside a member. Reading stops.
     #[error("byte {offset}: the file ends inside the member that begins at byte {member}")]

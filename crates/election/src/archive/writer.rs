@@ -24,7 +24,7 @@ pub enum WriteError {
         after: EventKind,
     },
     /// A payload is larger than a reader accepts. Nothing was written.
-    #[error("a payload of {size} bytes, more than {MAX_MEMBER}")]
+    #[error("the payload is {size} bytes, but the limit is {MAX_MEMBER}")]
     TooBig {
         /// The payload's size in bytes.
         size: usize,

@@ -53,7 +53,7 @@ pub struct Hints(pub(super) Vec<Encoding>);
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum HintsFault {
     /// Not canonical base64 of 32-byte strings.
-    #[error("not base64 of 32-byte strings")]
+    #[error("expected 32-byte strings in base64")]
     Text,
     /// The number of hints differs from the number of points.
     #[error("{found} instead of {expected} hints")]
@@ -67,10 +67,10 @@ pub enum HintsFault {
     #[error("hint {0} is not a point")]
     Point(usize),
     /// The hints are not eighths of the ballot's ciphertexts.
-    #[error("the hints do not fit the ciphertexts")]
+    #[error("the hints do not match the ciphertexts")]
     Ciphertexts,
     /// The hints are not eighths of the commitments of the ballot's proofs.
-    #[error("the hints do not fit the proofs")]
+    #[error("the hints do not match the proofs")]
     Proofs,
 }
 

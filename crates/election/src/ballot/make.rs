@@ -52,7 +52,7 @@ pub enum SealFault {
         expected: usize,
     },
     /// The question does not allow a blank vote.
-    #[error("question {question}: a blank vote is not possible")]
+    #[error("question {question}: blank votes are not allowed")]
     BlankNotAllowed {
         /// Index of the question.
         question: usize,

@@ -80,11 +80,13 @@ pub enum DecideFault {
         item: usize,
     },
     /// There are more questions than the items have.
-    #[error("there are more questions than the items have")]
+    #[error("there are more questions than the agenda items need")]
     MoreQuestions,
     /// The number of valid paper ballots differs between candidates. It must not, because an
     /// unmarked candidate on a valid ballot counts as an abstention.
-    #[error("items[{item}]: valid, blank and invalid papers are not the same for all candidates")]
+    #[error(
+        "items[{item}]: the counts of valid, blank and invalid paper ballots differ between candidates"
+    )]
     Uneven {
         /// Position of the item.
         item: usize,

@@ -25,7 +25,7 @@ pub enum ChannelsFault {
         index: u64,
     },
     /// The line says paper and the log says electronic, or vice versa.
-    #[error("entry {index}: the channel is not what the log has there")]
+    #[error("entry {index}: the channel does not match the log")]
     Channel {
         /// The index of the log entry.
         index: u64,
@@ -37,13 +37,13 @@ pub enum ChannelsFault {
         index: u64,
     },
     /// An ID method that the rule set does not allow.
-    #[error("entry {index}: the rule set does not recognise voters so")]
+    #[error("entry {index}: the rule set does not allow this ID method")]
     Level {
         /// The index of the log entry.
         index: u64,
     },
     /// Two different voters used the same slip serial number.
-    #[error("entry {index}: the serial of another voter's entry {other}")]
+    #[error("entry {index}: another voter used this serial in entry {other}")]
     Serial {
         /// The index of the log entry.
         index: u64,

@@ -95,12 +95,13 @@ pub enum LineProblem {
     #[error("time: not a whole minute")]
     Minute,
     /// A witness or a helper is not named.
-    #[error("attested_by: nobody is named")]
+    #[error("attested_by: at least one name is required")]
     NotAttested,
     /// There are too many names, or a name is repeated, empty, too long or contains control
     /// characters.
     #[error(
-        "attested_by: not one to {MAX_ATTESTORS} names of at most {MAX_NAME} characters, each once"
+        "attested_by: expected 1 to {MAX_ATTESTORS} distinct names of at most {MAX_NAME} \
+         characters"
     )]
     Attestors,
 }

@@ -47,7 +47,7 @@ pub enum TurnoutFault {
         index: u64,
     },
     /// A voter has both a paper ballot and a counted electronic ballot.
-    #[error("entry {index}: the voter has a ballot that counts, and paper")]
+    #[error("entry {index}: the voter has both a counted online ballot and a paper ballot")]
     Twice {
         /// The index of the paper ballot's log entry.
         index: u64,

@@ -39,10 +39,10 @@ pub enum CheckpointFault {
     #[error("{0}")]
     Note(#[from] NoteFault),
     /// The text is not three lines: origin, size, root.
-    #[error("not the three lines of a checkpoint: origin, size, root")]
+    #[error("expected a checkpoint with three lines: origin, size, root")]
     Form,
     /// The checkpoint belongs to another log.
-    #[error("of the log {0}")]
+    #[error("belongs to the log {0}")]
     Origin(String),
     /// The log is shorter than when the checkpoint was signed: entries were removed, or this is an
     /// earlier copy.
@@ -55,7 +55,7 @@ pub enum CheckpointFault {
     },
     /// The log's entries have changed since the checkpoint was signed. If the log's key signed both
     /// versions, the two checkpoints prove the fork.
-    #[error("the first {size} entries of the log are not those that the checkpoint was signed for")]
+    #[error("the first {size} entries of the log do not match the checkpoint")]
     Forked {
         /// The number of entries that the checkpoint covers.
         size: u64,

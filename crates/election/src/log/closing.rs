@@ -159,7 +159,7 @@ pub enum ClosingFault {
         owner: usize,
     },
     /// A signature is invalid.
-    #[error("trustee {owner}: the signature of the statement is false")]
+    #[error("trustee {owner}: the signature of the statement is invalid")]
     Signature {
         /// The trustee's number.
         owner: usize,

@@ -48,13 +48,13 @@ impl KeyKind {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NoteKeyFault {
     /// A name that is empty or has a space, a plus or a control character.
-    #[error("the name of a key may not be empty or have spaces, control characters or `+`")]
+    #[error("a key name must not be empty or contain spaces, control characters or `+`")]
     Name,
     /// The key is not in the form `<name>+<id>+<base64>`, or has an unknown type.
     #[error("not a key of the form <name>+<8 lower-case hexadecimal digits>+<base64>")]
     Form,
     /// The key ID does not match the name and key.
-    #[error("the id does not belong to this name and key")]
+    #[error("the key ID does not match this name and key")]
     Id,
     /// Not a public key.
     #[error("{0}")]
@@ -226,7 +226,7 @@ pub enum NoteFault {
     #[error("not plain text")]
     NotText,
     /// The note does not consist of text, a blank line and signature lines.
-    #[error("not a text, an empty line and signature lines")]
+    #[error("expected text, an empty line and signature lines")]
     Form,
     /// A signature line is malformed.
     #[error("signature {number}: not of the form — <name> <base64>")]
@@ -238,7 +238,7 @@ pub enum NoteFault {
     #[error("more than {MAX_SIGNATURES} signatures")]
     TooMany,
     /// A signature from a known key is invalid.
-    #[error("the signature by {name} is false")]
+    #[error("the signature by {name} is invalid")]
     False {
         /// The key's name.
         name: String,

@@ -150,7 +150,7 @@ pub enum OpeningFault {
     #[error("the election does not name this opening as its credential_authority")]
     NotBound,
     /// The election has another uuid.
-    #[error("uuid: not the election's")]
+    #[error("uuid: does not match the election")]
     Uuid,
     /// The origin is not `<host>/<uuid>`.
     #[error("origin: not <host>/<uuid>")]
@@ -159,13 +159,13 @@ pub enum OpeningFault {
     #[error("keys: the same key for two purposes")]
     SameKey,
     /// A cosigner's name is not valid, is repeated, or is the log's.
-    #[error("cosigners[{index}]: the name is not a name of its own")]
+    #[error("cosigners[{index}]: the name is invalid or already in use")]
     CosignerName {
         /// Position in the list, from 0.
         index: usize,
     },
     /// The extension does not end after the closing.
-    #[error("closing: the extension does not end after the closing")]
+    #[error("closing: the extension must end after the original closing time")]
     Schedule,
     /// The extension is longer than the rule set allows.
     #[error("closing: extended longer than the rule set allows")]
@@ -174,7 +174,7 @@ pub enum OpeningFault {
     #[error("{0:?}: not the one whose digest the opening has")]
     Digest(Named),
     /// A list is not sorted by encoded point. Any other order could link credentials to voters.
-    #[error("{list:?}[{index}]: not after the entry before, by the points' texts")]
+    #[error("{list:?}[{index}]: entries must be in ascending order of their encoded points")]
     NotSorted {
         /// The unsorted list.
         list: Named,

@@ -44,16 +44,16 @@ pub enum ReceiptFault {
     #[error("{0}")]
     Note(#[from] NoteFault),
     /// The text does not have the eight-line receipt format.
-    #[error("not the eight lines of a receipt")]
+    #[error("expected a receipt with eight lines")]
     Form,
     /// The last line is not a leaf.
     #[error("the entry: {0}")]
     Json(#[from] JsonFault),
     /// The leaf is not a ballot entry.
-    #[error("the entry is not of a ballot")]
+    #[error("the entry is not a ballot")]
     NotABallot,
     /// The index, hash, tracker or time does not match the leaf.
-    #[error("line {line} is not what the entry says")]
+    #[error("line {line} does not match the entry")]
     Differs {
         /// The line, from 1.
         line: usize,
@@ -62,7 +62,7 @@ pub enum ReceiptFault {
     #[error("of another election")]
     OtherElection,
     /// The checkpoint is older than the leaf.
-    #[error("the checkpoint counts {size} entries only; this one has index {index}")]
+    #[error("the checkpoint covers only {size} entries, but this entry has index {index}")]
     TooEarly {
         /// The leaf index.
         index: u64,

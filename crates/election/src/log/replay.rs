@@ -50,19 +50,19 @@ pub enum LogProblem {
     #[error("{0}")]
     Json(#[from] JsonFault),
     /// The leaf's index does not match its position.
-    #[error("it says it has index {0}")]
+    #[error("the entry claims to have index {0}")]
     Index(u64),
     /// The first leaf is not `open`.
-    #[error("the first entry must open the voting")]
+    #[error("the first entry must open voting")]
     NotOpen,
     /// An `open` that is not the first leaf.
-    #[error("only the first entry can open the voting")]
+    #[error("only the first entry can open voting")]
     OpenAgain,
     /// A `ballot`, `paper`, `void`, `extend` or `close` after `close`.
     #[error("the voting was closed before")]
     AfterClose,
     /// A voting entry after the poll was cancelled.
-    #[error("the poll was cancelled before")]
+    #[error("the poll was already cancelled")]
     AfterCancel,
     /// The reason for voiding a ballot or cancelling the poll, or the name of who decided it, is
     /// missing, too long or not printable.
@@ -74,7 +74,7 @@ pub enum LogProblem {
         fault: TextFault,
     },
     /// The paper tally sheet was logged before `close`.
-    #[error("the paper is counted after the close only")]
+    #[error("paper ballots can only be counted after voting closes")]
     SheetBeforeClose,
     /// A second sheet.
     #[error("there is a sheet of the paper ballots already, entry {0}")]
@@ -84,36 +84,36 @@ pub enum LogProblem {
     #[error("by the rule set no electronic ballots are cast here, only on the official platform")]
     OfficialOnly,
     /// A ballot arrived at or after the deadline.
-    #[error("a ballot after the end of the voting")]
+    #[error("the ballot was cast after voting ended")]
     Late,
     /// The same ballot, byte for byte, is in the log already.
-    #[error("the same ballot as entry {0}")]
+    #[error("the ballot is a duplicate of entry {0}")]
     SameBallot(u64),
     /// A voter cast more ballots than the rules allow.
-    #[error("the voter may not vote again: there is entry {0}")]
+    #[error("the voter may not vote again after entry {0}")]
     Revote(u64),
     /// The voter has already voted on paper.
     #[error("the voter voted on paper: entry {0}")]
     BallotAfterPaper(u64),
     /// A second paper ballot from the same voter.
-    #[error("the voter voted on paper already: entry {0}")]
+    #[error("the voter already voted on paper in entry {0}")]
     PaperAgain(u64),
     /// The voter already has a valid ballot, so under `first_valid` the envelope should have stayed
     /// sealed.
-    #[error("the voter has a ballot that counts: entry {0}")]
+    #[error("the voter already has a counted ballot in entry {0}")]
     PaperAfterBallot(u64),
     /// There is no such ballot.
     #[error("there is no ballot at entry {0}")]
     NothingToVoid(u64),
     /// The ballot was voided before.
-    #[error("the ballot at entry {0} is void already")]
+    #[error("the ballot at entry {0} is already void")]
     VoidAgain(u64),
     /// The opening does not allow this extension, it comes too late, or voting was already
     /// extended.
-    #[error("the voting cannot be extended so")]
+    #[error("this extension of the voting period is not allowed")]
     Extend,
     /// Voting was closed before the deadline.
-    #[error("the voting was closed before its end")]
+    #[error("voting was closed early")]
     ClosedEarly,
     /// The entry is dated earlier than the previous one.
     #[error("its time is before that of the entry before it")]

@@ -189,7 +189,7 @@ fn halves(leaves: &[Digest]) -> Option<(&[Digest], &[Digest])> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ProofFault {
     /// A tree of this size has no such leaf.
-    #[error("a log of {size} entries has none with index {index}")]
+    #[error("a log of {size} entries has no entry at index {index}")]
     NoSuchLeaf {
         /// The requested leaf index.
         index: u64,
@@ -197,7 +197,7 @@ pub enum ProofFault {
         size: u64,
     },
     /// Nothing can be proved between these sizes: the old one is 0 or greater than the new one.
-    #[error("nothing can be proved from {old} entries to {new}")]
+    #[error("no consistency proof exists from {old} entries to {new}")]
     Sizes {
         /// Size of the older tree.
         old: u64,
@@ -208,10 +208,10 @@ pub enum ProofFault {
     #[error("the proof has too few or too many hashes")]
     Length,
     /// The proof does not produce the expected root.
-    #[error("the proof leads to another root")]
+    #[error("the proof does not match the root hash")]
     Root,
     /// The proof does not produce the old root.
-    #[error("the proof does not begin at the older root")]
+    #[error("the proof does not match the older root hash")]
     OldRoot,
 }
 

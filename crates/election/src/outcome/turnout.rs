@@ -108,10 +108,10 @@ pub enum OutcomeFault {
     #[error("candidate {0} has more votes than there are valid ballots")]
     MoreThanBallots(usize),
     /// The electronic and paper totals belong to different items.
-    #[error("electronic and paper totals are not of the same item")]
+    #[error("the online and paper totals belong to different agenda items")]
     OtherItem,
     /// The number of seats is zero or below the minimum committee size.
-    #[error("there are fewer seats than the least number of members, or none")]
+    #[error("the number of seats is zero or below the minimum committee size")]
     Seats,
 }
 

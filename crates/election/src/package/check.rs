@@ -44,7 +44,7 @@ pub enum PackageFault {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PackageProblem {
     /// A version that this program, or this type, cannot read.
-    #[error("version {0} is not known")]
+    #[error("version {0} is not supported")]
     Version(u32),
     /// Too many bytes.
     #[error("more than {0} bytes")]
@@ -53,7 +53,7 @@ pub enum PackageProblem {
     #[error("{0}")]
     Text(#[from] TextFault),
     /// A list is empty or too long.
-    #[error("{count} entries, 1 to {most} are allowed")]
+    #[error("found {count} entries, expected 1 to {most}")]
     Count {
         /// The actual number of entries.
         count: usize,
@@ -61,10 +61,10 @@ pub enum PackageProblem {
         most: usize,
     },
     /// Two items with the same title: their totals could be mistaken for one another.
-    #[error("the same as entry {0}")]
+    #[error("duplicate of entry {0}")]
     SameAs(usize),
     /// A committee election was declared as an ordinary proposal.
-    #[error("a matter cannot be the election of a committee")]
+    #[error("a proposal cannot be a committee election")]
     CommitteeAsMatter,
     /// No seats.
     #[error("no seats")]
@@ -89,7 +89,7 @@ pub enum PackageProblem {
         most: u16,
     },
     /// More alternates than the rule set allows.
-    #[error("{given} alternates, the rule set allows {most}")]
+    #[error("found {given} alternates, but the rule set allows {most}")]
     Alternates {
         /// The requested number of alternates.
         given: u16,
@@ -97,7 +97,7 @@ pub enum PackageProblem {
         most: usize,
     },
     /// The voting method differs from the rule set's.
-    #[error("the rule set asks for candidates in another way")]
+    #[error("the rule set requires a different voting method")]
     OtherVote,
     /// A ballot question differs from the announced one.
     #[error("question {0} of the election is not the one announced")]

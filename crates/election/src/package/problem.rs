@@ -102,10 +102,10 @@ impl AgendaProblem {
             Self::NeedlessVersion2 => (
                 "needless_version_2",
                 "没有用到版本 2 的内容，应写版本 1",
-                "nothing of version 2 is used, so it must be 1",
+                "must be 1, because no version 2 feature is used",
             ),
-            Self::Offers => ("offers", "应有 2 到 9 个方案", "2 to 9 offers are needed"),
-            Self::Cells => ("cells", "每个比较项目应各有一格", "not one cell for each column"),
+            Self::Offers => ("offers", "应有 2 到 9 个方案", "2 to 9 options are required"),
+            Self::Cells => ("cells", "每个比较项目应各有一格", "expected one cell for each column"),
             Self::ReservedName => (
                 "reserved_name",
                 "选票上已有“都不同意”和“弃权”，不必写成方案",
@@ -114,23 +114,26 @@ impl AgendaProblem {
             Self::CommitteeAsChoice => (
                 "committee_as_choice",
                 "选举业委会要用选举事项",
-                "a choice cannot be the election of a committee",
+                "a choice between options cannot be a committee election",
             ),
             Self::Amount => (
                 "amount",
                 "金额应大于 0，且不超过 100 亿元",
                 "must be more than 0 and at most 10 billion yuan",
             ),
-            Self::EmptyAnnex => ("empty_annex", "附件是空文件", "the annex is an empty file"),
-            Self::Overlap => {
-                ("overlap", "与前面的楼栋或单元重复", "overlaps an earlier building or stair")
-            }
+            Self::EmptyAnnex => ("empty_annex", "附件是空文件", "the attachment is empty"),
+            Self::Overlap => (
+                "overlap",
+                "与前面的楼栋或单元重复",
+                "overlaps an earlier building or stairwellwell",
+            ),
             Self::WholeEstateOnly => (
                 "whole_estate_only",
                 "业委会、物业公司、议事规则和管理规约要由全小区表决，不能只由部分楼栋表决",
-                "the whole estate decides on the committee, the property company and its rules",
+                "the whole community must decide on the committee, the property company and its \
+                 rules",
             ),
-            Self::Follows => ("follows", "不是一次表决的编号", "not the uuid of a poll"),
+            Self::Follows => ("follows", "不是一次表决的编号", "not a valid poll UUID"),
             Self::OutsideExtent => (
                 "outside_extent",
                 "这套房屋不在公告的表决范围内",

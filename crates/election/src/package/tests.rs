@@ -144,12 +144,12 @@ fn rejects_packages_that_would_make_a_misleading_ballot() {
     for (package, message) in [
         (
             with_election(|item| item.candidates.clear()),
-            "items[0].candidates: 0 entries, 1 to 500 are allowed",
+            "items[0].candidates: found 0 entries, expected 1 to 500",
         ),
         (with_election(|item| item.seats = 0), "items[0].seats: no seats"),
         (
             with_election(|item| item.candidates[3].building = "3栋".into()),
-            "items[0].candidates[3].name: the same as entry 2",
+            "items[0].candidates[3].name: duplicate of entry 2",
         ),
         (
             with_election(|item| item.candidates[1].name = "王\u{200b}小明".into()),
@@ -161,7 +161,7 @@ fn rejects_packages_that_would_make_a_misleading_ballot() {
         ),
         (
             with_election(|item| item.title = "是否选聘绿园物业".into()),
-            "items[1].title: the same as entry 0",
+            "items[1].title: duplicate of entry 0",
         ),
         (
             with_election(|item| item.candidates[0].plans = "好".repeat(5_001)),
@@ -175,11 +175,11 @@ fn rejects_packages_that_would_make_a_misleading_ballot() {
     if let Some(Item::Matter(item)) = matter.items.last_mut() {
         item.subject = crate::outcome::Subject::Committee;
     }
-    assert_eq!(fault(matter), "items[2].subject: a matter cannot be the election of a committee");
+    assert_eq!(fault(matter), "items[2].subject: a proposal cannot be a committee election");
 
     let mut empty = package();
     empty.items.clear();
-    assert_eq!(fault(empty), "items: 0 entries, 1 to 50 are allowed");
+    assert_eq!(fault(empty), "items: found 0 entries, expected 1 to 50");
 
     // A phone could not compute the proofs for 40 elections with 500 candidates each.
     let mut huge = package();

@@ -20,19 +20,19 @@ pub enum PaperFault {
     #[error("not the sheet whose digest is in the log")]
     OtherSheet,
     /// The sheet belongs to another election.
-    #[error("phi: of another election")]
+    #[error("phi: belongs to another election")]
     OtherElection,
     /// The number printed does not equal issued + unused.
     #[error("serials: printed is not issued + unused")]
     Printed,
     /// The number issued does not equal returned + outstanding.
-    #[error("serials: issued is not returned + outstanding")]
+    #[error("serials: issued does not equal returned + outstanding")]
     Issued,
     /// The number returned does not equal valid + void + duplicate.
-    #[error("serials: returned is not valid + void + duplicate")]
+    #[error("serials: returned does not equal valid + void + duplicate")]
     Returned,
     /// The number of valid ballots differs from the number of paper voters in the log.
-    #[error("serials: {valid} valid papers, but the log has {logged} voters on paper")]
+    #[error("serials: {valid} valid paper ballots, but the log has {logged} paper voters")]
     Voters {
         /// The number on the tally sheet.
         valid: u64,
@@ -40,19 +40,19 @@ pub enum PaperFault {
         logged: u64,
     },
     /// Paper ballots were returned, but no tellers are named.
-    #[error("counting: papers came back, but no tellers are named")]
+    #[error("counting: paper ballots were returned, but no tellers are named")]
     NoTellers,
     /// A teller's name is empty, too long or has control characters, or both are the same.
-    #[error("counting: not two names of tellers")]
+    #[error("counting: expected the names of two tellers")]
     Tellers,
     /// A teller entered totals before the voting was closed.
-    #[error("counting.tellers[{teller}]: entered before the close")]
+    #[error("counting.tellers[{teller}]: entered before voting closed")]
     Early {
         /// The teller's index, 0 or 1.
         teller: usize,
     },
     /// The totals do not match the election's questions and answers.
-    #[error("questions: not one total for each answer of the election")]
+    #[error("questions: expected one total for each answer of the election")]
     Shape,
     /// A question's valid, blank and invalid ballots do not add up to the paper voters.
     #[error("questions[{question}]: valid + blank + invalid are not the voters on paper")]
@@ -71,7 +71,7 @@ pub enum PaperFault {
         field: String,
     },
     /// An answer has more votes than there are valid ballots.
-    #[error("questions[{question}].options[{answer}]: more than the valid papers")]
+    #[error("questions[{question}].options[{answer}]: exceeds the valid paper ballots")]
     MoreThanValid {
         /// Index of the question.
         question: usize,
@@ -79,7 +79,9 @@ pub enum PaperFault {
         answer: usize,
     },
     /// The total number of choices is too low or too high for the number of valid ballots.
-    #[error("questions[{question}].options: together not {min} to {max} for each valid paper")]
+    #[error(
+        "questions[{question}].options: must add up to {min} to {max} for each valid paper ballot"
+    )]
     Choices {
         /// Index of the question.
         question: usize,

@@ -118,7 +118,7 @@ pub enum VotersFault {
         index: usize,
     },
     /// A voter ID or serial number appears twice.
-    #[error("voters[{index}].{field}: the same as voters[{first}]")]
+    #[error("voters[{index}].{field}: duplicate of voters[{first}]")]
     Twice {
         /// The index of the duplicate.
         index: usize,
@@ -373,7 +373,7 @@ pub enum PointsFault {
     #[error("points[{0}].voter: not a voter in this poll, or listed twice")]
     Voter(usize),
     /// The same point appears twice.
-    #[error("points[{0}].point: the same as an earlier one")]
+    #[error("points[{0}].point: duplicate of an earlier point")]
     Twice(usize),
     /// The point is invalid or is the identity, whose secret key is public.
     #[error("points[{0}].point: not a credential")]

@@ -101,7 +101,7 @@ pub enum RecordFault {
         second: usize,
     },
     /// The total area is too large to decrypt.
-    #[error("the areas together are {0} units of 0.01 m², more than can be counted")]
+    #[error("the total area is {0} units of 0.01 m², which is too large to count")]
     Uncountable(u64),
     /// A log entry is invalid.
     #[error("{0}")]
@@ -116,7 +116,7 @@ pub enum RecordFault {
     #[error("entry {0}: the credential is not listed")]
     NotListed(u64),
     /// The log has no `close`.
-    #[error("the voting was not closed")]
+    #[error("voting was not closed")]
     NotClosed,
     /// The log has no sheet.
     #[error("there is no sheet of the paper ballots")]

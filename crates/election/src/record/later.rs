@@ -33,15 +33,13 @@ pub struct ContinuedLog {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LaterFault {
     /// The record's log is unreadable or still open for voting, so later entries cannot be checked.
-    #[error(
-        "the log of the record has not ended, so that nothing can be compared with what came later"
-    )]
+    #[error("the record's log has not ended, so later entries cannot be compared with it")]
     NotEnded,
     /// An entry is malformed.
     #[error("{0}")]
     Json(#[from] JsonFault),
     /// The record has a different entry at this index.
-    #[error("entry {index} is another one in the record")]
+    #[error("entry {index} differs from the record")]
     Differs {
         /// The leaf index.
         index: u64,

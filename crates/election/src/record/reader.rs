@@ -14,7 +14,7 @@ pub enum NotARecord {
     #[error("{0}")]
     Container(#[from] NotAContainer),
     /// A zip without a manifest.
-    #[error("a zip without {MANIFEST}")]
+    #[error("the zip has no {MANIFEST}")]
     NoManifest,
 }
 

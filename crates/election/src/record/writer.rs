@@ -20,7 +20,7 @@ pub enum RecordError {
     #[error("{0}")]
     Json(#[from] JsonFault),
     /// The file name is not allowed, or has already been used.
-    #[error("{0}: not a further file of a record")]
+    #[error("{0}: not allowed as an additional file in a record")]
     Name(String),
     /// A file exceeds its size limit.
     #[error("{name}: {size} bytes, more than {limit}")]

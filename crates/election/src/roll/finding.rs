@@ -30,7 +30,7 @@ pub enum RollFault {
         what: &'static str,
     },
     /// The same right holder is listed twice in one unit.
-    #[error("row {row}: the same right holder as row {first} of the same unit")]
+    #[error("row {row}: repeats the right holder in row {first} of the same unit")]
     HolderTwice {
         /// The later row.
         row: usize,
@@ -38,7 +38,7 @@ pub enum RollFault {
         first: usize,
     },
     /// The same ID number appears with different names, or for both a person and an organisation.
-    #[error("row {row}: the identity number of row {first}, but another name or kind")]
+    #[error("row {row}: same identity number as row {first}, but a different name or owner type")]
     IdentityDiffers {
         /// The later row.
         row: usize,
@@ -46,7 +46,7 @@ pub enum RollFault {
         first: usize,
     },
     /// All areas together exceed 2⁵³ − 1 hundredths of a square metre.
-    #[error("the areas together exceed 2^53 − 1")]
+    #[error("the total area exceeds 2^53 − 1")]
     TotalTooLarge,
 }
 

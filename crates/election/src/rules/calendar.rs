@@ -71,9 +71,9 @@ impl CalendarFault {
                         "规则里没有 {year} 年的放假安排，算不出期限。国务院在 {before} 年 11 月公布；公布以后，请系统管理员在“系统”里录入。"
                     ),
                     format!(
-                        "The rules lack the holidays of {year}, so the period cannot be computed. \
-                         The State Council announces them in November {before}; then the operator \
-                         enters them under “System”."
+                        "The public holidays for {year} are missing from the rules, so the \
+                         period cannot be calculated. The State Council announces them in \
+                         November {before}, and the operator then enters them under “System”."
                     ),
                 ]
             }
@@ -179,7 +179,7 @@ impl Calendar {
     pub(super) fn check(&self) -> Result<(), String> {
         if !(-720..=840).contains(&self.utc_offset_minutes) {
             return Err(format!(
-                "utc_offset_minutes: {} is not allowed, -720 to 840 is",
+                "utc_offset_minutes: {} is not allowed; expected -720 to 840",
                 self.utc_offset_minutes
             ));
         }
@@ -190,7 +190,7 @@ impl Calendar {
             }
             // The New Year holiday may begin in the previous year.
             if !self.years.contains(&from.year()) && !self.years.contains(&to.year()) {
-                return Err(format!("holidays: {name} lies in no year of `years`"));
+                return Err(format!("holidays: {name} is outside the years listed in `years`"));
             }
         }
 

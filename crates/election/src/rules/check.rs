@@ -11,10 +11,10 @@ pub(super) fn reason(key: &str, message: &str) -> String {
     let message = message.trim_end();
     let because = match key {
         "conflict.value" if message.contains("electronic") => {
-            "opened paper cannot be withdrawn, so the electronic ballot cannot prevail"
+            "an opened paper ballot cannot be withdrawn, so the electronic ballot cannot prevail"
         }
         "live_turnout.value" if message.contains("option") => {
-            "no text permits partial results while people vote"
+            "no regulation permits partial results during voting"
         }
         _ => return message.to_owned(),
     };
@@ -24,10 +24,10 @@ pub(super) fn reason(key: &str, message: &str) -> String {
 /// Returns all validation faults.
 pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
     let mut faults = Faults(Vec::new());
-    faults.require(rules.schema == 1, "schema", "only 1 is known");
+    faults.require(rules.schema == 1, "schema", "only 1 is supported");
     let id = !rules.id.is_empty()
         && rules.id.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-');
-    faults.require(id, "id", "only a-z, 0-9 and - are allowed, and at least one");
+    faults.require(id, "id", "must be one or more of a-z, 0-9 and -");
     faults.require(!rules.name.trim().is_empty(), "name", "must not be empty");
     sources(rules, &mut faults);
 
@@ -53,17 +53,17 @@ pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
 
     let window = rules.vote_window_days.value;
     let ordered = 1 <= window.min && window.min <= window.max && window.max <= MAX_DAYS;
-    faults.require(ordered, "vote_window_days.value", "1 <= min <= max <= 366 is needed");
+    faults.require(ordered, "vote_window_days.value", "must satisfy 1 <= min <= max <= 366");
     faults.require(
         rules.extension.value.max_days <= MAX_DAYS,
         "extension.value.max_days",
-        "0 to 366 is allowed",
+        "must be from 0 to 366",
     );
     seats(rules.seats.value, &mut faults);
     faults.require(
         (1..=100).contains(&rules.proxy_cap.value),
         "proxy_cap.value",
-        "1 to 100 is allowed",
+        "must be from 1 to 100",
     );
 
     let levels = &rules.identity_level.value;
@@ -74,7 +74,7 @@ pub(super) fn faults(rules: &Rules) -> Vec<RulesFault> {
     faults.require(
         !levels.is_empty() && !repeated,
         "identity_level.value",
-        "at least one level, each once",
+        "must list at least one level, without duplicates",
     );
 
     let retention = rules.retention_years.value;
@@ -105,7 +105,7 @@ fn seats(seats: Seats, faults: &mut Faults) {
     faults.require(
         is_exception_valid,
         "seats.value.small_seats",
-        "odd, at least 3 and below min, or 0 together with small_households",
+        "must be odd, at least 3 and below min, or 0 if small_households is 0",
     );
 }
 
@@ -167,7 +167,8 @@ impl Faults {
     fn period(&mut self, key: &str, period: Period, least: u16, most: u16, law: &str) {
         if !(least..=most).contains(&period.count) {
             let law = if law.is_empty() { String::new() } else { format!(" ({law})") };
-            let reason = format!("{} is not allowed, {least} to {most} is{law}", period.count);
+            let reason =
+                format!("{} is not allowed; expected {least} to {most}{law}", period.count);
             self.0.push(RulesFault { key: format!("{key}.value.count"), reason });
         }
     }

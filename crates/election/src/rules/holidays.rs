@@ -51,7 +51,7 @@ impl HolidayTable {
         if value.years.is_empty() || value.years.iter().any(|year| !YEARS.contains(year)) {
             return Err(fault(
                 "calendar.value.years",
-                format!("years from {} to {}, one at least", YEARS.start(), YEARS.end()),
+                format!("expected at least one year from {} to {}", YEARS.start(), YEARS.end()),
             ));
         }
 
@@ -59,13 +59,13 @@ impl HolidayTable {
         if let Some(stray) = value.holidays.iter().find(|holiday| !touches(holiday, known)) {
             return Err(fault(
                 "calendar.value.holidays",
-                format!("{} lies in no year of `years`", stray.name),
+                format!("{} is outside the years listed in `years`", stray.name),
             ));
         }
         if let Some(stray) = value.working_weekends.iter().find(|day| !belongs(**day, known)) {
             return Err(fault(
                 "calendar.value.working_weekends",
-                format!("{stray} lies in no year of `years`"),
+                format!("{stray} is outside the years listed in `years`"),
             ));
         }
 
@@ -89,7 +89,7 @@ impl HolidayTable {
         if basis == Basis::L {
             return Err(fault(
                 "calendar.basis",
-                "`S` for what the State Council announced, `A` for what is only assumed".into(),
+                "expected `S` (announced by the State Council) or `A` (assumed)".into(),
             ));
         }
 
@@ -100,7 +100,7 @@ impl HolidayTable {
                 return Err(faults
                     .into_iter()
                     .next()
-                    .unwrap_or_else(|| fault(".", "no rule set can take it".into())));
+                    .unwrap_or_else(|| fault(".", "cannot be added to any rule set".into())));
             }
         }
         Ok(table)
@@ -351,7 +351,7 @@ mod tests {
     #[test]
     fn invalid_holiday_tables_report_the_offending_key() {
         for (from, to, key, reason) in [
-            ("[2090]", "[]", "calendar.value.years", "one at least"),
+            ("[2090]", "[]", "calendar.value.years", "at least one year"),
             ("[2090]", "[2090, 2091]", "calendar.value.holidays", "2091 has none"),
             ("[2090]", "[20900]", "calendar.value.years", "2000 to 2100"),
             ("480", "360", "calendar.value.utc_offset_minutes", "the rule sets have 480"),
@@ -360,13 +360,13 @@ mod tests {
                 "2090-01-07",
                 "2088-01-07",
                 "calendar.value.working_weekends",
-                "2088-01-07 lies in no year",
+                "2088-01-07 is outside the years",
             ),
             (
                 "2090-01-30, to = 2090-02-05",
                 "2088-01-30, to = 2088-02-05",
                 "calendar.value.holidays",
-                "春节 lies in no year",
+                "春节 is outside the years",
             ),
             ("2090-01-07", "2090-01-09", "calendar.value", "2090-01-09 is not a weekend day"),
             ("2090-01-30", "2090-02-30", "", ""),

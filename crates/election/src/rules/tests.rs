@@ -40,22 +40,22 @@ fn rejects_unlawful_rules_with_a_reason() {
         (
             "count = 15",
             "count = 14",
-            "notice_days.value.count: 14 is not allowed, 15 to 366 is (物业管理条例 14: at least 15 days before the meeting)",
+            "notice_days.value.count: 14 is not allowed; expected 15 to 366 (物业管理条例 14: at least 15 days before the meeting)",
         ),
         (
             "count = 30",
             "count = 31",
-            "filing_days.value.count: 31 is not allowed, 1 to 30 is (物业管理条例 16: within 30 days)",
+            "filing_days.value.count: 31 is not allowed; expected 1 to 30 (物业管理条例 16: within 30 days)",
         ),
         (
             "value = \"first_valid\"",
             "value = \"electronic\"",
-            "conflict.value: unknown variant `electronic`, expected `first_valid` or `paper`: opened paper cannot be withdrawn, so the electronic ballot cannot prevail",
+            "conflict.value: unknown variant `electronic`, expected `first_valid` or `paper`: an opened paper ballot cannot be withdrawn, so the electronic ballot cannot prevail",
         ),
         (
             "value = \"people_and_area\"",
             "value = \"options\"",
-            "live_turnout.value: unknown variant `options`, expected `people_and_area` or `nothing`: no text permits partial results while people vote",
+            "live_turnout.value: unknown variant `options`, expected `people_and_area` or `nothing`: no regulation permits partial results during voting",
         ),
         (
             "min = 5, max = 11",
@@ -65,17 +65,21 @@ fn rejects_unlawful_rules_with_a_reason() {
         (
             "small_seats = 0",
             "small_seats = 3",
-            "seats.value.small_seats: odd, at least 3 and below min, or 0 together with small_households",
+            "seats.value.small_seats: must be odd, at least 3 and below min, or 0 if small_households is 0",
         ),
         (
             "min = 5, max = 60",
             "min = 61, max = 60",
-            "vote_window_days.value: 1 <= min <= max <= 366 is needed",
+            "vote_window_days.value: must satisfy 1 <= min <= max <= 366",
         ),
-        ("[\"sms\", ", "[\"witness\", ", "identity_level.value: at least one level, each once"),
+        (
+            "[\"sms\", ",
+            "[\"witness\", ",
+            "identity_level.value: must list at least one level, without duplicates",
+        ),
         ("after_result = 3", "after_result = 2", "retention_years.value.after_result: at least 3"),
         ("source = \"物业管理条例 14\"", "source = \" \"", "notice_days.source: must not be empty"),
-        ("schema = 1", "schema = 2", "schema: only 1 is known"),
+        ("schema = 1", "schema = 2", "schema: only 1 is supported"),
         (
             "from = 2026-01-01",
             "from = 2026-01-04",

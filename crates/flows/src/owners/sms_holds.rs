@@ -195,7 +195,7 @@ pub(crate) fn place(ctx: &mut Context<'_>, cause: &HoldCause, topic: Option<Topi
 /// Ends the holds that an accepted message of this template disproves.
 pub(crate) fn lift(ctx: &mut Context<'_>, template: &str) -> Result<()> {
     if sms_hold::delete(ctx.conn, template)? > 0 {
-        tracing::info!(template, "the SMS provider takes messages again");
+        tracing::info!(template, "the SMS provider is accepting messages again");
     }
     Ok(())
 }

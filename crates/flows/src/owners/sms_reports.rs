@@ -78,7 +78,7 @@ pub fn claim_next(ctx: &mut Context<'_>) -> Result<Option<ReportQuery>> {
         })),
         // An error would undo the postponement, and this row would block all others.
         Err(error) => {
-            tracing::error!(%error, "the phone of a sent message cannot be read");
+            tracing::error!(%error, "the phone number of a sent message cannot be read");
             Ok(None)
         }
     }

@@ -13,7 +13,7 @@ use crate::base::prelude::*;
 #[derive(Debug, thiserror::Error)]
 pub enum BackupFault {
     /// The database is PostgreSQL, which must be backed up with its own tools.
-    #[error("PostgreSQL is copied with pg_dump")]
+    #[error("use pg_dump to copy a PostgreSQL database")]
     Postgres,
     /// SQLite's integrity check found a fault.
     #[error("the copy is damaged: {0}")]
@@ -31,7 +31,7 @@ pub fn copy_to(conn: &mut Connection, file: &Path) -> Result<(), BackupFault> {
     }
 
     let name =
-        file.to_str().ok_or(StoreError::NoConnection("the file's name is not UTF-8".into()))?;
+        file.to_str().ok_or(StoreError::NoConnection("the file name is not valid UTF-8".into()))?;
     // `VACUUM INTO` fails if the target file exists and is not empty.
     let query = diesel::sql_query("VACUUM INTO ?").bind::<Text, _>(name);
     query.execute(conn).map_err(StoreError::from)?;
@@ -53,7 +53,7 @@ struct ForeignKeyViolation {
 /// Opens a backup and runs SQLite's checks on every page, index and foreign key.
 pub fn open_and_verify_backup(file: &Path) -> Result<Connection, BackupFault> {
     let name =
-        file.to_str().ok_or(StoreError::NoConnection("the file's name is not UTF-8".into()))?;
+        file.to_str().ok_or(StoreError::NoConnection("the file name is not valid UTF-8".into()))?;
     let mut conn = Connection::open(&format!("sqlite:{name}"))?;
 
     let rows: Vec<IntegrityCheckRow> =
@@ -66,7 +66,7 @@ pub fn open_and_verify_backup(file: &Path) -> Result<Connection, BackupFault> {
         diesel::sql_query("PRAGMA foreign_key_check").load(&mut conn).map_err(StoreError::from)?;
     if let Some(violation) = violations.first() {
         return Err(BackupFault::Damaged(format!(
-            "a row of {} names one that is not there",
+            "a row in {} refers to a missing row",
             violation.table
         )));
     }

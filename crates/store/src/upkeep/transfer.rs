@@ -98,7 +98,7 @@ pub fn lock_exclusively(conn: &mut Connection) -> Result<()> {
 pub fn copy_tables(source: &mut Connection, target: &mut Connection) -> Result<Vec<CopiedTable>> {
     guards::disable_triggers(target)?;
     let (Connection::Sqlite(source), Connection::Postgres(target)) = (source, target) else {
-        return Err(StoreError::Other("rows are copied from SQLite to PostgreSQL only".into()));
+        return Err(StoreError::Other("rows can only be copied from SQLite to PostgreSQL".into()));
     };
     let tables: Vec<TextRow> = sql_query(LIST_TABLES_SQL).load(source)?;
 

@@ -73,7 +73,10 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
     };
     let status = match (ballot.fate, lang) {
         (Fate::Counts, _) if record.report.stage == RecordStage::Cancelled => lang
-            .pick("，表决已取消，所有选票都不计", "; the poll was cancelled, no ballot is counted")
+            .pick(
+                "，表决已取消，所有选票都不计",
+                "; the poll was cancelled, so no ballots are counted",
+            )
             .to_owned(),
         (Fate::Counts, _) => lang.pick("，计入结果", ", and counts").to_owned(),
         (Fate::Void(by), Language::Chinese) => {

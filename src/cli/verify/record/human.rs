@@ -393,10 +393,9 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
         let found = match &kept.outcome {
             Ok(checkpoint) => match lang {
                 Language::Chinese => format!("公开记录的前 {} 条就是当时的那些", checkpoint.size),
-                Language::English => format!(
-                    "the first {} entries of the log are those it was signed for",
-                    checkpoint.size
-                ),
+                Language::English => {
+                    format!("matches the first {} entries of the log", checkpoint.size)
+                }
             },
             Err(fault) if checked.head_is_later() => {
                 format!(
@@ -409,7 +408,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
                 )
             }
             Err(_) if kept.agreement == Agreement::OtherPoll => {
-                lang.pick("是另一次表决的防改码", "of another poll").to_owned()
+                lang.pick("是另一次表决的防改码", "belongs to another poll").to_owned()
             }
             Err(fault) => match &kept.lost {
                 Some(loss) => ballots::lost_part(loss, lang),

@@ -44,29 +44,29 @@ const WORDS: readonly (readonly [RegExp, Words])[] = [
   [/^signature\.hash: /, () => '签的不是这张选票'],
   [/^signature: not by the credential$/, () => '签名是假的，不是用这个投票资格码签的'],
   // Notes, checkpoints, receipts.
-  [/^not a text, an empty line and/, () => '不是带签名的文本（正文、空行、签名行）'],
+  [/^expected text, an empty line and/, () => '不是带签名的文本（正文、空行、签名行）'],
   [/^not plain text$/, () => '不是纯文本'],
   [/^more than \d+ signatures$/, () => '签名太多'],
   [/^signature (\d+): not of the form/, (number) => `第 ${number} 行签名的格式不对`],
-  [/^the signature by (.*) is false$/, (name) => `${name} 的签名是假的`],
+  [/^the signature by (.*) is invalid$/, (name) => `${name} 的签名是假的`],
   [/^not signed by (.*)$/, (name) => `没有 ${name} 的签名`],
-  [/^not the three lines of a checkpoint/, () => '不是防改码（应有三行：来源、条数、哈希）'],
+  [/^expected a checkpoint with three lines/, () => '不是防改码（应有三行：来源、条数、哈希）'],
   [/^of another log$/, () => '是另一份公开记录的防改码'],
   [
     /^the checkpoint counts (\d+) entries, the log has only (\d+)$/,
     (size, length) => `防改码说公开记录有 ${size} 条，这里只有 ${length} 条`,
   ],
-  [/^the first (\d+) entries of the log are not those/, (size) => `公开记录的前 ${size} 条不是当时签名的那些：有一份损坏了，或者被改过`],
-  [/^not the eight lines of a receipt$/, () => '不是回执（应有八行）'],
+  [/^the first (\d+) entries of the log do not match/, (size) => `公开记录的前 ${size} 条不是当时签名的那些：有一份损坏了，或者被改过`],
+  [/^expected a receipt with eight lines$/, () => '不是回执（应有八行）'],
   [/^of another election$/, () => '是另一次表决的回执'],
-  [/^the entry is not of a ballot$/, () => '回执里的记录不是选票'],
-  [/^line (\d+) is not what the entry says$/, (line) => `回执第 ${line} 行与其中的记录不一致`],
+  [/^the entry is not a ballot$/, () => '回执里的记录不是选票'],
+  [/^line (\d+) does not match the entry$/, (line) => `回执第 ${line} 行与其中的记录不一致`],
   // Signed documents.
   [/^longer than (\d+) bytes$/, (most) => `超过 ${most} 字节`],
-  [/^not three parts with points between$/, () => '不是用点隔开的三段'],
+  [/^expected three parts separated by dots$/, () => '不是用点隔开的三段'],
   [/^the header is not the only one of .* \((.*)\)$/, (member) => `开头不是这种文件和这把钥匙唯一的开头（${member}）`],
   [/^(signature|payload): not canonical base64url/, (part) => `${part} 段的写法不是规定的唯一写法`],
-  [/^the signature is false$/, () => '签名是假的，或不是约定的钥匙签的'],
+  [/^the signature is invalid$/, () => '签名是假的，或不是约定的钥匙签的'],
 ];
 
 /** The Chinese of a sentence of the cryptography. What is said of JSON is for whoever wrote the program. */

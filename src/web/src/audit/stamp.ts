@@ -15,9 +15,9 @@ export interface Stamp {
 export type StampFault = 'form' | 'not_granted' | 'other_digest';
 
 export const STAMP_FAULTS: Readonly<Record<StampFault, Said>> = {
-  form: said('不是时间戳文件（RFC 3161，DER）', 'not a time stamp by RFC 3161 in DER'),
-  not_granted: said('时间戳机构没有签发这个时间戳', 'the authority did not grant the time stamp'),
-  other_digest: said('这个时间戳是给别的内容盖的', 'the time stamp is for another digest'),
+  form: said('不是时间戳文件（RFC 3161，DER）', 'not a DER-encoded RFC 3161 timestamp'),
+  not_granted: said('时间戳机构没有签发这个时间戳', 'the authority did not grant the timestamp'),
+  other_digest: said('这个时间戳是给别的内容盖的', 'the timestamp is for another digest'),
 };
 
 /** The caveat shown next to every timestamp. */

@@ -53,7 +53,7 @@ export class VotingKey {
    */
   static derive(text: string, uuid: string): VotingKey {
     if (!CREDENTIAL.test(text)) {
-      throw new Fault('credential-text', 'not a credential: five, six, five and six letters or digits with dashes between');
+      throw new Fault('credential-text', 'not a credential: expected groups of 5, 6, 5 and 6 letters or digits, separated by dashes');
     }
     const half = (index: 0 | 1): Uint8Array => digestOfText(`derive_credential|${uuid}|${index}|${text}`);
     return new VotingKey(scalarOfBytes(concat(half(0), half(1))));

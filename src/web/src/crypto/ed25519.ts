@@ -24,13 +24,13 @@ export class VerifyingKey {
     if (bytes.length !== 32) throw new Fault('key', 'not a key: not 32 bytes');
     const point = decodeBytes(bytes);
     if (!point) throw new Fault('key', 'not a key: not a point of the group');
-    if (point.is0()) throw new Fault('key', 'not a key: the identity');
+    if (point.is0()) throw new Fault('key', 'not a key: it is the identity element');
     return new VerifyingKey(Uint8Array.from(bytes));
   }
 
   static parse(text: string): VerifyingKey {
     const bytes = fromBase64(text);
-    if (bytes?.length !== 32) throw new Fault('key', 'not the base64 of 32 bytes');
+    if (bytes?.length !== 32) throw new Fault('key', 'expected 32 bytes in base64');
     return VerifyingKey.fromBytes(bytes);
   }
 

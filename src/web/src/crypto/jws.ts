@@ -36,14 +36,14 @@ export function jwsPayload(purpose: Purpose, key: VerifyingKey, bytes: Uint8Arra
   const parts = textOf(bytes)?.split('.') ?? [];
   const [header, payload, signature] = parts;
   if (header === undefined || payload === undefined || signature === undefined || parts.length > 3) {
-    return refuse('not three parts with points between');
+    return refuse('expected three parts separated by dots');
   }
   const only = { alg: 'EdDSA', kid: keyId(key), typ: `yepiao-${purpose}-v1+jws` } as const;
   if (header !== base64url(utf8(writeSorted(only)))) {
     refuse(`the header is not the only one of this purpose and key (${memberThatDiffers(header, only)})`);
   }
   const signed = fromBase64url(signature) ?? refuse('signature: not canonical base64url without padding');
-  if (!key.verify(utf8(`${header}.${payload}`), signed)) refuse('the signature is false');
+  if (!key.verify(utf8(`${header}.${payload}`), signed)) refuse('the signature is invalid');
   return fromBase64url(payload) ?? refuse('payload: not canonical base64url without padding');
 }
 

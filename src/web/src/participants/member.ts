@@ -96,7 +96,7 @@ export class Member {
         const { recipient, message } = reader.fields(['recipient', 'message']);
         return { recipient: point(recipient), message: message.text() };
       });
-      if (addressed.recipient !== this.encryption) throw new Fault('key', 'written for another recipient');
+      if (addressed.recipient !== this.encryption) throw new Fault('key', 'addressed to another recipient');
       return readText(addressed.message, shape);
     } finally {
       plain.fill(0);

@@ -88,7 +88,7 @@ impl SenderThreads {
         self.stop_signal.stop();
         for thread in self.threads {
             if thread.join().is_err() {
-                tracing::error!("a courier's thread failed");
+                tracing::error!("an SMS sender thread failed");
             }
         }
     }
@@ -117,7 +117,7 @@ impl<'s> Courier<'s> {
         for call in self.running.extract_if(.., |call| call.thread.is_finished()) {
             match call.thread.join() {
                 Ok(finished) => self.finished.push(finished),
-                Err(_) => tracing::error!("a courier's thread failed"),
+                Err(_) => tracing::error!("an SMS sender thread failed"),
             }
         }
     }
@@ -193,7 +193,7 @@ impl<'s> Courier<'s> {
         {
             Ok(thread) => self.running.push(RunningCall { is_urgent, thread }),
             // The attempt counts as abandoned after a minute.
-            Err(error) => tracing::error!(%error, "no thread is left to send a message"),
+            Err(error) => tracing::error!(%error, "no thread is available to send a message"),
         }
     }
 

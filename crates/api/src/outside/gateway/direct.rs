@@ -109,7 +109,7 @@ impl SmsSender {
             .ok_or_else(|| {
                 SmsFault::new(
                     "请输入 11 位的中国大陆手机号",
-                    "enter a mobile number of mainland China, 11 digits",
+                    "enter an 11-digit mainland China mobile number",
                 )
             })?;
         let gateway =
@@ -135,7 +135,8 @@ impl SmsSender {
         }
         Err(SmsFault::new(
             "短信网关连不上，或者不接受这条短信。请核对 --sms-url 和证书（--sms-ca-file），并查看网关的日志",
-            "the gateway cannot be reached or does not take the message. Check --sms-url, the certificate (--sms-ca-file) and the gateway's log",
+            "the gateway is unreachable or rejected the message. Check --sms-url, the \
+             certificate (--sms-ca-file) and the gateway's log",
         ))
     }
 }

@@ -18,7 +18,7 @@ use crate::state::urls;
 const INVALID_URL: Text = [
     "时间戳机构的网址（--tsa-url）要以 https:// 或 http:// 开头，不能有空格。用户名和密码不写在网址里，\
      请写在密钥文件的 [tsa] 下面（user、password）",
-    "the timestamp authority's URL (--tsa-url) has to begin with https:// or http:// and contain \
+    "the timestamp authority's URL (--tsa-url) must begin with https:// or http:// and contain \
      no spaces. Put `user` and `password` under [tsa] in the secrets file, not in the URL",
 ];
 const PASSWORD_NEEDS_TLS: Text = [

@@ -62,7 +62,8 @@ impl Webhook {
         if !urls::is_allowed(url, is_test || urls::names_neighbour(url)) {
             return Err(SmsFault::new(
                 "短信网关的地址要以 https:// 开头；只有本机和同一台机器上的容器可以用 http://",
-                "the gateway's address has to begin with https:// (http:// only for localhost, a container's name and tests)",
+                "the gateway URL must begin with https:// (http:// is allowed only for \
+                 localhost, container names and tests)",
             ));
         }
         Ok(Self { url: url.to_owned(), agent, signature_keys })
@@ -107,10 +108,7 @@ impl Gateway for Webhook {
             Err(error) => {
                 // Log only the kind: the full error could contain the URL, which may include a
                 // secret of the provider.
-                tracing::warn!(
-                    kind = http::error_kind(&error),
-                    "the gateway of messages cannot be reached"
-                );
+                tracing::warn!(kind = http::error_kind(&error), "the SMS gateway is unreachable");
                 SendResult {
                     outcome: SendOutcome::Unreachable { pause: 0 },
                     code: http::error_kind(&error).to_owned(),
@@ -132,7 +130,7 @@ fn classify_response(status: StatusCode, headers: &HeaderMap) -> SendOutcome {
             SendOutcome::Unreachable { pause: i64::from(seconds.unwrap_or(0)).saturating_mul(1000) }
         }
     };
-    tracing::warn!(status = status.as_u16(), "the gateway of messages does not take a message");
+    tracing::warn!(status = status.as_u16(), "the SMS gateway did not accept a message");
     outcome
 }
 

@@ -415,7 +415,7 @@ fn malformed_leaf_keeps_its_position_in_the_tree() {
             LogFault { index: 3, problem: LogProblem::Index(2) }
         ]
     ));
-    assert_eq!(history.faults[1].to_string(), "entry 3: it says it has index 2");
+    assert_eq!(history.faults[1].to_string(), "entry 3: the entry claims to have index 2");
 }
 
 #[test]

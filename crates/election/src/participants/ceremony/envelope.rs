@@ -30,7 +30,7 @@ pub enum EnvelopeFault {
     #[error("the decrypted content has the wrong format")]
     Content,
     /// The message is addressed to someone else.
-    #[error("written for another recipient")]
+    #[error("addressed to another recipient")]
     Recipient,
     /// Not signed by the sender.
     #[error("not signed by its sender")]

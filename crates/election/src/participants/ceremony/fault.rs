@@ -86,7 +86,7 @@ pub enum MessageFault {
     },
     /// A public coefficient is the identity. Its secret is therefore 0, which would not happen by
     /// chance.
-    #[error("coefficient {0}: the identity")]
+    #[error("coefficient {0} is the identity element")]
     CoefficientIdentity(usize),
     /// The polynomial is not signed.
     #[error("the polynomial is not signed by the member")]

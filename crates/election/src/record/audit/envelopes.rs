@@ -43,11 +43,11 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 });
 
                 let fault = if last.replace(note.index) >= Some(note.index) {
-                    Some("not above the entry before")
+                    Some("must come after the previous entry")
                 } else if self.notices.find(digest) != note.index.checked_add(1) {
-                    Some("not in the log right after its paper")
+                    Some("not logged immediately after its paper ballot")
                 } else if represented > rules.rules().proxy_cap.value {
-                    Some("one proxy for more voters than the rule set allows")
+                    Some("a proxy represents more voters than the rule set allows")
                 } else {
                     find_fault(note, history, package.items.len(), end)
                 };
@@ -74,7 +74,7 @@ fn are_two_distinct_names(names: &[String]) -> bool {
 fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<&'static str> {
     let found = history.papers.binary_search_by_key(&note.index, |paper| paper.index);
     let Some(paper) = found.ok().and_then(|at| history.papers.get(at)) else {
-        return Some("the log has no paper there");
+        return Some("the log has no paper ballot at this index");
     };
 
     let methods = [note.proxy.is_some(), note.guardian.is_some(), note.help.is_some()]
@@ -91,21 +91,21 @@ fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<
         ..end.saturating_add(note.ballot_box.is_some().into());
 
     if methods > 1 || methods == 0 && note.afterwards.is_none() {
-        Some("not one way in which it came")
+        Some("expected exactly one return method")
     } else if !note.proxy.iter().chain(&note.guardian).all(is_authorised) {
-        Some("an agent without a scan or without items of this poll")
+        Some("a vote through an agent needs a scan and agenda items from this poll")
     } else if note
         .help
         .as_ref()
         .is_some_and(|help| help.scans.is_empty() || !are_two_distinct_names(&help.witnesses))
     {
-        Some("help without a scan or without two witnesses")
+        Some("an assisted vote needs a scan and two witnesses")
     } else if note
         .ballot_box
         .as_ref()
         .is_some_and(|name| !is_plain_name(name) || note.afterwards.is_none())
     {
-        Some("a box without a name or without its sealing")
+        Some("a ballot box needs a name and a sealing record")
     } else if note.afterwards.as_ref().is_some_and(|entry| !are_two_distinct_names(&entry.tellers))
     {
         Some("not entered by two tellers")
@@ -114,7 +114,7 @@ fn find_fault(note: &Note, history: &History, items: usize, end: u64) -> Option<
         .as_ref()
         .is_some_and(|entry| !voting.contains(&entry.received) || entry.received > paper.time)
     {
-        Some("not received during the voting and before its entry")
+        Some("must be received during voting and before it is logged")
     } else {
         None
     }

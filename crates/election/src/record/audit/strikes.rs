@@ -90,14 +90,14 @@ fn faults(
         if strike.uuid != uuid {
             Some(shape(format!("line {line}.uuid"), "another poll"))
         } else if label.as_ref() != Some(&strike.name) {
-            Some(shape(format!("line {line}.name"), "not the candidate announced at this place"))
-        } else if strikes.iter().take(at).any(|other| (other.item, other.candidate) == place) {
-            Some(shape(format!("line {line}.candidate"), "struck off before"))
-        } else if !strike.digest().is_ok_and(|digest| logged(&digest)) {
             Some(shape(
-                format!("line {line}"),
-                "not in the log before the sheet of the paper ballots",
+                format!("line {line}.name"),
+                "does not match the candidate announced at this position",
             ))
+        } else if strikes.iter().take(at).any(|other| (other.item, other.candidate) == place) {
+            Some(shape(format!("line {line}.candidate"), "already struck off"))
+        } else if !strike.digest().is_ok_and(|digest| logged(&digest)) {
+            Some(shape(format!("line {line}"), "not logged before the paper tally sheet"))
         } else {
             None
         }

@@ -30,7 +30,7 @@ pub enum ContainerFault {
     #[error("{0} bytes behind the end of the directory")]
     Trailing(u64),
     /// The end record contradicts itself or the directory.
-    #[error("the end record of the directory does not say where and how long it is")]
+    #[error("the end record does not match the directory's offset and size")]
     End,
     /// The container has too many entries.
     #[error("more than {} entries", super::MAX_ENTRIES)]

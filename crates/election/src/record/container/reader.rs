@@ -15,7 +15,7 @@ use super::{Limit, MAX_ENTRIES, MAX_TOTAL, RATIO, RATIO_FREE};
 #[derive(Debug, thiserror::Error)]
 pub enum NotAContainer {
     /// The end record is missing, or does not point to a central directory.
-    #[error("not a zip, or not complete")]
+    #[error("not a zip file, or incomplete")]
     NoDirectory,
     /// The input cannot be read.
     #[error(transparent)]

@@ -13,7 +13,7 @@ use super::layout::{Central, Common, DEFLATED, End, NEEDED};
 #[derive(Debug, thiserror::Error)]
 pub enum PackError {
     /// A file or the whole container exceeds the zip format's 4 GiB limit.
-    #[error("the record would be longer than 4 GiB")]
+    #[error("the record would be larger than 4 GiB")]
     TooLong,
     /// There are more files than the reader accepts.
     #[error("more than {MAX_ENTRIES} files")]

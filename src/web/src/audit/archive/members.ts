@@ -243,5 +243,5 @@ function sizeOf(block: Uint8Array, start: number, label: string, name: MemberNam
 export const NOT_AN_ARCHIVE = archiveFault(
   'bytes',
   '不是选举文件：开头不是 BELENIOS',
-  'not a Belenios archive: it does not begin with the member BELENIOS',
+  'not a Belenios archive: its first member is not BELENIOS',
 );

@@ -64,6 +64,6 @@ export class Writer {
 /** A payload that no archive can hold. */
 export class TooBig extends Error {
   constructor(size: number) {
-    super(`a payload of ${size} bytes, more than ${MAX_MEMBER}`);
+    super(`the payload is ${size} bytes, but the limit is ${MAX_MEMBER}`);
   }
 }

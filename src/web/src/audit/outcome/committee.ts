@@ -64,7 +64,7 @@ export function decideCommittee(
   struck: readonly number[] = [],
 ): Readings<CommitteeReading> {
   if (committee.seats === 0 || committee.seats < committee.least) {
-    throw new OutcomeFault('应选人数少于最低人数', 'there are fewer seats than the least number of members, or none');
+    throw new OutcomeFault('应选人数少于最低人数', 'the number of seats is zero or below the minimum committee size');
   }
   const beyond = favour.findIndex((own) => !isWithin(own, turnout.valid));
   if (beyond >= 0) {

@@ -50,7 +50,7 @@ export function tookPart({ total, valid, blank, invalid }: Turnout, rule: BlankR
 /** The same with paper's ballots for the same item. */
 export function withPaper(electronic: Turnout, paper: Turnout): Turnout {
   if (!equals(electronic.total, paper.total)) {
-    throw new OutcomeFault('网上和纸质的合计不是同一项的', 'electronic and paper totals are not of the same item');
+    throw new OutcomeFault('网上和纸质的合计不是同一项的', 'the online and paper totals belong to different agenda items');
   }
   const add = (a: Weight, b: Weight): Weight => {
     const sum = plus(a, b);

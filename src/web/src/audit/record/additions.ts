@@ -83,16 +83,16 @@ export function checkVersion(version: number, { extent, annexes, follows, items 
   ];
   const path = used.find((field) => field !== false);
 
-  ensure(version === 1 || version === 2, 'version', `不认识版本 ${version}`, `version ${version} is not known`);
+  ensure(version === 1 || version === 2, 'version', `不认识版本 ${version}`, `version ${version} is not supported`);
   if (!path)
     return ensure(
       version === 1,
       'version',
       '没有用到版本 2 的内容，应写版本 1',
-      'nothing of version 2 is used, so it must be 1',
+      'must be 1, because no version 2 feature is used',
     );
   if (path.endsWith('.subject'))
-    ensure(version === 2, path, '选举业主委员会不能写成一般事项', 'a matter cannot be the election of a committee');
+    ensure(version === 2, path, '选举业主委员会不能写成一般事项', 'a proposal cannot be a committee election');
   ensure(version === 2, path, '版本 1 不能有这项内容', 'version 1 cannot have this');
 }
 
@@ -104,7 +104,7 @@ export function checkPoll({ extent, annexes, follows, items }: Content): void {
     checkLine(`${path}.building`, part.building, NAME);
     if (part.stair !== undefined) checkLine(`${path}.stair`, part.stair, NAME);
     const isDisjoint = !extent.slice(0, index).some((earlier) => covers([earlier], part) || covers([part], earlier));
-    ensure(isDisjoint, path, '与前面的楼栋或单元重复', 'overlaps an earlier building or stair');
+    ensure(isDisjoint, path, '与前面的楼栋或单元重复', 'overlaps an earlier building or stairwellwell');
   });
 
   ensure(
@@ -112,7 +112,7 @@ export function checkPoll({ extent, annexes, follows, items }: Content): void {
       items.every((item) => item.type !== 'committee' && !COMMUNITY_WIDE_SUBJECTS.includes(item.subject)),
     'extent',
     '业委会、物业公司、议事规则和管理规约要由全小区表决',
-    'the whole estate decides on the committee, the property company and its rules',
+    'the whole community must decide on the committee, the property company and its rules',
   );
 
   checkAnnexes('annexes', annexes);
@@ -120,7 +120,7 @@ export function checkPoll({ extent, annexes, follows, items }: Content): void {
     follows === undefined || (UUID.test(follows) && follows.length <= NAME),
     'follows',
     '不是一次表决的编号',
-    'not the uuid of a poll',
+    'not a valid poll UUID',
   );
 }
 
@@ -139,7 +139,7 @@ export function checkChoice(path: string, { subject, annexes, columns, offers }:
     subject !== 'committee',
     `${path}.subject`,
     '选举业主委员会不能写成一般事项',
-    'a choice cannot be the election of a committee',
+    'a choice between options cannot be a committee election',
   );
   checkAnnexes(`${path}.annexes`, annexes);
 
@@ -151,7 +151,7 @@ export function checkChoice(path: string, { subject, annexes, columns, offers }:
     offers.length >= 2 && offers.length <= MAX_OFFERS,
     `${path}.offers`,
     '应有 2 到 9 个方案',
-    '2 to 9 offers are needed',
+    '2 to 9 options are required',
   );
   offers.forEach((offer, number) => {
     const offerPath = `${path}.offers[${number}]`;
@@ -166,7 +166,7 @@ export function checkChoice(path: string, { subject, annexes, columns, offers }:
       offer.cells.length === columns.length,
       `${offerPath}.cells`,
       '每个比较项目应各有一格',
-      'not one cell for each column',
+      'expected one cell for each column',
     );
     for (const [index, cell] of offer.cells.entries()) checkText(`${offerPath}.cells[${index}]`, cell, MAX_CELL_LENGTH);
     checkCost(offerPath, offer);
@@ -180,7 +180,7 @@ function checkAnnexes(path: string, annexes: readonly Annex[] = []): void {
   checkCount(path, annexes.length, MAX_ANNEXES, 0);
   annexes.forEach(({ title, bytes }, index) => {
     checkLine(`${path}[${index}].title`, title, TITLE);
-    ensure(bytes > 0, `${path}[${index}].bytes`, '附件是空文件', 'the annex is an empty file');
+    ensure(bytes > 0, `${path}[${index}].bytes`, '附件是空文件', 'the attachment is empty');
   });
 
   const digests = annexes.map(({ sha256 }) => sha256);

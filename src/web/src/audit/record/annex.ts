@@ -56,13 +56,13 @@ function line(reader: Reader): Line {
 function lineProblem({ time, level, channel, attestedBy }: Line): Said | undefined {
   if (minute(time) !== time) return said('时间没有取整到分钟', 'time: not a whole minute');
   if ((level === 'witness' || channel === 'assisted') && attestedBy.length === 0) {
-    return said('没有写见证人或协助人', 'attested_by: nobody is named');
+    return said('没有写见证人或协助人', 'attested_by: at least one name is required');
   }
   const plain = attestedBy.every((name) => isPlainName(name, MAX_NAME));
   if (attestedBy.length > MAX_ATTESTORS || !plain || new Set(attestedBy).size < attestedBy.length) {
     return said(
       `见证人应是 1 到 ${MAX_ATTESTORS} 个不同的名字，每个不超过 ${MAX_NAME} 字`,
-      `attested_by: not one to ${MAX_ATTESTORS} names of at most ${MAX_NAME} characters, each once`,
+      `attested_by: expected 1 to ${MAX_ATTESTORS} distinct names of at most ${MAX_NAME} characters`,
     );
   }
   return undefined;
@@ -121,11 +121,11 @@ export function annexFaults(lines: readonly Line[], { ballots, papers }: History
     seen = at + 1;
     const entry = entries[at] as (typeof entries)[number];
     if (entry.paper !== (channel === 'paper')) {
-      faults.push(entrySaid(index, '：渠道不符', 'the channel is not what the log has there'));
+      faults.push(entrySaid(index, '：渠道不符', 'the channel does not match the log'));
     }
     if (minute(entry.time) !== time) faults.push(entrySaid(index, '：时间不符', 'the time is not the one in the log'));
     if (!entry.paper && !levels.includes(level)) {
-      faults.push(entrySaid(index, '：规则不允许这种核验方式', 'the rule set does not recognise voters so'));
+      faults.push(entrySaid(index, '：规则不允许这种核验方式', 'the rule set does not allow this ID method'));
     }
     const known = serials.get(serialDigest) ?? { index, credential: entry.credential };
     serials.set(serialDigest, known);
@@ -134,7 +134,7 @@ export function annexFaults(lines: readonly Line[], { ballots, papers }: History
         entrySaid(
           index,
           `：选票编号是第 ${known.index} 条那位业主的`,
-          `the serial of another voter's entry ${known.index}`,
+          `another voter used this serial in entry ${known.index}`,
         ),
       );
     }
@@ -185,7 +185,7 @@ export function paperVoters(history: History, area: CredentialList): Weight[] | 
   const weights: Weight[] = [];
   for (const { index, credential } of history.papers) {
     if (voted.has(credential)) {
-      return entrySaid(index, '：这位业主既有纸质选票，又有算数的选票', 'the voter has a ballot that counts, and paper');
+      return entrySaid(index, '：这位业主既有纸质选票，又有算数的选票', 'the voter has both a counted online ballot and a paper ballot');
     }
     const weight = weightOf(area, credential);
     if (!weight) return entrySaid(index, '：资格码不在名单上', 'the credential is not listed');

@@ -72,7 +72,7 @@ export function closingFaults({ statement, signatures }: Closing, trustees: Trus
       faults.push(said(`没有第 ${owner} 位保管人`, `there is no trustee ${owner}`));
     } else if (!verify(key, closingText(expected, encode(key.point)), proofOfText(signature))) {
       faults.push(
-        said(`保管人 ${owner}：对声明的签名是假的`, `trustee ${owner}: the signature of the statement is false`),
+        said(`保管人 ${owner}：对声明的签名是假的`, `trustee ${owner}: the signature of the statement is invalid`),
       );
     }
   }

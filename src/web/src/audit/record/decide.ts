@@ -116,14 +116,14 @@ export function decide(
       if (error instanceof Uneven) {
         throw new DecideFault(
           `${zh}各候选人的有效、空白、无效纸质选票数目不一致`,
-          `${en}valid, blank and invalid papers are not the same for all candidates`,
+          `${en}the counts of valid, blank and invalid paper ballots differ between candidates`,
         );
       }
       throw error;
     }
   });
   if ([totals.questions, totals.people, totals.area, totals.paper].some((all) => all.length !== next)) {
-    throw new DecideFault('题目比事项多', 'there are more questions than the items have');
+    throw new DecideFault('题目比事项多', 'there are more questions than the agenda items need');
   }
   const preface = extent.length > 0 ? [extentSentence(labelExtent(extent))] : [];
   return results.map((result) => ({ ...result, sentences: [...preface, ...result.sentences] }));

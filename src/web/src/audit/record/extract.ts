@@ -44,14 +44,17 @@ export function holdExtract(
     /^(?:0|[1-9]\d{0,17})$/.test(voter) &&
     statement === STATEMENT.zh + STATEMENT.en;
   if (!isWellFormed || rest.length !== 1 || !isStringArray(flats))
-    return refuse(said('参加证明不完整，或者被改过', 'not the six lines of an extract'));
+    return refuse(said('参加证明不完整，或者被改过', 'not a proof of participation: expected six lines'));
 
-  if (!opening || origin !== opening.origin) return refuse(said('这是另一次表决的参加证明', 'of another poll'));
+  if (!opening || origin !== opening.origin) return refuse(said('这是另一次表决的参加证明', 'belongs to another poll'));
   const { fault } = attempt(() => note.value.verifyBy(receiptKey(opening)));
   if (fault) return refuse(fault);
   if (certificate !== digests.get(CERTIFICATE)) {
     return refuse(
-      said('参加证明写的结果证书不在这份档案里', 'the extract names a certificate that the record does not have'),
+      said(
+        '参加证明写的结果证书不在这份档案里',
+        'the proof of participation refers to a certificate that is not in the record',
+      ),
     );
   }
 

@@ -70,7 +70,7 @@ export function hold(bytes: Uint8Array, report: RecordReport, later: readonly Ui
     return refuse(
       said(
         `公开记录第 ${leaf.index} 条不是这张选票：回执上的承诺没有兑现，请保留回执，提出异议`,
-        `the log does not have this entry at index ${leaf.index}: the promise was broken; keep the receipt, and object`,
+        `the log does not have this entry at index ${leaf.index}, although the receipt promised it; save the receipt and file an objection`,
       ),
     );
   }
@@ -106,7 +106,7 @@ function holdHead(head: Checkpoint, report: RecordReport, later: readonly Uint8A
     };
   }
   if (fault) return refuse(fault);
-  const same = said(`公开记录的前 ${size} 条就是当时的那些`, `the first ${size} entries of the log are those it was signed for`);
+  const same = said(`公开记录的前 ${size} 条就是当时的那些`, `matches the first ${size} entries of the log`);
   if (!more) return { what: 'head', holds: true, said: same };
   const [zh, en] = more.state ? STATE_NAMES[more.state] : ['', ''];
   const came = more.state ? said(`，表决后来到了“${zh}”`, `, and the poll's latest state is: ${en.toLowerCase()}`) : said('', '');
@@ -134,7 +134,7 @@ function became({ fate }: LoggedBallot, voids: readonly LoggedVoid[], isCancelle
   switch (fate.became) {
     case 'counts':
       return isCancelled
-        ? said('，表决已取消，所有选票都不计', '; the poll was cancelled, no ballot is counted')
+        ? said('，表决已取消，所有选票都不计', '; the poll was cancelled, so no ballots are counted')
         : said('，计入结果', ', and counts');
     case 'void': {
       const why = voids.find(({ index }) => index === fate.by);

@@ -31,7 +31,7 @@ export function grown({ leafHashes, end }: RecordReport, entries: readonly Uint8
   if (!end || (!end.isClosed && end.state !== 'cancelled')) {
     return said(
       '档案里的公开记录还没有结束，无从接着核对',
-      'the log of the record has not ended, so that nothing can be compared with what came later',
+      "the record's log has not ended, so later entries cannot be compared with it",
     );
   }
   const hashes = [...leafHashes];
@@ -42,13 +42,13 @@ export function grown({ leafHashes, end }: RecordReport, entries: readonly Uint8
     const known = hashes[leaf.index];
     if (known) {
       if (same(known, leafHash(entry))) continue;
-      return said(`第 ${leaf.index} 条与档案里的不同：有一份损坏了，或者被改过`, `entry ${leaf.index} is another one in the record`);
+      return said(`第 ${leaf.index} 条与档案里的不同：有一份损坏了，或者被改过`, `entry ${leaf.index} differs from the record`);
     }
     const index = hashes.length;
     const next =
       leaf.index === index
         ? followsEnd(now, leaf)
-        : said(`它自称是第 ${leaf.index} 条`, `it says it has index ${leaf.index}`);
+        : said(`它自称是第 ${leaf.index} 条`, `the entry claims to have index ${leaf.index}`);
     if ('zh' in next) return said(`第 ${index} 条：${next.zh}`, `entry ${index}: ${next.en}`);
     hashes.push(leafHash(entry));
     now = next;

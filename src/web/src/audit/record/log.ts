@@ -151,9 +151,9 @@ function stateFault(last: State | undefined, state: State, isClosed: boolean): S
 }
 
 const AFTER_CLOSE = said('投票在这之前已经截止', 'the voting was closed before');
-const AFTER_CANCEL = said('表决在这之前已经取消', 'the poll was cancelled before');
+const AFTER_CANCEL = said('表决在这之前已经取消', 'the poll was already cancelled');
 const EARLIER = said('时间比前一条还早', 'its time is before that of the entry before it');
-const SHEET_EARLY = said('截止以后才能清点纸质选票', 'the paper is counted after the close only');
+const SHEET_EARLY = said('截止以后才能清点纸质选票', 'paper ballots can only be counted after voting closes');
 
 /** Why a leaf may not follow where the voting has ended, and where the log ends with it. */
 export function followsEnd(end: LogEnd, leaf: Leaf): LogEnd | Said {
@@ -161,7 +161,7 @@ export function followsEnd(end: LogEnd, leaf: Leaf): LogEnd | Said {
   const isCancelled = end.state === 'cancelled';
   switch (leaf.type) {
     case 'open':
-      return said('只有第一条可以是投票开始', 'only the first entry can open the voting');
+      return said('只有第一条可以是投票开始', 'only the first entry can open voting');
     case 'ballot':
     case 'paper':
     case 'void':
@@ -275,11 +275,11 @@ export class Replay {
   /** Why a leaf may not be the next one. */
   private check(leaf: Leaf): Said | undefined {
     const place = this.leafHashes.length;
-    if (leaf.index !== place) return said(`它自称是第 ${leaf.index} 条`, `it says it has index ${leaf.index}`);
+    if (leaf.index !== place) return said(`它自称是第 ${leaf.index} 条`, `the entry claims to have index ${leaf.index}`);
     if ((place === 0) !== (leaf.type === 'open')) {
       return place === 0
-        ? said('第一条必须是投票开始', 'the first entry must open the voting')
-        : said('只有第一条可以是投票开始', 'only the first entry can open the voting');
+        ? said('第一条必须是投票开始', 'the first entry must open voting')
+        : said('只有第一条可以是投票开始', 'only the first entry can open voting');
     }
     if (leaf.time < this.time) return EARLIER;
     if (this.closed !== undefined && ['ballot', 'paper', 'void', 'extend', 'close'].includes(leaf.type)) {
@@ -298,12 +298,12 @@ export class Replay {
         if (!known) return said(`第 ${leaf.ballot} 条没有选票可作废`, `there is no ballot at entry ${leaf.ballot}`);
         return known.voidedBy === undefined
           ? (wordsFault('reason', leaf.reason) ?? wordsFault('authority', leaf.authority))
-          : said(`第 ${leaf.ballot} 条的选票已经作废`, `the ballot at entry ${leaf.ballot} is void already`);
+          : said(`第 ${leaf.ballot} 条的选票已经作废`, `the ballot at entry ${leaf.ballot} is already void`);
       }
       case 'extend':
         return this.checkExtension(leaf.time, leaf.until);
       case 'close':
-        return leaf.time < this.end ? said('还没到时间就截止了', 'the voting was closed before its end') : undefined;
+        return leaf.time < this.end ? said('还没到时间就截止了', 'voting was closed early') : undefined;
       case 'sheet':
         if (this.closed === undefined) return SHEET_EARLY;
         return this.sheetIndex === undefined
@@ -331,9 +331,9 @@ export class Replay {
         'by the rule set no electronic ballots are cast here, only on the official platform',
       );
     }
-    if (time >= this.end) return said('截止时间以后的选票', 'a ballot after the end of the voting');
+    if (time >= this.end) return said('截止时间以后的选票', 'the ballot was cast after voting ended');
     const same = this.byDigest.get(sha256);
-    if (same !== undefined) return said(`与第 ${same} 条是同一张选票`, `the same ballot as entry ${same}`);
+    if (same !== undefined) return said(`与第 ${same} 条是同一张选票`, `the ballot is a duplicate of entry ${same}`);
     const voter = this.voters.get(credential);
     if (voter?.paper !== undefined) {
       return said(`这位业主已用纸质选票：第 ${voter.paper} 条`, `the voter voted on paper: entry ${voter.paper}`);
@@ -341,7 +341,7 @@ export class Replay {
     const most = { no: 1, once: 2, until_close: Infinity }[this.rules.revote];
     const last = voter?.ballots[voter.ballots.length - 1];
     return last !== undefined && voter && voter.ballots.length >= most
-      ? said(`这位业主不能再投：第 ${last} 条已经投过`, `the voter may not vote again: there is entry ${last}`)
+      ? said(`这位业主不能再投：第 ${last} 条已经投过`, `the voter may not vote again after entry ${last}`)
       : undefined;
   }
 
@@ -350,20 +350,20 @@ export class Replay {
     if (voter?.paper !== undefined) {
       return said(
         `这位业主的纸质选票已经登记：第 ${voter.paper} 条`,
-        `the voter voted on paper already: entry ${voter.paper}`,
+        `the voter already voted on paper in entry ${voter.paper}`,
       );
     }
     const last = voter?.ballots[voter.ballots.length - 1];
     // Under `first_valid` the envelope had to stay sealed.
     return this.rules.conflict === 'first_valid' && last !== undefined
-      ? said(`这位业主有一张算数的选票：第 ${last} 条`, `the voter has a ballot that counts: entry ${last}`)
+      ? said(`这位业主有一张算数的选票：第 ${last} 条`, `the voter already has a counted ballot in entry ${last}`)
       : undefined;
   }
 
   private checkExtension(time: number, until: number): Said | undefined {
     const { at, extendUntil } = this.schedule;
     const allowed = extendUntil !== undefined && until > at && until <= extendUntil && time < at;
-    return allowed && this.extended === undefined ? undefined : said('不能这样延期', 'the voting cannot be extended so');
+    return allowed && this.extended === undefined ? undefined : said('不能这样延期', 'this extension of the voting period is not allowed');
   }
 
   /** Takes what a leaf says that may stand here and stands in the tree. */

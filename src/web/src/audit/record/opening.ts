@@ -142,7 +142,7 @@ export function openingFaults(opening: Opening, materials: Materials): OpeningFa
       ),
     );
   }
-  if (opening.uuid !== election.uuid) faults.push(own('编号与选票上的不同', "uuid: not the election's"));
+  if (opening.uuid !== election.uuid) faults.push(own('编号与选票上的不同', "uuid: does not match the election"));
   const named: readonly (readonly [string, string, DigestText, DigestText, RecordCheck, string])[] = [
     ['人数名单', 'People', opening.credentials.people, materials.people.digest, 'opening', PEOPLE],
     ['面积名单', 'Area', opening.credentials.area, materials.area.digest, 'opening', AREA],
@@ -186,12 +186,12 @@ function ownFaults(opening: Opening): OpeningFault[] {
   cosigners.forEach(({ name, key }, index) => {
     const named = attempt(() => new NoteKey(name, 'cosignature', key));
     if (names.has(name) || named.fault) {
-      faults.push(own(`第 ${nth(index)} 位见证人的名称不可用`, `cosigners[${index}]: the name is not a name of its own`));
+      faults.push(own(`第 ${nth(index)} 位见证人的名称不可用`, `cosigners[${index}]: the name is invalid or already in use`));
     }
     names.add(name);
   });
   if (closing.extendUntil !== undefined && closing.extendUntil <= closing.at) {
-    faults.push(own('延期没有晚于截止时间', 'closing: the extension does not end after the closing'));
+    faults.push(own('延期没有晚于截止时间', 'closing: the extension must end after the original closing time'));
   }
   return faults;
 }
@@ -208,7 +208,7 @@ function listFaults({ areas, people, area }: Materials): OpeningFault[] {
     const index = points.findIndex((point, at) => at > 0 && point <= (points[at - 1] as string));
     if (index > 0) {
       faults.push(
-        own(`${zh}第 ${nth(index)} 个没有按次序排列`, `${en}[${index}]: not after the entry before, by the points' texts`),
+        own(`${zh}第 ${nth(index)} 个没有按次序排列`, `${en}[${index}]: entries must be in ascending order of their encoded points`),
       );
     }
   }

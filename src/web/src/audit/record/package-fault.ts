@@ -35,14 +35,14 @@ export function checkCount(path: string, count: number, max: number, min = 1): v
     count >= min && count <= max,
     path,
     `有 ${count} 个，应是 1 到 ${max} 个`,
-    `${count} entries, 1 to ${max} are allowed`,
+    `found ${count} entries, expected 1 to ${max}`,
   );
 }
 
 /** Rejects the text at `index` if it duplicates an earlier one, since their totals could be confused. */
 export function checkNew(path: string, texts: readonly string[], index: number): void {
   const first = texts.indexOf(texts[index] ?? '');
-  ensure(first === index, path, `与第 ${nth(first)} 个相同`, `the same as entry ${first}`);
+  ensure(first === index, path, `与第 ${nth(first)} 个相同`, `duplicate of entry ${first}`);
 }
 
 /** Rejects duplicates. In error messages, `[]` in `path` is replaced with the index. */

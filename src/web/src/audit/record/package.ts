@@ -276,11 +276,11 @@ function ruleFault({ rules: named, items }: Package, rules: Rules, rulesDigest: 
       return fault(
         'alternates',
         `候补 ${alternates} 人，规则最多 ${most} 人`,
-        `${alternates} alternates, the rule set allows ${most}`,
+        `found ${alternates} alternates, but the rule set allows ${most}`,
       );
     }
     if (vote !== rules.candidateVote) {
-      return fault('vote', '规则规定的投票方式不是这样', 'the rule set asks for candidates in another way');
+      return fault('vote', '规则规定的投票方式不是这样', "the rule set requires a different voting method");
     }
   }
   return undefined;

@@ -114,7 +114,7 @@ export function paperFaults(
   else if (history.sheet.sha256 !== own) {
     faults.push(said('不是公开记录里登记的那份计票单', 'not the sheet whose digest is in the log'));
   }
-  if (sheet.phi !== phi) faults.push(said('是另一次表决的计票单', 'phi: of another election'));
+  if (sheet.phi !== phi) faults.push(said('是另一次表决的计票单', 'phi: belongs to another election'));
   faults.push(...serialFaults(sheet.serials, areas.length), ...tellerFaults(sheet, history.closed));
   const { questions } = election;
   const shape =
@@ -123,7 +123,7 @@ export function paperFaults(
   if (!shape) {
     return [
       ...faults,
-      said('题目或选项的数目与选票不同', 'questions: not one total for each answer of the election'),
+      said('题目或选项的数目与选票不同', 'questions: expected one total for each answer of the election'),
     ];
   }
   const voters = new Voters(areas);
@@ -138,16 +138,16 @@ function serialFaults(serials: Serials, voters: number): Said[] {
     BigInt(whole) === parts.reduce((sum, part) => sum + BigInt(part), 0n);
   const checks: readonly (readonly [boolean, string, string])[] = [
     [is(printed, issued, unused), '印制数不等于发出加未用', 'serials: printed is not issued + unused'],
-    [is(issued, returned, outstanding), '发出数不等于收回加未收回', 'serials: issued is not returned + outstanding'],
+    [is(issued, returned, outstanding), '发出数不等于收回加未收回', 'serials: issued does not equal returned + outstanding'],
     [
       is(returned, valid, spoilt, duplicate),
       '收回数不等于有效、作废与重复之和',
-      'serials: returned is not valid + void + duplicate',
+      'serials: returned does not equal valid + void + duplicate',
     ],
     [
       valid === voters,
       `有效纸质选票 ${valid} 张，公开记录里却有 ${voters} 人`,
-      `serials: ${valid} valid papers, but the log has ${voters} voters on paper`,
+      `serials: ${valid} valid paper ballots, but the log has ${voters} paper voters`,
     ],
   ];
   return checks.filter(([good]) => !good).map(([, zh, en]) => said(zh, en));
@@ -157,17 +157,17 @@ function serialFaults(serials: Serials, voters: number): Said[] {
 function tellerFaults({ tellers: named, serials }: Sheet, closed: number | undefined): Said[] {
   if (!named) {
     return serials.returned > 0
-      ? [said('有纸质选票收回，却没有写计票人', 'counting: papers came back, but no tellers are named')]
+      ? [said('有纸质选票收回，却没有写计票人', 'counting: paper ballots were returned, but no tellers are named')]
       : [];
   }
   const faults: Said[] = [];
   if (named[0]?.name === named[1]?.name || !named.every(({ name }) => isPlainName(name, MAX_NAME))) {
-    faults.push(said('要有两位不同的计票人', 'counting: not two names of tellers'));
+    faults.push(said('要有两位不同的计票人', 'counting: expected the names of two tellers'));
   }
   named.forEach(({ entered }, teller) => {
     if (closed === undefined || entered >= closed) return;
     faults.push(
-      said(`第 ${nth(teller)} 位计票人在截止前就录入`, `counting.tellers[${teller}]: entered before the close`),
+      said(`第 ${nth(teller)} 位计票人在截止前就录入`, `counting.tellers[${teller}]: entered before voting closed`),
     );
   });
   return faults;
@@ -197,7 +197,7 @@ function totalFaults(question: number, { options, valid, blank, invalid }: Count
   }
   options.forEach((weight, answer) => {
     if (isWithin(weight, valid)) return;
-    fail(`第 ${nth(answer)} 项：超过了有效的纸质选票`, `.options[${answer}]: more than the valid papers`);
+    fail(`第 ${nth(answer)} 项：超过了有效的纸质选票`, `.options[${answer}]: exceeds the valid paper ballots`);
   });
   // Each valid paper has min to max answers, whoever gave it: so for people, and for area as well.
   const { min, max } = asked;
@@ -206,7 +206,7 @@ function totalFaults(question: number, { options, valid, blank, invalid }: Count
     return sum >= of(valid) * BigInt(min) && sum <= of(valid) * BigInt(max);
   };
   if (!within(({ people }) => people) || !within(({ area }) => area)) {
-    fail(`：合计与“每张选 ${min} 到 ${max} 项”不符`, `.options: together not ${min} to ${max} for each valid paper`);
+    fail(`：合计与“每张选 ${min} 到 ${max} 项”不符`, `.options: must add up to ${min} to ${max} for each valid paper ballot`);
   }
   return faults;
 }

@@ -150,8 +150,8 @@ class Key {
 
 /** Why some variants seen elsewhere are refused. */
 const WHY = new Map([
-  ['conflict.value', ': opened paper cannot be withdrawn, so the electronic ballot cannot prevail'],
-  ['live_turnout.value', ': no text permits partial results while people vote'],
+  ['conflict.value', ': an opened paper ballot cannot be withdrawn, so the electronic ballot cannot prevail'],
+  ['live_turnout.value', ': no regulation permits partial results during voting'],
 ]);
 
 const U16 = 0xffff;
@@ -212,13 +212,13 @@ function read(document: unknown): { readonly values: Rules; readonly faults: rea
       return { count: fields.count.whole(0, U16), unit: fields.unit.oneOf('days', 'working_days') };
     });
     const within = count >= least && count <= most;
-    unless(within, `${key.path}.value.count`, `${count} is not allowed, ${least} to ${most} is${law && ` (${law})`}`);
+    unless(within, `${key.path}.value.count`, `${count} is not allowed; expected ${least} to ${most}${law && ` (${law})`}`);
     return unit;
   };
 
-  unless(top.schema.whole(0, 0xffff_ffff) === 1, 'schema', 'only 1 is known');
+  unless(top.schema.whole(0, 0xffff_ffff) === 1, 'schema', 'only 1 is supported');
   const [id, name] = [top.id.text(), top.name.text()];
-  unless(/^[a-z0-9-]+$/.test(id), 'id', 'only a-z, 0-9 and - are allowed, and at least one');
+  unless(/^[a-z0-9-]+$/.test(id), 'id', 'must be one or more of a-z, 0-9 and -');
   unless(name.trim() !== '', 'name', 'must not be empty');
   ruled(top.chair_body, (own) => own.oneOf('community_or_subdistrict', 'community', 'subdistrict', 'named_by_subdistrict'));
   for (const key of ['prep_limit_days', 'roll_publish_days', 'candidate_publish_days'] as const) period(top[key], 1, MAX_DAYS);
@@ -226,13 +226,13 @@ function read(document: unknown): { readonly values: Rules; readonly faults: rea
   const voteWindow = ruled(top.vote_window_days, (own) => {
     const fields = own.fields('min', 'max');
     const [min, max] = [fields.min.whole(0, U16), fields.max.whole(0, U16)];
-    unless(min >= 1 && min <= max && max <= MAX_DAYS, own.path, '1 <= min <= max <= 366 is needed');
+    unless(min >= 1 && min <= max && max <= MAX_DAYS, own.path, 'must satisfy 1 <= min <= max <= 366');
     return { min, max };
   });
   const extension = ruled(top.extension, (own) => {
     const fields = own.fields('max_days', 'elections');
     const [elections, maxDays] = [fields.elections.bool(), fields.max_days.whole(0, U16)];
-    unless(maxDays <= MAX_DAYS, `${own.path}.max_days`, '0 to 366 is allowed');
+    unless(maxDays <= MAX_DAYS, `${own.path}.max_days`, 'must be from 0 to 366');
     return { maxDays, elections };
   });
   period(top.result_publish_days, 1, MAX_DAYS);
@@ -247,7 +247,7 @@ function read(document: unknown): { readonly values: Rules; readonly faults: rea
     const plain = odd(min) && odd(max) && min >= 5 && min <= max && max <= 11;
     unless(plain, own.path, 'min and max must be odd and 5 <= min <= max <= 11 (指导规则 31)');
     const small = (households === 0 && few === 0) || (households > 0 && odd(few) && few >= 3 && few < min);
-    unless(small, `${own.path}.small_seats`, 'odd, at least 3 and below min, or 0 together with small_households');
+    unless(small, `${own.path}.small_seats`, 'must be odd, at least 3 and below min, or 0 if small_households is 0');
     return { min, max, smallHouseholds: households, smallSeats: few };
   });
   const alternates = ruled(top.alternates, (own) => own.oneOf('none', 'half_of_seats', 'as_many_as_seats'));
@@ -262,11 +262,11 @@ function read(document: unknown): { readonly values: Rules; readonly faults: rea
   const conflict = ruled(top.conflict, (own) => own.oneOf('first_valid', 'paper'));
   const revote = ruled(top.revote, (own) => own.oneOf('no', 'once', 'until_close'));
   const cap = ruled(top.proxy_cap, (own) => own.whole(0, U16));
-  unless(cap >= 1 && cap <= 100, 'proxy_cap.value', '1 to 100 is allowed');
+  unless(cap >= 1 && cap <= 100, 'proxy_cap.value', 'must be from 1 to 100');
   ruled(top.proxy_ban, (own) => own.oneOf('property_staff', 'nobody'));
   const identityLevel = ruled(top.identity_level, (own) => own.list((level) => level.oneOf(...IDENTIFICATIONS)));
   const once = identityLevel.length > 0 && new Set(identityLevel).size === identityLevel.length;
-  unless(once, 'identity_level.value', 'at least one level, each once');
+  unless(once, 'identity_level.value', 'must list at least one level, without duplicates');
   ruled(top.live_turnout, (own) => own.oneOf('people_and_area', 'nothing'));
   ruled(top.retention_years, (own) => {
     const fields = own.fields('after_term', 'after_result');
@@ -310,11 +310,11 @@ function calendar(key: Key): string | undefined {
   });
   const worked = fields.working_weekends.list((day) => day.date());
   const yearOf = (day: number): number => new Date(day * 86_400_000).getUTCFullYear();
-  if (offset < -720 || offset > 840) return `utc_offset_minutes: ${offset} is not allowed, -720 to 840 is`;
+  if (offset < -720 || offset > 840) return `utc_offset_minutes: ${offset} is not allowed; expected -720 to 840`;
   for (const { name, from, to } of holidays) {
     if (from > to) return `holidays: ${shown(name)} ends before it begins`;
     // A holiday of New Year may begin in the year before.
-    if (!years.includes(yearOf(from)) && !years.includes(yearOf(to))) return `holidays: ${shown(name)} lies in no year of \`years\``;
+    if (!years.includes(yearOf(from)) && !years.includes(yearOf(to))) return `holidays: ${shown(name)} is outside the years listed in \`years\``;
   }
   for (const day of worked) {
     // 1970-01-01 was a Thursday.

@@ -68,7 +68,7 @@ export function checkOpening(work: Work, setup: Setup, [{ facts: people }, { fac
       AREA,
       said(
         `面积合计 ${total}（0.01 平方米），超过了能计票的上限`,
-        `the areas together are ${total} units of 0.01 m², more than can be counted`,
+        `the total area is ${total} units of 0.01 m², which is too large to count`,
       ),
     );
   }

@@ -70,11 +70,11 @@ export function checkStrikes(
       strike.uuid !== opening.uuid
         ? said('是另一次表决的', 'another poll')
         : label !== strike.name
-          ? said('公告的候选人里，这个位置不是这个人', 'not the candidate announced at this place')
+          ? said('公告的候选人里，这个位置不是这个人', 'does not match the candidate announced at this position')
           : strikes.slice(0, at).some((other) => other.item === strike.item && other.candidate === strike.candidate)
-            ? said('前面已经写过', 'struck off before')
+            ? said('前面已经写过', 'already struck off')
             : index === undefined || index >= until
-              ? said('公开记录里没有，或在计票单以后', 'not in the log before the sheet of the paper ballots')
+              ? said('公开记录里没有，或在计票单以后', 'not logged before the paper tally sheet')
               : undefined;
     if (fault) work.fail('log', STRIKES, inLine(nth(at), fault));
   });

@@ -71,7 +71,7 @@ function collect(archive: 'people' | 'area', { tally, share }: Side, pairs: { al
   if (!sameShape(factors, tally.map((row) => row.length))) {
     return said(
       `${archive}：份数与题目和选项不符`,
-      `${archive}: not one factor for each ciphertext of the tally`,
+      `${archive}: expected one factor for each ciphertext of the tally`,
     );
   }
   for (const [question, row] of tally.entries()) {

@@ -56,7 +56,7 @@ export function readLog(work: Work, { opening, rules }: Setup): History | undefi
   const history = replay.finish();
   work.trays.examine('log', history.leafHashes.length);
   for (const fault of replay.faults) work.fail('log', LOG, fault);
-  if (timestampOf(history) === undefined) work.fail('log', LOG, said('投票没有截止', 'the voting was not closed'));
+  if (timestampOf(history) === undefined) work.fail('log', LOG, said('投票没有截止', 'voting was not closed'));
   // A poll that was cancelled before its count has no sheet.
   if (!history.sheet && !history.cancelled) {
     work.fail('log', LOG, said('没有纸质选票计票单（没有人用纸质选票也要有）', 'there is no sheet of the paper ballots'));

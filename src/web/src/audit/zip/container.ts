@@ -221,7 +221,7 @@ export function findStored(source: Source, name: string): Source | undefined {
 }
 
 const TOO_MANY = said('文件太多', `more than ${MAX_ENTRIES} entries`);
-const END = said('目录的位置或长度与实际不符', 'the end record of the directory does not say where and how long it is');
+const END = said('目录的位置或长度与实际不符', "the end record does not match the directory's offset and size");
 
 const gap = (offset: number, bytes: number): Said =>
   said(`字节 ${offset}：有 ${bytes} 字节不属于任何文件`, `byte ${offset}: ${bytes} bytes that belong to no file`);

@@ -179,7 +179,7 @@ function plaintext(index: number, question: Question, selection: Selection): rea
   };
   const { answers, min, max } = question;
   if (selection === 'blank') {
-    return allowsBlank(question) ? [1, ...answers.map(() => 0 as const)] : refuse('a blank vote is not possible');
+    return allowsBlank(question) ? [1, ...answers.map(() => 0 as const)] : refuse('blank votes are not allowed');
   }
   if (selection.length !== answers.length) refuse(`it has ${answers.length} answers, not ${selection.length}`);
   const marks = selection.map((chosen) => (chosen ? 1 : 0));

@@ -26,7 +26,7 @@ export function openCheckpoint(
   const [origin, size, root, end, ...more] = note.text.split('\n');
   const hash = fromBase64(root ?? '');
   if (!origin || size === undefined || !/^(?:0|[1-9][0-9]{0,15})$/.test(size) || hash?.length !== 32 || end !== '' || more.length > 0) {
-    throw new Fault('checkpoint', 'not the three lines of a checkpoint: origin, size, root');
+    throw new Fault('checkpoint', 'expected a checkpoint with three lines: origin, size, root');
   }
   const count = Number(size);
   if (!Number.isSafeInteger(count)) throw new Fault('checkpoint', 'a log of 2^53 entries or more');
@@ -41,6 +41,6 @@ export function agreesWith(checkpoint: Head, leafHashes: readonly Digest[]): voi
     throw new Fault('checkpoint-refutes', `the checkpoint counts ${size} entries, the log has only ${leafHashes.length}`);
   }
   if (!same(rootOf(leafHashes.slice(0, size)), root)) {
-    throw new Fault('checkpoint-refutes', `the first ${size} entries of the log are not those that the checkpoint was signed for`);
+    throw new Fault('checkpoint-refutes', `the first ${size} entries of the log do not match the checkpoint`);
   }
 }

@@ -49,24 +49,24 @@ function needDigests(...digests: readonly Digest[]): void {
 /** Verifies that the leaf with this hash stands at `index` in a tree (RFC 9162 section 2.1.3.2). */
 export function verifyInclusion(leaf: Digest, index: number, head: Head, proof: readonly Digest[]): void {
   if (!isSize(index) || !isSize(head.size) || index >= head.size) {
-    throw wrong(`a log of ${head.size} entries has none with index ${index}`);
+    throw wrong(`a log of ${head.size} entries has no entry at index ${index}`);
   }
   needDigests(leaf, head.root, ...proof);
   const climb = new Climb(index, head.size - 1);
   const root = proof.reduce((hash, sibling) => (climb.next() === 'left' ? nodeHash(sibling, hash) : nodeHash(hash, sibling)), leaf);
   climb.end();
-  if (!same(root, head.root)) throw wrong('the proof leads to another root');
+  if (!same(root, head.root)) throw wrong('the proof does not match the root hash');
 }
 
 /** Verifies that one tree is a beginning of another (RFC 9162 section 2.1.4.2). */
 export function verifyConsistency(old: Head, later: Head, proof: readonly Digest[]): void {
   if (!isSize(old.size) || !isSize(later.size) || old.size === 0 || old.size > later.size) {
-    throw wrong(`nothing can be proved from ${old.size} entries to ${later.size}`);
+    throw wrong(`no consistency proof exists from ${old.size} entries to ${later.size}`);
   }
   needDigests(old.root, later.root, ...proof);
   if (old.size === later.size) {
     if (proof.length > 0) throw wrong('the proof has too few or too many hashes');
-    if (!same(old.root, later.root)) throw wrong('the proof leads to another root');
+    if (!same(old.root, later.root)) throw wrong('the proof does not match the root hash');
     return;
   }
   // Up to the largest complete part that the old tree ends with. If that is the whole old tree, its root is known.
@@ -81,8 +81,8 @@ export function verifyConsistency(old: Head, later: Head, proof: readonly Digest
     else after = nodeHash(after, sibling);
   }
   climb.end();
-  if (!same(before, old.root)) throw wrong('the proof does not begin at the older root');
-  if (!same(after, later.root)) throw wrong('the proof leads to another root');
+  if (!same(before, old.root)) throw wrong('the proof does not match the older root hash');
+  if (!same(after, later.root)) throw wrong('the proof does not match the root hash');
 }
 
 /** The way from a node to the root: the numbers of the node and of the last one on the level reached. */

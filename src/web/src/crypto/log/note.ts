@@ -33,7 +33,7 @@ export class NoteKey {
   readonly id: Uint8Array;
 
   constructor(name: string, kind: KeyKind, key: VerifyingKey) {
-    if (!isName(name)) throw new Fault('key', 'the name of a key may not be empty or have spaces, control characters or `+`');
+    if (!isName(name)) throw new Fault('key', 'a key name must not be empty or contain spaces, control characters or `+`');
     this.name = name;
     this.kind = kind;
     this.key = key;
@@ -74,7 +74,7 @@ export class Note {
     if (/[\u0000-\u0009\u000b-\u001f]/.test(whole)) refuse('not plain text');
     // The last empty line ends the text; the text may have others.
     const at = whole.lastIndexOf('\n\n');
-    if (at < 0 || !whole.endsWith('\n') || at + 2 >= whole.length) refuse('not a text, an empty line and signature lines');
+    if (at < 0 || !whole.endsWith('\n') || at + 2 >= whole.length) refuse('expected text, an empty line and signature lines');
     const lines = whole.slice(at + 2, -1).split('\n');
     if (lines.length > MAX_SIGNATURES) refuse(`more than ${MAX_SIGNATURES} signatures`);
     const read = (line: string, index: number): SignatureLine =>
@@ -92,7 +92,7 @@ export class Note {
       const key = known.find((candidate) => candidate.name === line.name && same(candidate.id, line.id));
       if (!key) continue;
       const signed = this.#signedBy(key, line.bytes);
-      if (!signed) throw new Fault('note-false', `the signature by ${key.name} is false`);
+      if (!signed) throw new Fault('note-false', `the signature by ${key.name} is invalid`);
       if (!found.has(key)) found.set(key, signed);
     }
     return [...found.values()];

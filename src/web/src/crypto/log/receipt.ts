@@ -31,17 +31,17 @@ export function openReceipt(note: Note, key: NoteKey, phi: string): Receipt {
   const lines = note.text.split('\n');
   const [first, origin, ownPhi, , , , , json] = lines;
   if (lines.length !== 9 || first !== 'yepiao/receipt/v1' || json === undefined || lines[8] !== '') {
-    throw new Fault('receipt', 'not the eight lines of a receipt');
+    throw new Fault('receipt', 'expected a receipt with eight lines');
   }
   if (origin !== key.name || ownPhi !== phi) throw new Fault('receipt', 'of another election');
   const bytes = utf8(json);
   const leaf = readLeaf(bytes);
-  if (leaf.type !== 'ballot') throw new Fault('receipt', 'the entry is not of a ballot');
+  if (leaf.type !== 'ballot') throw new Fault('receipt', 'the entry is not a ballot');
   const hash = leafHash(bytes);
   const tracker = base64Digest(fromHex(leaf.sha256) as Uint8Array);
   const expected = [first, origin, phi, String(leaf.index), hex(hash), tracker, String(leaf.time)];
   const differs = expected.findIndex((line, index) => line !== lines[index]);
-  if (differs >= 0) throw new Fault('receipt', `line ${differs + 1} is not what the entry says`);
+  if (differs >= 0) throw new Fault('receipt', `line ${differs + 1} does not match the entry`);
   return { origin, phi, leaf, leafHash: hash, tracker };
 }
 
@@ -50,7 +50,7 @@ export function verifyReceipt(receipt: Receipt, checkpoint: Checkpoint, proof: r
   const { index } = receipt.leaf;
   if (checkpoint.origin !== receipt.origin) throw new Fault('receipt', 'of another election');
   if (checkpoint.size <= index) {
-    throw new Fault('receipt-early', `the checkpoint counts ${checkpoint.size} entries only; this one has index ${index}`);
+    throw new Fault('receipt-early', `the checkpoint covers only ${checkpoint.size} entries, but this entry has index ${index}`);
   }
   verifyInclusion(receipt.leafHash, index, checkpoint, proof);
 }

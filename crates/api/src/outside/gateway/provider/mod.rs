@@ -256,7 +256,7 @@ impl ProviderGateway {
         self.api.list_sent(phone, sent_at, now).inspect_err(|error| {
             tracing::warn!(
                 code = error.code.as_str(),
-                "the SMS provider does not say what became of a message"
+                "the SMS provider returned no delivery status"
             );
         })
     }
@@ -271,7 +271,7 @@ impl ProviderGateway {
         let answer = self.api.ask_about_signature(&self.signature, now).inspect_err(|error| {
             tracing::warn!(
                 code = error.code.as_str(),
-                "the SMS provider does not say whether the signature is filed"
+                "the SMS provider returned no filing status for the signature"
             );
         });
         Some(answer.ok()??.carrier_faults)
@@ -290,7 +290,7 @@ impl Gateway for ProviderGateway {
             Err(error) => error,
         };
 
-        tracing::warn!(code = code.as_str(), template, "the SMS provider does not take a message");
+        tracing::warn!(code = code.as_str(), template, "the SMS provider did not accept a message");
         let outcome = match class {
             ErrorClass::Refused => SendOutcome::Refused,
             ErrorClass::Number => SendOutcome::NumberRefused,
