@@ -169,7 +169,7 @@ fn list_staff(
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
         let limit = page.fetch_limit()?;
         let [account, role] = page.after_key()?;
-        let records = staff::page(ctx, &access, (&account, &role), limit)?;
+        let records = staff::page(ctx, &access, &account, &role, limit)?;
 
         let to_item = |row: StaffRow| StaffMember {
             account: row.membership.account_id,

@@ -57,7 +57,7 @@ pub fn update_profile(
     accept_all!(name, phone);
 
     if get_profile(ctx, caller)?.0.name != name {
-        committee::guards::note_renaming(ctx, &caller.account)?;
+        committee::guards::record_former_name(ctx, &caller.account)?;
     }
 
     // Lock the account before its codes, in the same order as sign-in does.

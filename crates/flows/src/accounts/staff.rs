@@ -27,10 +27,11 @@ pub fn parse_buildings(json: &str) -> Result<Vec<String>> {
 pub fn page(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    after: (&str, &str),
+    after_account: &str,
+    after_role: &str,
     limit: i64,
 ) -> Result<Vec<StaffRow>> {
-    Ok(membership::page(ctx.conn, access.community(), after, limit)?)
+    Ok(membership::page(ctx.conn, access.community(), (after_account, after_role), limit)?)
 }
 
 /// Returns the login, name and role of every account, with operators first. Only the demo uses

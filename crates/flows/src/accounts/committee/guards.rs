@@ -57,7 +57,7 @@ fn list_seats_by_name(
 /// Records an account on the seats that share its name before it is renamed, so that a new name
 /// cannot be used to escape a recall. This locks communities, so call it before locking the
 /// account.
-pub(crate) fn note_renaming(ctx: &mut Context<'_>, account: &str) -> Result<()> {
+pub(crate) fn record_former_name(ctx: &mut Context<'_>, account: &str) -> Result<()> {
     let memberships = membership::list_by_account(ctx.conn, account)?;
     for community in memberships.into_iter().map(|held| held.community_id).collect::<BTreeSet<_>>()
     {

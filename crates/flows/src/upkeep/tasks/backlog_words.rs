@@ -6,7 +6,7 @@ use crate::accounts::roles::Role;
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::upkeep::tasks::task::{
-    Area, CALLERS, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, TELLER, Task, Wording,
+    Area, CANVASSING_ROLES, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, TELLER, Task, Wording,
 };
 
 const OVERSEERS: &[Role] = &[Role::Chair, Role::Member, Role::Supervisor];
@@ -245,7 +245,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
         ),
         BacklogKind::Deliveries => task(
             Area::Poll,
-            CALLERS,
+            CANVASSING_ROLES,
             Stakes::High,
             Wording {
                 title: ["给 {} 户送投票通知单", "Homes that still need their slip: {}"],

@@ -177,14 +177,14 @@ impl Collector {
 
 /// Whose work is counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Reach {
+pub(super) enum WorkScope {
     /// Only what the caller may do.
     Own,
     /// Also the work of the chair and the members.
     Estate,
 }
 
-impl Reach {
+impl WorkScope {
     fn covers(self, access: &CommunityAccess, right: Right) -> bool {
         self == Self::Estate || access.has_right(right)
     }
@@ -200,7 +200,7 @@ pub fn list(
     let outage = sms_health::read_outage(ctx)?;
     for community in estates {
         let access = access::authorize(ctx, caller, &community.id, Right::See)?;
-        result.push(load_estate(ctx, &access, community, &outage, Reach::Own)?);
+        result.push(load_estate(ctx, &access, community, &outage, WorkScope::Own)?);
     }
     Ok(result)
 }
@@ -210,7 +210,7 @@ pub(super) fn load_estate(
     access: &CommunityAccess,
     community: Community,
     outage: &sms_health::Outage,
-    reach: Reach,
+    scope: WorkScope,
 ) -> Result<EstateBacklogs> {
     let roles = access.roles().to_vec();
     let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_POLLS_PER_COMMUNITY)?;
@@ -218,7 +218,7 @@ pub(super) fn load_estate(
 
     // After a community has filed a poll, starting another one is optional.
     let has_filed = all_polls.iter().any(|row| row.state == Phase::Filed);
-    let mut tasks = count_community_backlogs(ctx, access, reach, ids.is_empty() && !has_filed)?;
+    let mut tasks = count_community_backlogs(ctx, access, scope, ids.is_empty() && !has_filed)?;
     // Supervisors get this task too, because only they can repeat some take-downs.
     if access.has_right(Right::Conduct) || roles.contains(&Role::Supervisor) {
         tasks.extend(find_restore_task(ctx, &community)?);
@@ -241,7 +241,7 @@ pub(super) fn load_estate(
     let ids = if roles.is_empty() { Vec::new() } else { ids };
     let law = law::of_community(&community)?;
     let polls: Vec<PollBacklogs> =
-        ids.iter().map(|id| load_poll(ctx, access, law, reach, id)).collect::<Result<_, _>>()?;
+        ids.iter().map(|id| load_poll(ctx, access, law, scope, id)).collect::<Result<_, _>>()?;
     let duties = duties::list_open_duties(
         ctx,
         access,
@@ -273,7 +273,7 @@ pub(super) fn load_estate(
 fn count_community_backlogs(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    reach: Reach,
+    scope: WorkScope,
     needs_poll: bool,
 ) -> Result<Vec<Backlog>> {
     let community = access.community();
@@ -284,13 +284,13 @@ fn count_community_backlogs(
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
         tasks.add(BacklogKind::ChairMissing, one_task_if(chair_count == 0));
     }
-    if reach.covers(access, Right::ImportRoll) {
+    if scope.covers(access, Right::ImportRoll) {
         let imports = task::import_backlog(ctx.conn, community)?;
         let roll = rolls::latest(ctx, community)?;
         tasks.add(BacklogKind::RollMissing, one_task_if(imports.0 == 0 && roll.is_none()));
         tasks.add(BacklogKind::Imports, imports);
     }
-    if reach.covers(access, Right::DecideClaims) {
+    if scope.covers(access, Right::DecideClaims) {
         tasks.add(BacklogKind::Claims, task::claim_backlog(ctx.conn, community)?);
     }
 
@@ -342,7 +342,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::AccountsOutlived, (i64::try_from(outlived.len())?, None));
     }
 
-    if reach.covers(access, Right::Prepare) {
+    if scope.covers(access, Right::Prepare) {
         tasks
             .add(BacklogKind::ListComments, named_list::load_comment_backlog(ctx.conn, community)?);
         tasks.add(
@@ -350,7 +350,7 @@ fn count_community_backlogs(
             named_list::load_overdue_backlog(ctx.conn, community, ctx.now)?,
         );
     }
-    if reach.covers(access, Right::Conduct) {
+    if scope.covers(access, Right::Conduct) {
         tasks.add(
             BacklogKind::MemberMissing,
             one_task_if(current_term.is_none() && lacks_colleague(ctx, community)?),
@@ -404,7 +404,7 @@ fn load_poll(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     law: &Law,
-    reach: Reach,
+    scope: WorkScope,
     id: &str,
 ) -> Result<PollBacklogs> {
     let poll_access = access.restrict_to_poll(ctx, id)?;
@@ -413,7 +413,7 @@ fn load_poll(
     let poll = polls::load(ctx, access, id)?;
 
     let mut tasks = Collector::default();
-    if reach.covers(access, Right::Conduct) {
+    if scope.covers(access, Right::Conduct) {
         tasks.add(BacklogKind::NextStep, (1, None));
         tasks.add(BacklogKind::RunOff, (i64::from(ties::awaits_run_off(ctx, &poll)?), None));
         tasks.add(
@@ -435,10 +435,10 @@ fn load_poll(
         );
     }
 
-    if reach.covers(access, Right::AnswerObjections) {
+    if scope.covers(access, Right::AnswerObjections) {
         tasks.add(BacklogKind::Objections, task::objection_backlog(ctx.conn, id)?);
     }
-    if reach.covers(access, Right::ReviewNominations) && poll.phase() == Phase::Nominating {
+    if scope.covers(access, Right::ReviewNominations) && poll.phase() == Phase::Nominating {
         tasks.add(BacklogKind::Nominations, task::nomination_backlog(ctx.conn, id)?);
     }
 

@@ -10,7 +10,7 @@ pub(super) fn count_days(from: Date, to: Date) -> i64 {
 }
 
 /// Formats a date, omitting the year if it is the current one.
-pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
+pub(super) fn format_day(day: Date, today: Date) -> Text<String> {
     let zh = format!("{}月{}日", day.month(), day.day());
     let en = format!("{} {}", day.day(), day.strftime("%B"));
     if day.year() == today.year() {
@@ -22,7 +22,7 @@ pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
 
 /// Replaces `{}` with a formatted date in both languages.
 pub(super) fn fill_day([zh, en]: Text, day: Date, today: Date) -> Text<String> {
-    let [day_zh, day_en] = name_day(day, today);
+    let [day_zh, day_en] = format_day(day, today);
     [zh.replace("{}", &day_zh), en.replace("{}", &day_en)]
 }
 

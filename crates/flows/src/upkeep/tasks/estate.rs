@@ -121,7 +121,7 @@ fn build_backlog_task(
             let offset = i64::from(communities::utc_offset(&community.time_zone));
             let minutes = at.div_euclid(60_000).saturating_add(offset).rem_euclid(24 * 60);
             let time = format!("{:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60));
-            let [zh, en] = days::name_day(day, communities::local_date(community, ctx.now)?);
+            let [zh, en] = days::format_day(day, communities::local_date(community, ctx.now)?);
             task.hint = [
                 format!("{zh} {time} 以后办的事可能没有保存下来，请逐项核对："),
                 format!("Changes made after {en}, {time} may have been lost. Check the following:"),

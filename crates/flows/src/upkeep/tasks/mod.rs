@@ -59,7 +59,7 @@ use crate::accounts::communities;
 use crate::governance::duties::{self, OpenDuty};
 use crate::governance::meetings;
 use crate::owners::sms_health;
-use crate::upkeep::tasks::backlogs::{EstateBacklogs, Reach};
+use crate::upkeep::tasks::backlogs::{EstateBacklogs, WorkScope};
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::voting::polls::propose_voting_year;
@@ -105,7 +105,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         access,
         community,
         &outage,
-        if sees_all_tasks { Reach::Estate } else { Reach::Own },
+        if sees_all_tasks { WorkScope::Estate } else { WorkScope::Own },
     )?;
     let term =
         if sees_all_tasks { committee::find_current(ctx, access.community())? } else { None };
@@ -183,13 +183,13 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         {
             continue;
         }
-        if failed_polls.iter().any(|poll| repeats::stands_for(poll, open_duty, term.as_ref())) {
+        if failed_polls.iter().any(|poll| repeats::would_fulfil(poll, open_duty, term.as_ref())) {
             continue;
         }
 
         if open_duty.duty == Duty::AnswerPetition && answer.is_none() {
             tasks.push(
-                petitions::describe_beginning(ctx, &backlogs.community, open_duty)?
+                petitions::build_start_poll_task(ctx, &backlogs.community, open_duty)?
                     .offer_to(access.roles()),
             );
             continue;
@@ -205,17 +205,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         tasks.extend(term::list_undated_tasks(ctx, access, stored_term, &backlogs, &open_duties)?);
     }
 
-    for task in &mut tasks {
-        // The committee and the supervisors each mark only their own duties as done.
-        let is_own = |duty: &Duty| {
-            backlogs
-                .duties
-                .iter()
-                .any(|own| own.duty == *duty && task.subject.as_ref() == Some(&own.subject))
-        };
-        task.tickable_duty = task.tickable_duty.filter(is_own);
-    }
-
+    restrict_completion_to_own_duties(&mut tasks, &backlogs.duties);
     tasks.retain(|task| sees_all_tasks || task.is_mine);
     task::sort_by_urgency(&mut tasks, today);
     tasks.sort_by_key(|task| !task.is_mine);
@@ -249,6 +239,19 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         term,
         voting_years,
     })
+}
+
+/// Lets the caller mark only their own duties as done, because the committee and the supervisors
+/// track theirs separately.
+fn restrict_completion_to_own_duties(tasks: &mut [Task], own_duties: &[OpenDuty]) {
+    for task in tasks {
+        let is_own = |duty: &Duty| {
+            own_duties
+                .iter()
+                .any(|own| own.duty == *duty && task.subject.as_ref() == Some(&own.subject))
+        };
+        task.tickable_duty = task.tickable_duty.filter(is_own);
+    }
 }
 
 /// The duty to post a meeting's outcome arises on the morning of its day. Once the minutes are

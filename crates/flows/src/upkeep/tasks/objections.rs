@@ -36,7 +36,7 @@ const fn describe_blocked_step(phase: Phase) -> Option<Text> {
 /// No rule sets a deadline for answers, so the task is due on the last day on which it delays
 /// nothing. After the display period it has no deadline, because an objection may have arrived
 /// since that day.
-pub(super) fn date_objections(
+pub(super) fn set_objection_deadline(
     task: Task,
     poll: &Poll,
     duties: &[OpenDuty],

@@ -126,8 +126,8 @@ impl PetitionPlan {
     }
 
     fn describe_deadline(&self) -> Text<String> {
-        let [limit_zh, limit_en] = days::name_day(self.limit, self.today);
-        let [voting_zh, voting_en] = days::name_day(self.voting_day, self.today);
+        let [limit_zh, limit_en] = days::format_day(self.limit, self.today);
+        let [voting_zh, voting_en] = days::format_day(self.voting_day, self.today);
         if self.voting_day <= self.limit {
             return [
                 format!(
@@ -183,8 +183,8 @@ pub(super) fn explain_posting_day(
 ) -> Option<Text<String>> {
     let last_day = Planner::new(poll.rules.rules()).find_petition_day(phase, history).ok()??;
     let step_day = *history.reached.get(&phase).filter(|_| phase != Phase::Announced)?;
-    let [step_zh, step_en] = days::name_day(step_day, history.today);
-    let [last_zh, last_en] = days::name_day(last_day, history.today);
+    let [step_zh, step_en] = days::format_day(step_day, history.today);
+    let [last_zh, last_en] = days::format_day(last_day, history.today);
 
     let has_spare_days = history.posting_days(phase) > 0;
     due.is_some_and(|due| has_spare_days && history.today <= due && due < last_day).then(|| {
@@ -201,7 +201,11 @@ pub(super) fn explain_posting_day(
 
 /// Reminds staff of the petition deadline when voting is delayed. Cancelling the poll would not end
 /// the duty to hold the vote.
-pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Option<Text<String>> {
+pub(super) fn describe_delay_warning(
+    poll: &Poll,
+    history: &History,
+    now: Millis,
+) -> Option<Text<String>> {
     let limit = history.petition_limit.filter(|_| poll.is_start_delayed(now))?;
     let words = if poll.find_expected_start(now).is_some_and(|day| limit < day) {
         [
@@ -265,7 +269,7 @@ fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
 }
 
 /// Builds the committee's task to start a poll in response to a petition.
-pub(super) fn describe_beginning(
+pub(super) fn build_start_poll_task(
     ctx: &mut Context<'_>,
     community: &Community,
     open_duty: &OpenDuty,

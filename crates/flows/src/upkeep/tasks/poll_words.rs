@@ -6,7 +6,7 @@ use yepiao_assembly::duties::Duty;
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::upkeep::tasks::task::{
-    Area, CALLERS, CHAIR, GROUP, Screen, Stakes, TELLER, Template, Wording,
+    Area, CANVASSING_ROLES, CHAIR, GROUP, Screen, Stakes, TELLER, Template, Wording,
 };
 
 pub(super) const WRITE_NOTICE: Template = Template {
@@ -400,7 +400,7 @@ pub(super) const ASK_FOR_PAPERS: Template = Template {
 pub(super) const REMIND_VOTERS: Template = Template {
     kind: TaskKind::Errand(Errand::RemindVoters),
     area: Area::Poll,
-    roles: CALLERS,
+    roles: CANVASSING_ROLES,
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["还差 {}，请安排上门提醒", "Turnout is {} short: arrange visits"],

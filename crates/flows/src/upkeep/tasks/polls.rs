@@ -22,7 +22,7 @@ use crate::governance::duties::{self, OpenDuty};
 use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::backlogs::{self, BacklogKind, PollBacklogs};
 use crate::upkeep::tasks::kind::TaskKind;
-use crate::upkeep::tasks::objections::date_objections;
+use crate::upkeep::tasks::objections::set_objection_deadline;
 use crate::upkeep::tasks::petitions::{self, PetitionPlan};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{candidates, doors, papers, poll_words as words, road, seats};
@@ -104,7 +104,7 @@ impl PollFacts<'_> {
     }
 
     /// Whether the chair's next step is blocked by an unposted notice or an unanswered objection.
-    pub(super) fn is_step_held(&self) -> bool {
+    pub(super) fn is_step_blocked(&self) -> bool {
         let is_missing =
             |notice: &RequiredNotice| notice.phase == self.poll.phase() && !notice.is_posted();
         self.has_backlog(BacklogKind::Objections)
@@ -127,8 +127,10 @@ pub(super) fn list_poll_tasks(
         PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
     let sees_all_tasks = access.has_right(Right::SeeTerm);
 
-    let petition_note =
-        facts.history.as_ref().and_then(|history| petitions::recall_limit(poll, history, ctx.now));
+    let petition_note = facts
+        .history
+        .as_ref()
+        .and_then(|history| petitions::describe_delay_warning(poll, history, ctx.now));
     if let Some(mut task) = find_lapse_task(poll, ctx.now)? {
         task.details.extend(petition_note);
         return Ok(vec![task.with_poll(poll).offer_to(if is_recalled {
@@ -171,7 +173,7 @@ pub(super) fn list_poll_tasks(
         tasks.extend(super::roll::list_roll_tasks(ctx, poll)?);
         let has_pending_deliveries =
             tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
-        for mut task in road::list_road_tasks(ctx, &facts)? {
+        for mut task in road::list_next_step_tasks(ctx, &facts)? {
             if has_pending_deliveries && poll.phase() == Phase::Closed {
                 task.details.push(DELIVERIES_FIRST.map(str::to_owned));
             }
@@ -371,7 +373,9 @@ fn list_backlog_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
 
         let waits_since = backlog.oldest_at.map(|at| polls::local_day(poll, at)).transpose()?;
         let task = match backlog.due {
-            Some(until) => papers::warn_of_envelopes(road::date_count(task, poll)?, poll, until),
+            Some(until) => {
+                papers::warn_of_envelopes(road::set_count_wait(task, poll)?, poll, until)
+            }
             None if backlog.kind == BacklogKind::VoterRequests => {
                 let due = backlog
                     .oldest_at
@@ -384,7 +388,7 @@ fn list_backlog_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
 
         let is_objections = backlog.kind == BacklogKind::Objections;
         tasks.push(if is_objections {
-            date_objections(task, poll, facts.duties, ctx.now)?
+            set_objection_deadline(task, poll, facts.duties, ctx.now)?
         } else {
             task
         });
@@ -463,7 +467,7 @@ pub(super) fn find_last_day(poll: &Poll, end: Millis) -> Result<Date> {
 
 /// Returns the deadline for preparations. It is the day before voting begins, but never earlier
 /// than the announcement.
-pub(super) fn find_eve_of_voting(poll: &Poll) -> Result<Option<Date>> {
+pub(super) fn find_preparation_deadline(poll: &Poll) -> Result<Option<Date>> {
     let Some(meeting) = poll.course.announced() else { return Ok(None) };
     // After a late notice, use the postponed start date that the owners were given, even if it has
     // passed.
@@ -477,7 +481,7 @@ pub(super) fn find_eve_of_voting(poll: &Poll) -> Result<Option<Date>> {
 /// Returns the due date for work that should be done before voting but is still possible during it.
 pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
     if poll.phase() == Phase::Announced {
-        return find_eve_of_voting(poll);
+        return find_preparation_deadline(poll);
     }
     poll.course.ends().map(|end| find_last_day(poll, end)).transpose()
 }

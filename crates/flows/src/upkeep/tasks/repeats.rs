@@ -59,7 +59,7 @@ pub(super) fn find_repeat_task(
 
     let ended_on = polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?;
     let today = polls::local_day(poll, ctx.now)?;
-    let open_duty = duties.iter().find(|open_duty| stands_for(poll, open_duty, term));
+    let open_duty = duties.iter().find(|open_duty| would_fulfil(poll, open_duty, term));
     Ok(open_duty
         .filter(|_| count_days(ended_on, today) <= FOLLOW_UP_DAYS)
         .map(|duty| task.with_deadline(Some(&duty.due))))
@@ -67,7 +67,7 @@ pub(super) fn find_repeat_task(
 
 /// Whether repeating the poll would fulfil the duty. No election is needed for a seat that an
 /// alternate can take.
-pub(super) fn stands_for(poll: &Poll, open_duty: &OpenDuty, term: Option<&StoredTerm>) -> bool {
+pub(super) fn would_fulfil(poll: &Poll, open_duty: &OpenDuty, term: Option<&StoredTerm>) -> bool {
     let has_alternate = open_duty.duty == Duty::FillSeat
         && term.is_some_and(|stored| stored.term.next_alternate().is_some());
     !has_alternate

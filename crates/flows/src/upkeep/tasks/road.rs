@@ -20,7 +20,7 @@ use crate::owners::rolls::{self, overlaps};
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::papers::warn_of_envelopes;
 use crate::upkeep::tasks::polls::{
-    PollFacts, find_duty, find_eve_of_voting, find_question_task, find_readiness_day,
+    PollFacts, find_duty, find_preparation_deadline, find_question_task, find_readiness_day,
     urge_during_voting,
 };
 use crate::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
@@ -37,7 +37,10 @@ const FINAL_GRACE_MS: Millis = 15 * 60 * 1000;
 const MIN_TELLERS: usize = 2;
 
 /// Lists the chair's next step or its missing prerequisites.
-pub(super) fn list_road_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
+pub(super) fn list_next_step_tasks(
+    ctx: &mut Context<'_>,
+    facts: &PollFacts<'_>,
+) -> Result<Vec<Task>> {
     let poll = facts.poll;
     Ok(match poll.phase() {
         Phase::Draft => Vec::from_iter(find_draft_task(ctx, facts)?),
@@ -51,7 +54,7 @@ pub(super) fn list_road_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
             .collect(),
         Phase::Closed => Vec::from_iter(find_count_task(ctx, facts)?),
         Phase::Counted => Vec::from_iter(
-            find_publishing_task(poll, facts.duties).filter(|_| !facts.is_step_held()),
+            find_publishing_task(poll, facts.duties).filter(|_| !facts.is_step_blocked()),
         ),
         Phase::Published | Phase::Final => list_result_tasks(ctx, facts)?,
         Phase::Filed | Phase::Cancelled => Vec::new(),
@@ -84,7 +87,7 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     if version.parking_as_area != poll.rules.rules().parking_as_area.value {
         return Ok(Some(words::IMPORT_AGAIN.build()));
     }
-    if facts.is_step_held() || polls::check_no_gaps(poll).is_err() {
+    if facts.is_step_blocked() || polls::check_no_gaps(poll).is_err() {
         return Ok(None);
     }
 
@@ -142,7 +145,7 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
     }
 
     let period = if has_candidates { LegalPeriod::Candidates } else { LegalPeriod::Roll };
-    if facts.is_step_held() || !is_period_over(ctx, facts, period, now)? {
+    if facts.is_step_blocked() || !is_period_over(ctx, facts, period, now)? {
         return Ok(None);
     }
 
@@ -164,7 +167,7 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
 
 fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
     if facts.is_nomination_running()
-        || facts.is_step_held()
+        || facts.is_step_blocked()
         || facts.has_backlog(BacklogKind::Nominations)
     {
         return Ok(None);
@@ -207,7 +210,7 @@ pub(super) fn find_preparation_task(
         .map(|(_, template)| template);
     let Some(template) = templates.next() else { return Ok(None) };
 
-    let mut task = template.build().with_due(find_eve_of_voting(poll)?);
+    let mut task = template.build().with_due(find_preparation_deadline(poll)?);
     if poll.course.announced().is_some_and(|meeting| meeting.opens <= now)
         && poll.find_expected_start(now).is_none()
     {
@@ -250,8 +253,8 @@ pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Te
         return Ok(Some(days::fill_day(words, day, today)));
     }
 
-    let [since_zh, since_en] = days::name_day(late.since, today);
-    let [last_zh, last_en] = days::name_day(late.last_day, today);
+    let [since_zh, since_en] = days::format_day(late.since, today);
+    let [last_zh, last_en] = days::format_day(late.last_day, today);
     let [holiday_zh, holiday_en] =
         days::describe_holiday(&rules.calendar.value, late.since, rules.notice_days.value)
             .unwrap_or_default();
@@ -308,7 +311,7 @@ fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
     }
 
     let Some(first_day) = poll.find_expected_start(now) else { return Ok(None) };
-    let [zh, en] = days::name_day(first_day, polls::local_day(poll, now)?);
+    let [zh, en] = days::format_day(first_day, polls::local_day(poll, now)?);
     Ok(Some(
         words::AWAIT_NOTICE
             .build()
@@ -340,7 +343,7 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
             refusal,
             Refusal::Course(CourseRefusal::PeriodRuns { .. } | CourseRefusal::Calendar(_))
         );
-    let mut task = words::DECIDE_OPENING.build().with_due(find_eve_of_voting(poll)?);
+    let mut task = words::DECIDE_OPENING.build().with_due(find_preparation_deadline(poll)?);
     if poll.find_late_notice(now).is_some() {
         let words = [
             "会议公告没有按时贴好，等公告期满又不够投票的天数。可以公开写明理由、照常开始，或者取消后重新公告。",
@@ -377,7 +380,7 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
 }
 
 /// Sets how long a counting task has been waiting, because the count has no legal deadline.
-pub(super) fn date_count(task: Task, poll: &Poll) -> Result<Task> {
+pub(super) fn set_count_wait(task: Task, poll: &Poll) -> Result<Task> {
     Ok(Task {
         waits_since: poll.course.ends().map(|end| polls::local_day(poll, end)).transpose()?,
         ..task
@@ -409,7 +412,7 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     };
 
     task.details.extend(doors::warn_of_shortfall(ctx, facts.poll)?);
-    date_count(task, facts.poll).map(Some)
+    set_count_wait(task, facts.poll).map(Some)
 }
 
 /// Returns the task to publish the result, once the votes are counted.
@@ -465,7 +468,8 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
     let mut tasks = Vec::new();
     if poll.phase() == Phase::Published {
         let earlier = ctx.now.saturating_sub(FINAL_GRACE_MS);
-        if !facts.is_step_held() && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)?
+        if !facts.is_step_blocked()
+            && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)?
         {
             tasks.push(words::MAKE_FINAL.build().with_step(StepAction::MakeFinal));
         }

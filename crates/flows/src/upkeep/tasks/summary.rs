@@ -17,7 +17,7 @@ use crate::governance::duties::OpenDuty;
 use crate::upkeep::overview::{ChairState, PollCounts};
 use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
-use crate::upkeep::tasks::objections::date_objections;
+use crate::upkeep::tasks::objections::set_objection_deadline;
 use crate::upkeep::tasks::task::{self, Task};
 use crate::upkeep::tasks::{BacklogKind, estate, petitions, poll_words, polls, repeats, road};
 use crate::voting::polls::{Poll, load_as_system};
@@ -119,7 +119,7 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
             missing.push(Refusal::Course(CourseRefusal::NoOpening));
             road::find_preparation_task(poll, &missing, facts.now)?
         }
-        Phase::Closed => Some(road::date_count(poll_words::FINISH_COUNT.build(), poll)?),
+        Phase::Closed => Some(road::set_count_wait(poll_words::FINISH_COUNT.build(), poll)?),
         Phase::Counted => {
             road::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none())
         }
@@ -133,8 +133,9 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         _ => None,
     };
 
-    let objections =
-        objections.map(|task| date_objections(task, poll, facts.duties, facts.now)).transpose()?;
+    let objections = objections
+        .map(|task| set_objection_deadline(task, poll, facts.duties, facts.now))
+        .transpose()?;
     Ok(polls::find_meeting_notice_task(poll, facts.now)?
         .into_iter()
         .chain(objections)

@@ -22,7 +22,7 @@ pub(super) const GROUP: &[Role] = &[Role::Chair, Role::Member];
 pub(super) const SUPERVISOR: &[Role] = &[Role::Supervisor];
 pub(super) const TELLER: &[Role] = &[Role::Teller];
 /// The roles that make or organise home visits.
-pub(super) const CALLERS: &[Role] = &[Role::Chair, Role::Member, Role::Canvasser];
+pub(super) const CANVASSING_ROLES: &[Role] = &[Role::Chair, Role::Member, Role::Canvasser];
 
 /// What a task is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]

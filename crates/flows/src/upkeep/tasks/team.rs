@@ -5,7 +5,7 @@ use yepiao_store::voting::trustee;
 
 use crate::accounts::committee;
 use crate::upkeep::tasks::kind::{Errand, TaskKind};
-use crate::upkeep::tasks::polls::{PollFacts, find_eve_of_voting};
+use crate::upkeep::tasks::polls::{PollFacts, find_preparation_deadline};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{backlogs, poll_words};
 use crate::voting::counting;
@@ -146,7 +146,7 @@ pub(super) fn add_key_task(
     let ceremony = trustee::find_ceremony(ctx.conn, &poll.row.id)?;
     if ceremony.is_some_and(|ceremony| ceremony.list.is_none()) {
         tasks.retain(|task| task.kind != poll_words::MAKE_KEYS.kind);
-        tasks.push(MAKE_OWN_KEY.build().with_due(find_eve_of_voting(poll)?));
+        tasks.push(MAKE_OWN_KEY.build().with_due(find_preparation_deadline(poll)?));
     } else if is_share_awaited(ctx, poll, trustee_number)? {
         tasks.retain(|task| task.kind != poll_words::CALL_TRUSTEES.kind);
         tasks.push(USE_OWN_KEY.build());
