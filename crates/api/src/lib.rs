@@ -1,5 +1,5 @@
-//! The REST service, except for its handlers, which are in `yepiao-api-routes`. Only these two
-//! crates know HTTP.
+//! The REST service, except for its handlers, which are in `yepiao-api-routes`. All HTTP handling
+//! is in these two crates.
 //!
 //! | module | what it does |
 //! |---|---|
@@ -13,7 +13,7 @@
 //!
 //! This crate is internal to Yepiao and has no stable API.
 
-// Clippy's own switches exempt tests from the lints on panics; these two have none.
+// Clippy's configuration can exempt tests from the panic lints, but not from these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 
 pub mod background;

@@ -1,5 +1,5 @@
 //! Work that runs outside a request: the ballot queue, counting, timers, backups, checks, alerts
-//! and time stamps.
+//! and timestamps.
 
 pub mod alerts;
 pub mod backups;

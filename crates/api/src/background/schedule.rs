@@ -36,17 +36,17 @@ const LISTS_PER_ROUND: usize = 10;
 /// State carried over from one round to the next.
 #[derive(Default)]
 struct Backlog {
-    /// The last timer of a full batch. More may be due behind it.
+    /// The last timer of the previous batch, if that batch was full and more timers may be due.
     last_timer: Option<Timer>,
     /// The time of the last check for expired personal data.
     erasure_checked_at: Option<Millis>,
     /// The communities that the current pass has not reached yet.
     unchecked_communities: VecDeque<String>,
-    /// The lists that could not be closed. They are tried again once a minute, and keep no other
-    /// list waiting.
+    /// Consultations that failed to close. They are retried once a minute, so that they do not
+    /// block the others.
     failed_lists: HashSet<String>,
-    /// The last community whose older roll could not be indexed. Those behind it go on; it is tried
-    /// again once a minute.
+    /// The last community whose roll could not be indexed. Indexing continues with the next
+    /// community, and this one is retried once a minute.
     failed_index: String,
 }
 
@@ -57,6 +57,7 @@ pub(crate) async fn run_scheduler(service: web::Data<Service>) {
         if backlog.last_timer.is_none() {
             actix_web::rt::time::sleep(service.polling_interval(CHECK_INTERVAL)).await;
         }
+
         let service_copy = service.clone();
         // Persistent problems are logged only once a minute.
         let should_log = tick.is_multiple_of(60);
@@ -69,7 +70,7 @@ pub(crate) async fn run_scheduler(service: web::Data<Service>) {
     }
 }
 
-/// Runs what is due now. Failed steps are logged and retried at the next check.
+/// Runs the jobs that are due. Failed jobs are logged and retried at the next check.
 fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
     let last_timer = backlog.last_timer.take();
     if should_log {
@@ -119,12 +120,13 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
     service.metrics().record_scheduler_round();
 }
 
-/// Closes the named lists whose late entry is over.
+/// Closes consultations whose deadline for entering responses has passed.
 fn close_due_lists(service: &Service, failed_lists: &mut HashSet<String>) {
     let mut due = match transaction::read(service, ending::list_due) {
         Ok(due) => due,
         Err(error) => return tracing::error!(%error, "lists that are due cannot be read"),
     };
+
     due.retain(|(_, list)| !failed_lists.contains(list));
     for (community, list) in due.into_iter().take(LISTS_PER_ROUND) {
         if let Err(error) =
@@ -136,7 +138,7 @@ fn close_due_lists(service: &Service, failed_lists: &mut HashSet<String>) {
     }
 }
 
-/// Indexes one batch of a roll that an older program stored.
+/// Indexes one batch of a roll that was stored by an older version.
 fn index_older_roll(service: &Service, failed: &mut String) {
     let community = match transaction::read(service, |ctx| {
         lookup::find_unindexed_community(ctx, failed.as_str())
@@ -145,6 +147,7 @@ fn index_older_roll(service: &Service, failed: &mut String) {
         Ok(None) => return,
         Err(error) => return tracing::error!(%error, "rolls without an index cannot be read"),
     };
+
     if let Err(error) = transaction::write(service, |ctx| lookup::index_next_units(ctx, &community))
     {
         tracing::error!(%community, %error, "a roll cannot be indexed");
@@ -161,6 +164,7 @@ fn update_terms(service: &Service) {
         Ok(communities) => communities,
         Err(error) => return tracing::error!(%error, "final elections cannot be read"),
     };
+
     for community in communities {
         if let Err(error) = transaction::write(service, |ctx| {
             yepiao_flows::governance::terms::apply_final_polls(ctx, &community)
@@ -225,6 +229,7 @@ fn remove_incomplete_data(service: &Service) {
         }
         Ok(true)
     };
+
     loop {
         match remove_batch() {
             Ok(true) => {}
@@ -261,6 +266,7 @@ fn send_reminders(service: &Service) {
         Ok(due) => due,
         Err(error) => return tracing::error!(%error, "reminders cannot be read"),
     };
+
     for (poll, numbers) in due {
         if let Err(error) =
             transaction::write(service, |ctx| reminders::send_due(ctx, &poll, &numbers))
@@ -275,6 +281,7 @@ fn delete_expired_rehearsals(service: &Service) {
         Ok(expired) => expired,
         Err(error) => return tracing::error!(%error, "rehearsals cannot be read"),
     };
+
     for rehearsal in expired_rehearsals {
         let community = &rehearsal.id;
         match transaction::write(service, |ctx| rehearsals::delete(ctx, &rehearsal, None)) {

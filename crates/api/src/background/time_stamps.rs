@@ -16,16 +16,16 @@ use crate::state::transaction;
 /// Pause between two rounds. Each round fetches at most one timestamp, so that a backlog does not
 /// flood the authority.
 const TICK: Duration = Duration::from_millis(500);
-/// How long the authority is left alone after a failure, on the service's clock.
-const PAUSE_MS: Millis = MINUTE_MS;
+/// How long to back off after a failure, measured on the service's clock.
+const BACKOFF_MS: Millis = MINUTE_MS;
 
-/// Runs until the service stops. Without an authority it ends at once.
+/// Fetches timestamps until the service stops. Returns immediately if no authority is configured.
 pub(crate) async fn fetch_due_stamps(service: web::Data<Service>) {
     let mut failed_at: Option<Millis> = None;
     while service.stamp_authority().is_some() {
         actix_web::rt::time::sleep(TICK).await;
         let now = service.now();
-        if failed_at.is_some_and(|at| (0..PAUSE_MS).contains(&now.saturating_sub(at))) {
+        if failed_at.is_some_and(|at| (0..BACKOFF_MS).contains(&now.saturating_sub(at))) {
             continue;
         }
 
@@ -48,12 +48,13 @@ pub(crate) async fn fetch_due_stamps(service: web::Data<Service>) {
     }
 }
 
-/// Asks for one stamp, if one is due. Returns the reason if the authority gave none.
+/// Requests the next timestamp that is due, if any. Returns the reason if the request failed.
 fn fetch_next(service: &Service, authority: &StampAuthority) -> Result<Option<String>, Error> {
     let Some(digest) = transaction::read(service, time_stamps::find_due)? else { return Ok(None) };
     if !transaction::write(service, |ctx| time_stamps::claim(ctx, digest))? {
         return Ok(None);
     }
+
     let outcome = authority.fetch_stamp(digest);
     transaction::write(service, |ctx| time_stamps::save_outcome(ctx, digest, &outcome))?;
     Ok(outcome.err())

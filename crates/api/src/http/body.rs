@@ -35,8 +35,8 @@ const fn receive_timeout(max_bytes: usize) -> Duration {
     }
 }
 
-/// A read-only field of the matching response. It is accepted with any value and ignored, so that
-/// a client that does not know it can send back what it read.
+/// A read-only field of the corresponding response. Any value is accepted and ignored, so that
+/// clients can send back an object exactly as they received it.
 #[derive(Clone, Copy, Debug, Default, Deserialize, ToSchema)]
 #[schema(value_type = Value)]
 pub struct IgnoredField(IgnoredAny);
@@ -79,6 +79,7 @@ async fn receive_body(
             },
         );
     let payload = Payload::from_request(&request, &mut payload).await?;
+
     let permit = match request
         .app_data::<Data<Service>>()
         .filter(|service| max_bytes > DEFAULT_MAX_BYTES && needs_permit(&request, service))
@@ -96,6 +97,7 @@ async fn receive_body(
         }
         None => None,
     };
+
     Ok(match timeout(receive_timeout(max_bytes), payload.to_bytes_limited(max_bytes)).await {
         Ok(Ok(Ok(bytes))) if is_json => Ok(match permit {
             Some(permit) => permit.attach_to(bytes),
@@ -126,6 +128,7 @@ fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
                 .get("poll")
                 .is_some_and(|poll| tokens.verify_cast_token(poll, token, now).is_some())
     };
+
     !is_small_body
         && !header("authorization")
             .and_then(|value| value.split_whitespace().nth(1))
@@ -168,7 +171,7 @@ pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
     Ok(value)
 }
 
-/// Rejects what serde would accept, but the API does not.
+/// Rejects JSON that serde would accept but that the API does not allow.
 fn check_raw_json(bytes: &[u8]) -> Result<()> {
     // All bodies are objects, but serde also reads a struct from an array of its fields' values.
     if !bytes.trim_ascii_start().starts_with(b"{") {
@@ -186,7 +189,7 @@ fn check_raw_json(bytes: &[u8]) -> Result<()> {
     Ok(())
 }
 
-/// Builds a JSON pointer (RFC 6901). It stops before a key that must not be repeated.
+/// Builds a JSON pointer (RFC 6901), stopping at the first key that is unsafe to echo.
 fn json_pointer(path: &serde_path_to_error::Path) -> String {
     let parts = path.iter().take(16).map_while(|segment| match segment {
         Segment::Seq { index } => Some(format!("/{index}")),

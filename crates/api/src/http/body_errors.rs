@@ -14,7 +14,7 @@ use yepiao_flows::InvalidField;
 /// Keeps the response small, however many mistakes a body has.
 const MAX_ERRORS: usize = 20;
 const MAX_NAME_LEN: usize = 40;
-/// Enough for `sha256`, but too few for a code, a phone number or an ID number.
+/// Allows names such as `sha256`, but not verification codes, phone numbers or ID numbers.
 const MAX_DIGITS_IN_NAME: usize = 3;
 
 /// An object's fields. Values stay unparsed, because a tree of them can take a hundred times as
@@ -30,14 +30,14 @@ pub(super) fn malformed(pointer: &str, messages: Text<impl Into<String>>) -> Inv
     }
 }
 
-/// Whether a key from the caller can be repeated in an error. Other keys may be personal data.
+/// Whether a key from the request is safe to echo in an error. Other keys may be personal data.
 pub(super) fn is_field_name(key: &str) -> bool {
     (1..=MAX_NAME_LEN).contains(&key.len())
         && key.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte))
         && key.bytes().filter(u8::is_ascii_digit).count() <= MAX_DIGITS_IN_NAME
 }
 
-/// Says where a body stops being valid JSON.
+/// Reports the position of a JSON syntax error.
 pub(super) fn syntax_error(error: &serde_json::Error) -> InvalidField {
     let line = error.line();
     let column = error.column();
@@ -198,7 +198,7 @@ impl<'s> Checker<'s> {
     }
 }
 
-/// The pointer to a field, or to its parent if the field's name must not be repeated.
+/// Returns the pointer to a field, or to its parent if the field's name is unsafe to echo.
 fn child_pointer(parent: &str, name: &str) -> String {
     if is_field_name(name) { format!("{parent}/{name}") } else { parent.to_owned() }
 }
@@ -280,7 +280,7 @@ fn describe_fields(properties: &Value) -> Text<String> {
     describe_choices(&names)
 }
 
-/// Says what kind of value a schema expects.
+/// Describes the kind of value that a schema expects.
 pub(super) fn describe_expected(schema: &Value) -> Text<String> {
     let choices = choices(schema);
     if !choices.is_empty() {

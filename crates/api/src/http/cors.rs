@@ -10,9 +10,9 @@ use actix_web::{HttpRequest, HttpResponse};
 const BALLOT_MODULE: &str = "/api/ballot.mjs";
 const POLL_PREFIX: &str = "/api/v1/public/polls/";
 
-/// The first segments of the paths below a poll that other origins may read. A new route stays
-/// closed until it is listed.
-const READABLE: [&str; 23] = [
+/// The poll routes that other origins may read, identified by their first path segment. New routes
+/// are blocked until they are added here.
+const READABLE_ROUTES: [&str; 23] = [
     "",
     "annexes",
     "area.bel",
@@ -38,8 +38,8 @@ const READABLE: [&str; 23] = [
     "turnout",
 ];
 
-/// The paths below a poll to which other origins may post.
-const CASTING: [&str; 7] = [
+/// The poll routes that accept POST requests from other origins.
+const CASTING_ROUTES: [&str; 7] = [
     "ballots",
     "cast-sessions",
     "cast-sessions/code",
@@ -88,8 +88,8 @@ impl AllowedOrigins {
             return;
         }
 
-        // Every caller gets this, or a cache could serve a copy without CORS headers to a listed
-        // origin.
+        // Always send `Vary`. Otherwise, a cache could serve an allowed origin a response without
+        // CORS headers.
         headers.append(header::VARY, HeaderValue::from_static("Origin"));
 
         if let Some(origin) = self.find_origin(request) {
@@ -107,7 +107,7 @@ impl AllowedOrigins {
     }
 }
 
-/// Spells an origin as browsers send it: in lower case, and without a default port or a slash.
+/// Formats an origin as browsers send it: in lower case, without a default port or trailing slash.
 fn normalise_origin(entry: &str) -> Option<String> {
     let text = entry.strip_suffix('/').unwrap_or(entry).to_ascii_lowercase();
     let uri: Uri = text.parse().ok()?;
@@ -146,10 +146,10 @@ fn is_shared_route(request: &HttpRequest) -> bool {
         return is_read && request.path() == BALLOT_MODULE;
     };
 
-    let below_poll = poll_path.split_once('/').map_or("", |(_, rest)| rest);
+    let subpath = poll_path.split_once('/').map_or("", |(_, rest)| rest);
     if is_read {
-        READABLE.contains(&below_poll.split('/').next().unwrap_or_default())
+        READABLE_ROUTES.contains(&subpath.split('/').next().unwrap_or_default())
     } else {
-        method == "POST" && CASTING.contains(&below_poll)
+        method == "POST" && CASTING_ROUTES.contains(&subpath)
     }
 }

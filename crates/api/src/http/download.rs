@@ -1,5 +1,4 @@
-//! Sends a large file so that a download can be resumed ([`RequestedRange`]) and is not repeated
-//! (`ETag`).
+//! Sends large files, with support for resuming ([`RequestedRange`]) and caching (`ETag`).
 
 use std::sync::Arc;
 
@@ -12,8 +11,8 @@ use crate::http::range::RequestedRange;
 use crate::state::annex_cache;
 use crate::{Answer, Call, Code};
 
-/// Lets the browser's own viewer show the file, and nothing else load or run. `sandbox` would turn
-/// the viewer of PDFs off.
+/// Allows the browser's built-in viewer to show the file, and blocks everything else. `sandbox` is
+/// not used because it disables the PDF viewer.
 const VIEWER_POLICY: &str = "default-src 'none'; img-src 'self'; object-src 'self'; style-src \
     'unsafe-inline'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
@@ -30,7 +29,7 @@ pub struct Download {
 }
 
 impl Download {
-    /// Answers with the file, with the part of it that was requested, or with 304.
+    /// Responds with the whole file, the requested range, or 304.
     pub fn send(self, call: &Call, file: &Arc<CachedFile>) -> Answer {
         let Self { media, disposition, policy, cache } = self;
         let length = file.length;
@@ -81,8 +80,8 @@ impl Download {
     }
 }
 
-/// Sends an annex that everybody may open. A browser asks each time whether its copy is still good:
-/// a file can be taken down.
+/// Sends a public attachment. Browsers must revalidate their cached copy each time, because the
+/// file can be taken down.
 pub async fn send_annex(call: &Call, title: &str, annex: File) -> Answer {
     let download = Download {
         media: annex.media.as_str(),
@@ -91,32 +90,31 @@ pub async fn send_annex(call: &Call, title: &str, annex: File) -> Answer {
         cache: "no-cache",
     };
     let service = call.shared_service();
-    let content = call.wait_for(move || annex_cache::get_or_unseal(&service, &annex)).await?;
+    let content = call.wait_for(move || annex_cache::get_or_decrypt(&service, &annex)).await?;
     download.send(call, &content.map_err(|failure| call.problem(failure))?)
 }
 
-/// A `Content-Disposition` that shows a file in the browser, and saves it under a title in any
-/// script (RFC 6266). Clients that cannot read the encoded name use `fallback`, which must be plain
-/// ASCII.
+/// Builds a `Content-Disposition` header that shows a file inline and gives it a Unicode name (RFC
+/// 6266). Clients that cannot read the encoded name use `fallback`, which must be ASCII.
 pub(crate) fn inline_disposition(title: &str, fallback: &str, extension: &str) -> String {
     // File systems allow 255 bytes, and a character has up to four.
     const MAX_NAME_LEN: usize = 60;
-    let to_legal = |character: char| {
+    let sanitise_character = |character: char| {
         if character.is_control() || r#"/\:*?"<>|"#.contains(character) { '_' } else { character }
     };
 
-    // Titles are often the names of files. A picture may have been stored in another format than it
-    // was sent in.
-    let is_ending = |ending: &str| {
+    // Titles are often file names, so remove any extension. It may differ from `extension` if an
+    // image was converted on upload.
+    let is_known_extension = |suffix: &str| {
         [extension, "pdf", "jpg", "jpeg", "png", "webp"]
             .iter()
-            .any(|known| known.eq_ignore_ascii_case(ending))
+            .any(|known| known.eq_ignore_ascii_case(suffix))
     };
     let title = title
         .rsplit_once('.')
-        .filter(|(stem, ending)| !stem.is_empty() && is_ending(ending))
+        .filter(|(stem, suffix)| !stem.is_empty() && is_known_extension(suffix))
         .map_or(title, |(stem, _)| stem);
-    let name: String = title.chars().take(MAX_NAME_LEN).map(to_legal).collect();
+    let name: String = title.chars().take(MAX_NAME_LEN).map(sanitise_character).collect();
 
     let encode = |byte: u8| {
         if byte.is_ascii_alphanumeric() {

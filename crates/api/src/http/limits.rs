@@ -1,4 +1,4 @@
-//! Limits on requests that error messages quote.
+//! Request limits that also appear in error messages.
 
 /// The largest `limit` for one page of a list.
 pub const MAX_LIMIT: i64 = 200;

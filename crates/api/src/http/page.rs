@@ -98,6 +98,7 @@ impl PageQuery {
         if cursor.len() > MAX_CURSOR_LEN {
             return Err(Code::BadCursor);
         }
+
         let bytes = BASE64.decode(cursor).map_err(|_| Code::BadCursor)?;
         let parts: Vec<String> = serde_json::from_slice(&bytes).map_err(|_| Code::BadCursor)?;
         // No valid key contains a null character, and PostgreSQL would fail on it.
@@ -130,11 +131,12 @@ impl<T> Page<T> {
         let page_size = usize::try_from(fetch_limit.saturating_sub(1)).unwrap_or(0);
         let has_more = fetched.len() > page_size;
         fetched.truncate(page_size);
+
         let next = fetched.last().filter(|_| has_more).map(|last| encode_cursor(&key(last)));
         Self { items: fetched.into_iter().map(to_view).collect(), next }
     }
 
-    /// The items and the next page's cursor, for a reply that has another form.
+    /// Returns the items and the next page's cursor, for responses with a different structure.
     pub fn into_parts(self) -> (Vec<T>, Option<String>) {
         (self.items, self.next)
     }
@@ -149,19 +151,21 @@ mod tests {
     }
 
     #[test]
-    fn pages_follow_one_another() {
+    fn every_page_except_the_last_has_a_cursor() {
         let all: Vec<u8> = (0..5).collect();
         let first: Page<u8> = Page::new(all[..3].to_vec(), 3, |n| [n.to_string()], |n| n);
         assert_eq!(first.items, [0, 1]);
+
         let next = query(first.next.as_deref(), None);
         assert_eq!(next.after_key::<1>().unwrap(), ["1"]);
         assert!(next.after_key::<2>().is_err());
+
         let last: Page<u8> = Page::new(all[3..].to_vec(), 3, |n| [n.to_string()], |n| n);
         assert_eq!((last.items.as_slice(), last.next), ([3, 4].as_slice(), None));
     }
 
     #[test]
-    fn hostile_pages_are_refused() {
+    fn invalid_cursors_and_limits_are_rejected() {
         for cursor in ["%%%", "AAAA", "WzFd", &"A".repeat(4001), &BASE64.encode("[\"a\\u0000\"]")] {
             assert_eq!(
                 query(Some(cursor), None).after_key::<1>(),

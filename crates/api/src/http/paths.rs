@@ -9,7 +9,7 @@ pub struct CommunityPath {
     pub community: String,
 }
 
-/// Path parameters of a street office or a district.
+/// Path parameters of a subdistrict office or a district.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 pub struct OfficePath {
     /// The office's id.

@@ -223,7 +223,7 @@ pub fn requested_language(accept_language: Option<&str>) -> Language {
 /// An error response.
 #[derive(Debug)]
 pub struct Problem {
-    /// Boxed, because every handler's `Result` has room for a problem.
+    /// Boxed to keep every handler's `Result` small.
     code: Box<Code>,
     invalid_fields: Box<[InvalidField]>,
     explanation: Option<Box<Explanation>>,
@@ -442,6 +442,7 @@ pub(crate) fn add_security_headers(headers: &mut HeaderMap, is_https: bool) {
             headers.insert(name, HeaderValue::from_static(value));
         }
     };
+
     set_header(
         "content-security-policy",
         "default-src 'none'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
@@ -465,14 +466,15 @@ mod tests {
 
     use super::*;
 
-    /// A new refusal needs no line in the snapshot. A line changes only when a text is reworded on
-    /// purpose.
+    /// New errors do not have to be added to the snapshot. Update it only when you reword a message
+    /// on purpose.
     #[test]
     fn refusals_keep_their_status_code_and_texts() {
         let mut lines = BTreeSet::new();
         let mut add = |kind: &str, Description { status, code, text: [chinese, english] }| {
             lines.insert(format!("{kind}\t{status}\t{code}\t{chinese}\t{english}"));
         };
+
         for code in Code::samples() {
             add("title", code.describe());
             if let Code::Refused(refusal @ Refusal::Course(_)) = code {
@@ -482,6 +484,7 @@ mod tests {
         for fault in FieldFault::samples() {
             add("field", fault.describe());
         }
+
         let snapshot = include_str!(concat!(
             env!("CARGO_MANIFEST_DIR"),
             "/../../tests/data/snapshots/refusals.tsv"

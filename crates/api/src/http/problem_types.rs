@@ -21,8 +21,8 @@ const STYLE: &str = "body { font: 1rem/1.6 system-ui, sans-serif; max-width: 44r
 pub(super) struct Message {
     pub(super) status: u16,
     pub(super) title: Text<String>,
-    /// The errors of a poll's steps share a title, so only their `detail` tells them apart. Its
-    /// dates and numbers are made up.
+    /// An example `detail` with made-up dates and numbers. Poll step errors all have the same
+    /// title, so this is needed to distinguish them.
     pub(super) sample_detail: Option<Text<String>>,
 }
 

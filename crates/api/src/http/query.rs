@@ -108,6 +108,7 @@ pub fn query_problem(
         QueryPayloadError::Deserialize(fault) => fault.to_string(),
         _ => String::new(),
     };
+
     if let Some(name) =
         message.strip_prefix("missing field `").and_then(|rest| rest.strip_suffix('`'))
     {
@@ -115,6 +116,7 @@ pub fn query_problem(
         let missing_field = InvalidField { pointer: format!("/{name}"), code: "empty", messages };
         return Problem::new(request, Code::Unfit).with_invalid_fields(vec![missing_field]);
     }
+
     let problem = Problem::new(request, Code::BadCursor)
         .with_invalid_fields(parameters.find_type_errors(request));
     match explain_serde_error(&message) {
@@ -137,6 +139,7 @@ fn explain_serde_error(message: &str) -> Option<Text<String>> {
             format!("The parameter {name} appears twice."),
         ]);
     }
+
     let (_, known) = message.strip_prefix("unknown field `")?.rsplit_once("`, expected ")?;
     // After splitting at backticks, every second piece is a name.
     let known_names: Vec<&str> = known.split('`').skip(1).step_by(2).collect();

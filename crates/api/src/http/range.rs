@@ -22,6 +22,7 @@ impl RequestedRange {
         let Some((first, last)) = range.and_then(|(_, range)| range.trim().split_once('-')) else {
             return Self::Whole;
         };
+
         let first = parse_bound(first);
         let last = parse_bound(last);
         let bytes = match (first, last) {
@@ -33,6 +34,7 @@ impl RequestedRange {
             }
             _ => return Self::Whole,
         };
+
         if bytes.start < bytes.end { Self::Bytes(bytes) } else { Self::Unsatisfiable }
     }
 }
@@ -73,6 +75,7 @@ mod tests {
         ] {
             assert_eq!(RequestedRange::parse(header, 10), expected, "{header}");
         }
+
         for header in [
             "",
             "bytes",
@@ -87,6 +90,7 @@ mod tests {
         ] {
             assert_eq!(RequestedRange::parse(header, 10), RequestedRange::Whole, "{header}");
         }
+
         assert_eq!(
             (RequestedRange::parse("bytes=0-", 0), RequestedRange::parse("bytes=-1", 0)),
             (RequestedRange::Unsatisfiable, RequestedRange::Unsatisfiable)

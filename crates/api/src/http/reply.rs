@@ -89,7 +89,7 @@ pub fn with_no_cache(reply: Reply) -> Reply {
     with_header(with_etag(reply), "Cache-Control", "no-cache".into())
 }
 
-/// Adds an ETag from the body, and lets caches keep the reply for ever, because the content at this
+/// Adds an ETag from the body, and lets caches keep the reply forever, because the content at this
 /// URL never changes.
 pub fn with_immutable_cache(reply: Reply) -> Reply {
     with_header(with_etag(reply), "Cache-Control", "public, max-age=31536000, immutable".into())

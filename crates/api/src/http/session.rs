@@ -1,6 +1,8 @@
-//! The response that starts or refreshes a staff session: the access token, and the cookie with the
-//! refresh token. Also the cookie by which a browser is known again, and where a sign-in comes
-//! from.
+//! Builds the response that starts or refreshes a staff session, with its access token and refresh
+//! cookie.
+//!
+//! This module also sets the cookie that identifies a known browser, and reads the client's IP
+//! address and user agent.
 
 use actix_web::HttpResponse;
 use actix_web::cookie::time::{Duration, OffsetDateTime};
@@ -19,8 +21,8 @@ use crate::state::token::LIFETIME_SECS;
 
 pub const COOKIE_NAME: &str = "yepiao_refresh";
 const COOKIE_PATH: &str = "/api/v1/sessions";
-/// How many characters of a `User-Agent` are logged. WeChat's name comes near the end of a long
-/// one.
+/// The maximum number of `User-Agent` characters to log. WeChat identifies itself near the end of a
+/// long string.
 const MAX_CLIENT_LEN: usize = 300;
 
 /// A new or refreshed session. Its refresh token is in the `Set-Cookie` header.
@@ -41,7 +43,7 @@ pub fn read_origin(call: &Call) -> Origin {
     Origin { address: call.client_ip().map(|address| address.to_canonical().to_string()), client }
 }
 
-/// Each login has a cookie of its own, because several people share the computer of an office.
+/// Each account has its own cookie, because several people may share an office computer.
 pub fn browser_cookie_name(login: &str) -> String {
     let Digest(digest) = Digest::of(login.trim().to_lowercase().as_bytes());
     format!("yepiao_browser_{}", hex::encode(digest).chars().take(12).collect::<String>())
@@ -65,6 +67,7 @@ fn build_cookie(call: &Call, name: String, value: &str, expires_at: i64) -> Cook
     // Also set `Max-Age`, which overrides `Expires`, because the browser's clock may differ from
     // the service's (as in the demo).
     let lifetime = Duration::milliseconds(expires_at.saturating_sub(call.service().now()).max(0));
+
     Cookie::build(name, value.to_owned())
         .path(COOKIE_PATH)
         .http_only(true)
@@ -80,6 +83,7 @@ pub fn session_response(call: &Call, tokens: SessionTokens) -> Answer {
     let now = call.service().now();
     let access_token = call.service().tokens().issue(&tokens.account, &tokens.session, now);
     let access_token = access_token.ok_or_else(|| call.problem(Code::Internal.into()))?;
+
     let expires_at = to_rfc3339(now.saturating_add(LIFETIME_SECS.saturating_mul(1000)));
     let body = Session { access_token, expires_at, account: tokens.account };
     let cookie = refresh_cookie(call, &tokens.refresh_token, tokens.refresh_expires_at);

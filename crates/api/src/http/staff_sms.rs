@@ -1,5 +1,5 @@
-//! The steps of a request that send an SMS to a member of the staff. They wait for the provider, so
-//! they hold no connection.
+//! Sends SMS messages to staff members during a request. No database connection is held while
+//! waiting for the provider.
 
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::second_factor::CodeRecipient;
@@ -15,8 +15,8 @@ pub async fn send_code(call: &Call, recipient: CodeRecipient) -> Result<StaffCod
     sent.map(StaffCodeSent::from).map_err(|error| call.problem(error.into()))
 }
 
-/// Answers with a new reset link, after telling the account's phone of it. A repeated request tells
-/// nobody again.
+/// Notifies the account holder by SMS, then responds with the new reset link. A replayed request
+/// does not send another SMS.
 pub async fn send_reset_link(call: &Call, link: Reply, account: String) -> Answer {
     if link.headers.iter().all(|(name, _)| name != "Idempotent-Replayed") {
         let service = call.shared_service();

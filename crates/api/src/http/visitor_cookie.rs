@@ -29,14 +29,16 @@ impl VisitorCookie {
     }
 
     fn read(call: &Call, kind: &'static str) -> Self {
-        // `SameSite` lets a cookie through from a neighbouring subdomain. Old browsers do not send
-        // this header.
+        // Check `Sec-Fetch-Site`, because `SameSite` still allows requests from sibling subdomains.
+        // Old browsers do not send this header.
         let is_own_page = call.header("sec-fetch-site").is_none_or(|site| site == "same-origin");
         let header = call.header("cookie").filter(|_| is_own_page).unwrap_or_default();
+
         let prefix = format!("yepiao_{kind}");
         let cookies = header.split(';').filter_map(|cookie| cookie.trim().split_once('='));
         let values: Vec<&str> =
             cookies.filter(|(name, _)| name.starts_with(&prefix)).map(|(_, value)| value).collect();
+
         Self {
             kind,
             is_https: call.service().is_https(),
@@ -47,13 +49,15 @@ impl VisitorCookie {
     /// Adds the header that replaces the cookie. `community` must be the id of a community that
     /// exists.
     pub fn set(&self, response: Reply, community: &str, cookie: &NewCookie, now: Millis) -> Reply {
-        // A lifetime instead of a date, because the browser's clock may differ from the service's.
+        // Use `Max-Age` instead of `Expires`, because the browser's clock may differ from the
+        // service's.
         let seconds = cookie.until.saturating_sub(now).max(0).div_euclid(1000);
         let kind = self.kind;
         let value = cookie.value.as_str();
         let secure = if self.is_https { "; Secure" } else { "" };
         let path = format!("/api/v1/public/communities/{community}/{kind}");
         let name = format!("yepiao_{kind}{}", cookie.name_end);
+
         let header = format!(
             "{name}={value}; Path={path}; Max-Age={seconds}; HttpOnly; SameSite=Strict{secure}"
         );

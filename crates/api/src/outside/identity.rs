@@ -88,6 +88,7 @@ impl IdentityService {
             let text = "the real-name service's address has to begin with https:// (http:// only for tests) and to have one {reference}";
             return Err(StartFault::Identity(text.into()));
         }
+
         let key_ring = secrets.identity.as_ref().ok_or_else(|| {
             StartFault::Secrets(
                 "identity: there are no keys; add such a section as `yepiao secrets` writes".into(),
@@ -137,6 +138,7 @@ mod tests {
             identity.url("K7P4").unwrap().as_str(),
             "https://id.example.cn/yepiao?reference=K7P4"
         );
+
         for address in [
             "https://id.example.cn/",
             "https://id.example.cn/{reference}/{reference}",
@@ -150,6 +152,7 @@ mod tests {
                 "{address}"
             );
         }
+
         let without_keys = Secrets { identity: None, ..Secrets::demo() };
         assert!(matches!(
             IdentityService::new(Some("https://id.example.cn/{reference}"), &without_keys),

@@ -140,6 +140,7 @@ mod tests {
         let verifies = |subject, key: &str, signature: &str, at, body: &[u8]| {
             signatures.verify(subject, key, signature, at, NOW, body)
         };
+
         assert!(verifies(SignatureSubject::Report, key, &signature, NOW, b"{}"));
         assert!(!verifies(SignatureSubject::Send, key, &signature, NOW, b"{}"), "sent back");
         assert!(
@@ -158,6 +159,7 @@ mod tests {
         for signature in ["", "zz", &signature[1..], &signature[2..], &format!("{signature}00")] {
             assert!(!verifies(SignatureSubject::Report, key, signature, NOW, b"{}"), "{signature}");
         }
+
         for (at, expected) in [
             (NOW - 301, false),
             (NOW - 300, true),

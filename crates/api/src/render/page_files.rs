@@ -10,8 +10,8 @@ use yepiao_crypto::hash::Digest;
 use crate::render::site::Site;
 use crate::render::static_file::StaticFile;
 
-/// The output of the pages' build. The root crate embeds it and passes it in, so that changing a
-/// page does not recompile this crate.
+/// The built web app. The root crate embeds it and passes it in, so that changing a page does not
+/// recompile this crate.
 #[derive(Debug, Clone, Copy)]
 pub struct BuiltPages {
     /// Lists the names of all files.
@@ -23,7 +23,7 @@ pub struct BuiltPages {
 /// The page that lists the public polls and says how to vote.
 pub(super) const START_PAGE: &str = "start.html";
 pub(super) const PUBLIC_PAGE: &str = "public.html";
-pub(super) const ESTATE_PAGE: &str = "estate.html";
+pub(super) const COMMUNITY_PAGE: &str = "estate.html";
 /// The page for door-to-door visits.
 const DOORS_PAGE: &str = "doors.html";
 /// The pages that scan QR codes. No other page may use the camera.
@@ -40,7 +40,7 @@ pub(super) const PAGES: [(&str, &str); 28] = [
     ("/p", START_PAGE),
     ("/p/{poll}", PUBLIC_PAGE),
     ("/e", START_PAGE),
-    ("/e/{community}", ESTATE_PAGE),
+    ("/e/{community}", COMMUNITY_PAGE),
     ("/verify", "verify.html"),
     ("/trustee", "trustee.html"),
     ("/", START_PAGE),
@@ -74,12 +74,12 @@ pub(super) const VERIFIER_PAGE: &str = "yepiao-verify.html";
 pub(super) const OFFLINE_PAGES: [&str; 3] =
     ["yepiao-credentials.html", "yepiao-trustee.html", VERIFIER_PAGE];
 
-/// The auditor's page in both forms. They show the program's version.
+/// The online and offline verifier pages, which show the version number.
 const VERSIONED_PAGES: [&str; 2] = ["verify.html", VERIFIER_PAGE];
-/// The version is inserted behind this text. It is outside the script, whose digest the offline
-/// page's policy lists. The build cannot insert it: the pages are part of the library, which would
-/// then be compiled again for each commit.
-const VERSION_MARK: &str = r#"name="generator" content="yepiao"#;
+/// The version is inserted after this marker. The marker is outside the script, so the script's
+/// digest in the offline page's security policy stays valid. Inserting it at build time would
+/// recompile the library on every commit.
+const VERSION_MARKER: &str = r#"name="generator" content="yepiao"#;
 
 /// The content of a file. Embedded content is not copied.
 fn read_asset(source: BuiltPages, name: &str) -> Option<Bytes> {
@@ -97,7 +97,7 @@ fn read_page(source: BuiltPages, name: &str, version: &str) -> Option<Bytes> {
     }
     Some(
         String::from_utf8_lossy(&built)
-            .replacen(VERSION_MARK, &format!("{VERSION_MARK} {version}"), 1)
+            .replacen(VERSION_MARKER, &format!("{VERSION_MARKER} {version}"), 1)
             .into(),
     )
 }
@@ -131,8 +131,8 @@ impl PageFiles {
         pages
     }
 
-    /// Writes the program's version and this site's footer into the pages. The offline pages get no
-    /// footer: people compare their digests, which therefore depend on the program alone.
+    /// Inserts the version and the site's footer into the pages. Offline pages get no footer,
+    /// because people compare their digests, which must be the same on every installation.
     pub(crate) fn fill_in(&mut self, site: &Site, version: &str) {
         for (name, file) in self.files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
             let Some(built) = read_page(self.source, name, version) else { continue };
@@ -167,10 +167,10 @@ impl PageFiles {
     }
 }
 
-/// The part of the manual for those who use this page.
+/// Returns the path of the manual chapter for this page's users.
 fn help_path(page: &str) -> &'static str {
     match page {
-        "vote.html" | "verify.html" | PUBLIC_PAGE | ESTATE_PAGE => "/help/owners",
+        "vote.html" | "verify.html" | PUBLIC_PAGE | COMMUNITY_PAGE => "/help/owners",
         DOORS_PAGE => "/help/canvassers",
         "trustee.html" => "/help/trustees",
         _ => "/help",

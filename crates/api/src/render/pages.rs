@@ -2,12 +2,11 @@
 //! program. A debug build reads them from `src/web/dist`, where `npm ci --prefix src/web` puts
 //! them.
 //!
-//! Each page is the same file for every poll. Only the public pages of a poll and of an estate get
-//! a title and link preview ([`share_card`]). Pages load all data from the API, and the part of a
-//! URL after `#` never reaches the server. Every page that is not for use offline gets the site's
-//! footer ([`Site`](crate::Site)).
-//! File names below `/assets/` contain a digest of the content, so browsers may cache these files
-//! for ever.
+//! Each page is the same file for every poll. Only the public pages of a poll and of a community
+//! get a title and link preview ([`share_card`]). Pages load all data from the API, and the part of
+//! a URL after `#` never reaches the server. Every page that is not for use offline gets the site's
+//! footer ([`Site`](crate::Site)). File names below `/assets/` contain a digest of the content, so
+//! browsers may cache these files forever.
 //!
 //! A binary built with `YEPIAO_PAGES=none` has no pages, and answers a request for one with an
 //! explanation. The API still works.
@@ -25,7 +24,7 @@ use yepiao_flows::voting::polls;
 use crate::http::call::Call;
 use crate::http::problem::{Code, Problem};
 use crate::render::page_files::{
-    API_DOCS_PAGE, CAMERA_PAGES, ESTATE_PAGE, OFFLINE_PAGES, PAGES, PUBLIC_PAGE, START_PAGE,
+    API_DOCS_PAGE, CAMERA_PAGES, COMMUNITY_PAGE, OFFLINE_PAGES, PAGES, PUBLIC_PAGE, START_PAGE,
     VERIFIER_PAGE,
 };
 use crate::render::share_card;
@@ -58,7 +57,7 @@ const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 /// page is not sent again.
 const NO_CACHE: &str = "no-cache";
 
-/// A file that the program generates when it is first requested, and then keeps.
+/// A file that is generated on the first request and then cached.
 pub struct GeneratedFile {
     path: &'static str,
     generate: fn() -> Result<String, String>,
@@ -111,6 +110,7 @@ fn serve_page(request: &HttpRequest, service: &Service, name: &str) -> HttpRespo
         .files
         .get(name)
         .map_or_else(no_pages_response, |file| serve_file(request, file, policy, NO_CACHE));
+
     if CAMERA_PAGES.contains(&name) {
         let camera_policy =
             header::HeaderValue::from_static("camera=(self), geolocation=(), microphone=()");
@@ -119,8 +119,8 @@ fn serve_page(request: &HttpRequest, service: &Service, name: &str) -> HttpRespo
     response
 }
 
-/// The public page of a poll or an estate with its link preview. `None` for other pages, for what
-/// is not public, and if the database does not answer; the page also works without the preview.
+/// Renders a poll's or community's public page with its link preview. Returns `None` for other
+/// pages, for private content, or on a database error. The page also works without the preview.
 async fn page_with_preview(request: &HttpRequest, call: &Call, name: &str) -> Option<HttpResponse> {
     let (title, description) = match name {
         PUBLIC_PAGE => {
@@ -131,13 +131,13 @@ async fn page_with_preview(request: &HttpRequest, call: &Call, name: &str) -> Op
                 .ok()??;
             (format!("{community} · {title}"), share_card::POLL_DESCRIPTION)
         }
-        ESTATE_PAGE => {
+        COMMUNITY_PAGE => {
             let id = call.path_param("community")?.to_owned();
             let community = call
                 .query_anonymous_value(move |ctx| Ok(communities::load_public(ctx, &id)?))
                 .await
                 .ok()?;
-            (community.name, share_card::ESTATE_DESCRIPTION)
+            (community.name, share_card::COMMUNITY_DESCRIPTION)
         }
         _ => return None,
     };
@@ -166,8 +166,8 @@ async fn serve_favicon(request: HttpRequest, service: web::Data<Service>) -> Htt
     }
 }
 
-/// Redirects to a page whose link has text stuck to its end, such as `/r。` in a chat message.
-/// `src/web/src/base/link.ts` does the same for queries and fragments.
+/// Redirects a link with stray trailing text, such as `/r。` in a chat message, to the intended
+/// page. `src/web/src/base/link.ts` does the same for queries and fragments.
 fn redirect_to_trimmed_path(request: &HttpRequest) -> Option<HttpResponse> {
     static PAGE_PATHS: LazyLock<ResourceDef> = LazyLock::new(|| {
         let mut paths = PAGES.map(|(path, _)| path).to_vec();
@@ -175,8 +175,8 @@ fn redirect_to_trimmed_path(request: &HttpRequest) -> Option<HttpResponse> {
         ResourceDef::new(paths)
     });
 
-    let is_foreign = |sign: char| !sign.is_ascii_alphanumeric() && !matches!(sign, '/' | '-' | '_');
-    let (path, _) = request.path().split_once(is_foreign)?;
+    let is_stray = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '/' | '-' | '_');
+    let (path, _) = request.path().split_once(is_stray)?;
     let path = path.strip_suffix('/').filter(|rest| !rest.is_empty()).unwrap_or(path);
 
     // Only our own pages are targets, so a path such as `//host` cannot lead to another site.
@@ -275,6 +275,7 @@ pub fn mount(config: &mut web::ServiceConfig) {
             web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }
+
     for name in OFFLINE_PAGES {
         let handler = move |request: HttpRequest, service: web::Data<Service>| async move {
             serve_offline_page(&request, &service, name)
@@ -284,6 +285,7 @@ pub fn mount(config: &mut web::ServiceConfig) {
             .route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }
+
     for language in [Language::Chinese, Language::English] {
         let handler = move |request: HttpRequest, service: web::Data<Service>| async move {
             serve_privacy_notice(&request, &service, language)
@@ -293,14 +295,17 @@ pub fn mount(config: &mut web::ServiceConfig) {
             web::resource(paths).route(web::get().to(handler)).route(web::head().to(handler));
         config.service(resource.default_service(web::to(method_not_allowed)));
     }
+
     let style = web::resource(privacy::STYLE_PATH)
         .route(web::get().to(serve_privacy_style))
         .route(web::head().to(serve_privacy_style));
     config.service(style.default_service(web::to(method_not_allowed)));
+
     let icon = web::resource("/favicon.ico")
         .route(web::get().to(serve_favicon))
         .route(web::head().to(serve_favicon));
     config.service(icon.default_service(web::to(method_not_allowed)));
+
     let assets = web::resource("/assets/{file}")
         .route(web::get().to(serve_asset))
         .route(web::head().to(serve_asset));
@@ -321,6 +326,7 @@ mod tests {
             let request = TestRequest::default().insert_header((name, value)).to_http_request();
             serve_file(&request, &file, PAGE_POLICY, CACHE_FOREVER)
         };
+
         let gzipped = get("accept-encoding", "br, gzip;q=0.5");
         assert_eq!(gzipped.headers().get("content-encoding").unwrap(), "gzip");
         assert_eq!(
@@ -329,8 +335,10 @@ mod tests {
         );
         assert!(get("accept-encoding", "gzip;q=0").headers().get("content-encoding").is_none());
         assert!(get("accept-encoding", "identity").headers().get("content-encoding").is_none());
+
         assert_eq!(get("if-none-match", &format!("\"x\", W/{}", file.etag())).status(), 304);
         assert_eq!(get("if-none-match", "\"x\"").status(), 200);
+
         // Content that gzip would make longer is sent uncompressed.
         assert!(StaticFile::new("a.txt", b"a".to_vec()).gzipped().is_none());
     }

@@ -87,10 +87,11 @@ mod tests {
         "https://vote.example.cn/v/o3JHbEwRLoXJh1o3JHbEwR#My9nJ-ruuhJC-Dt8gP-ZhGg1C.ABCD1234";
 
     #[test]
-    fn a_code_has_its_quiet_zone_and_every_dark_module() {
+    fn the_svg_contains_the_quiet_zone_and_every_dark_module() {
         let (width, colors) = encode(TEXT).unwrap();
         let svg = svg(TEXT).unwrap();
         assert!(svg.contains(&format!("viewBox=\"0 0 {0} {0}\"", width + 8)));
+
         let (_, bars) = svg.rsplit_once(" d=\"").unwrap();
         let mut drawn = vec![Color::Light; colors.len()];
         for bar in bars.split_once('"').unwrap().0.split_terminator('z') {
@@ -102,16 +103,18 @@ mod tests {
             assert!(x - QUIET_ZONE + length <= width);
             drawn[(y - QUIET_ZONE) * width + x - QUIET_ZONE..][..length].fill(Color::Dark);
         }
+
         assert!(drawn == colors);
         // The top edge of the first finder pattern begins right after the quiet zone.
         assert!(bars.starts_with("M4 4h7v1h-7z"));
     }
 
     #[test]
-    fn the_picture_has_the_same_modules() {
+    fn the_png_matches_the_encoded_modules() {
         let (width, colors) = encode(TEXT).unwrap();
         let picture = image::load_from_memory(&png(TEXT).unwrap()).unwrap().to_luma8();
         assert_eq!(picture.width(), u32::try_from((width + 8) * PIXELS_PER_MODULE).unwrap());
+
         let dark = |row: usize, column: usize| {
             let center = |module: usize| {
                 u32::try_from((module + QUIET_ZONE) * PIXELS_PER_MODULE + PIXELS_PER_MODULE / 2)
@@ -119,6 +122,7 @@ mod tests {
             };
             picture.get_pixel(center(column), center(row)).0[0] == 0
         };
+
         for (index, color) in colors.iter().enumerate() {
             assert_eq!(dark(index / width, index % width), *color == Color::Dark, "{index}");
         }

@@ -1,5 +1,5 @@
-//! The link preview that a chat app shows when somebody shares the public page of a poll or an
-//! estate.
+//! The link preview that a chat app shows when somebody shares the public page of a poll or a
+//! community.
 //!
 //! For a site without a WeChat official account and its script, WeChat uses the page's title.
 //! Depending on its version and on where the link is shared from, it also uses the Open Graph tags
@@ -12,7 +12,7 @@ use maud::Render as _;
 /// previews for a long time.
 pub(crate) const POLL_DESCRIPTION: &str =
     "业主大会的公开页：表决什么、进行到哪一步、结果怎样，都在这里。";
-pub(crate) const ESTATE_DESCRIPTION: &str = "小区的公开页：公告、账目、表决和议事，都在这里。";
+pub(crate) const COMMUNITY_DESCRIPTION: &str = "小区的公开页：公告、账目、表决和议事，都在这里。";
 
 /// Returns the path of the first image on a page.
 pub(crate) fn first_image_path(html: &str) -> Option<&str> {
@@ -31,10 +31,12 @@ pub(crate) fn with_link_preview(
 ) -> Option<String> {
     let (before, rest) = html.split_once("<title>")?;
     let (_, after) = rest.split_once("</title>")?;
+
     let title = title.render().0;
     let image_tag = first_image_path(html).map(|path| {
         format!("<meta property=\"og:image\" content=\"{}{path}\">", origin.render().0)
     });
+
     Some(format!(
         "{before}<title>{title}</title><meta name=\"description\" content=\"{description}\"><meta \
          property=\"og:type\" content=\"website\"><meta property=\"og:site_name\" \
@@ -59,6 +61,7 @@ mod tests {
             "https://vote.example.cn",
         )
         .unwrap();
+
         let title = "&lt;/title&gt;&lt;b&gt;&quot;湖光&quot; &amp; 南湖";
         assert!(page.starts_with(&format!("<head><title>{title}</title>")), "{page}");
         assert!(
@@ -73,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_without_a_picture_names_none() {
+    fn the_image_tag_is_omitted_when_the_page_has_no_image() {
         assert!(
             !with_link_preview(
                 "<title>业票</title>",

@@ -63,7 +63,7 @@ fn write_cell(
     cell: Cell,
     formats: &Formats,
     language: Language,
-    offset: i32,
+    utc_offset_minutes: i32,
 ) -> Result<u16, XlsxError> {
     let text = match cell {
         Cell::Empty => return Ok(0),
@@ -85,7 +85,9 @@ fn write_cell(
             return Ok(display_width(&text).saturating_add(2));
         }
         Cell::Time(at) => {
-            let seconds = at.div_euclid(1000).saturating_add(i64::from(offset).saturating_mul(60));
+            let seconds = at
+                .div_euclid(1000)
+                .saturating_add(i64::from(utc_offset_minutes).saturating_mul(60));
             sheet.write_datetime_with_format(
                 row,
                 column,
@@ -100,14 +102,14 @@ fn write_cell(
     Ok(text.lines().map(display_width).max().unwrap_or(0))
 }
 
-/// Builds a workbook with one sheet and returns its bytes. `offset` is the UTC offset of its times
+/// Builds a workbook with one sheet and returns its bytes. `utc_offset_minutes` is the UTC offset of its times
 /// in minutes.
 pub fn build_table_xlsx(
     title: &str,
     headings: &[&str],
     rows: impl IntoIterator<Item = Vec<Cell>>,
     language: Language,
-    offset: i32,
+    utc_offset_minutes: i32,
 ) -> Result<Vec<u8>, XlsxError> {
     let mut workbook = Workbook::new();
     let sheet = workbook.add_worksheet();
@@ -125,10 +127,11 @@ pub fn build_table_xlsx(
         widths.push(display_width(heading));
     }
 
-    for (line, row) in (1_u32..).zip(rows) {
+    for (row_index, row) in (1_u32..).zip(rows) {
         for ((column, cell), max_width) in (0_u16..).zip(row).zip(&mut widths) {
             *max_width =
-                write_cell(sheet, line, column, cell, &formats, language, offset)?.max(*max_width);
+                write_cell(sheet, row_index, column, cell, &formats, language, utc_offset_minutes)?
+                    .max(*max_width);
         }
     }
 

@@ -13,9 +13,9 @@ use crate::background::counting::CachedFile;
 use crate::state::service::Service;
 use crate::state::transaction;
 
-/// Returns the content of a public annex.
-pub(crate) fn get_or_unseal(service: &Service, annex: &File) -> Result<Arc<CachedFile>> {
-    let unseal = || -> Result<CachedFile, Error> {
+/// Returns the content of a public attachment.
+pub(crate) fn get_or_decrypt(service: &Service, annex: &File) -> Result<Arc<CachedFile>> {
+    let decrypt = || -> Result<CachedFile, Error> {
         let _slot = service.caches().annex_loads.wait();
         let (_, bytes) = transaction::read(service, |ctx| {
             annexes::open(ctx, &annex.community_id, &annex.digest)
@@ -23,7 +23,7 @@ pub(crate) fn get_or_unseal(service: &Service, annex: &File) -> Result<Arc<Cache
         service.metrics().record_load("annex");
         write_temp_file(&bytes)
     };
-    Ok(service.caches().files.get_or_load(&annex.digest, unseal)?)
+    Ok(service.caches().files.get_or_load(&annex.digest, decrypt)?)
 }
 
 fn write_temp_file(bytes: &[u8]) -> Result<CachedFile, Error> {

@@ -1,20 +1,20 @@
-//! What an instance keeps between requests, within the limit that the operator sets.
+//! An instance's caches. The operator configures their size limit.
 
 use yepiao_flows::base::cache::{Cache, LoadSlots};
 
 use crate::state::open_files;
 
-/// Temporary files may take this many times the limit of the memory, because one large record has
-/// some hundred megabytes.
+/// The size of the file cache as a multiple of the memory limit. A single large record can take
+/// several hundred megabytes.
 const FILE_BYTES_FACTOR: u64 = 8;
-/// Two, so that one large community does not hold up the others.
+/// Two loads can run at once, so that one large community does not block the others.
 const PARALLEL_LOADS: usize = 2;
 
 #[derive(Debug)]
 pub struct Caches {
     /// Polls with their credentials, public lists of voters, and tables of shares.
     pub memory: Cache,
-    /// Records and annexes, in unnamed temporary files.
+    /// Records and attachments, in unnamed temporary files.
     pub files: Cache,
     pub(crate) poll_loads: LoadSlots,
     pub(crate) record_loads: LoadSlots,

@@ -28,7 +28,7 @@ pub struct CastClaims {
     pub sid: String,
     /// The slip with which the session began.
     pub slip: String,
-    /// The level at which the voter was identified.
+    /// The method used to identify the voter.
     pub level: Identification,
     iat: i64,
     /// Expiry in seconds since 1970.
@@ -106,6 +106,7 @@ impl TokenService {
             iat,
             exp,
         };
+
         let header =
             Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
         let token = jsonwebtoken::encode(&header, &claims, &self.signing_key).ok()?;
@@ -122,6 +123,7 @@ impl TokenService {
         if token.len() > 2048 {
             return None;
         }
+
         let kid = jsonwebtoken::decode_header(token).ok()?.kid?;
         let claims = jsonwebtoken::decode::<CastClaims>(
             token,
@@ -130,6 +132,7 @@ impl TokenService {
         )
         .ok()?
         .claims;
+
         let is_in_valid_period = claims.exp.saturating_mul(1000) > now
             && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000);
         (is_in_valid_period && claims.poll == poll).then_some(claims)
@@ -165,21 +168,25 @@ mod tests {
     }
 
     #[test]
-    fn a_voters_token_is_good_for_one_poll_and_ten_minutes() {
+    fn a_voting_token_is_valid_for_one_poll_and_expires_after_ten_minutes() {
         let tokens = TokenService::new(&Secrets::demo()).unwrap();
         let (token, expires_at) = tokens.issue_cast_token("p", voter(), NOW).unwrap();
         assert_eq!(expires_at, NOW + 600_000);
+
         let claims = tokens.verify_cast_token("p", &token, NOW).unwrap();
         assert_eq!(
             (claims.sub.as_str(), claims.sid.as_str(), claims.level),
             ("c", "s", Identification::Sms)
         );
+
         assert!(tokens.verify_cast_token("p", &token, expires_at - 1).is_some());
         assert!(tokens.verify_cast_token("p", &token, expires_at).is_none(), "too old");
         assert!(tokens.verify_cast_token("q", &token, NOW).is_none(), "another poll");
         assert!(tokens.verify(&token, NOW).is_none(), "no token of the staff");
+
         let staff = tokens.issue("a", "s", NOW).unwrap();
         assert!(tokens.verify_cast_token("p", &staff, NOW).is_none(), "no token of a voter");
+
         let late = IdentifiedVoter { renew_until: NOW + 60_000, ..voter() };
         assert_eq!(
             tokens.issue_cast_token("p", late, NOW).unwrap().1,
@@ -198,6 +205,7 @@ mod tests {
         let hmac = header(r#"{"alg":"HS256","kid":"demo"}"#);
         let key = ring::hmac::Key::new(ring::hmac::HMAC_SHA256, &public);
         let tag = BASE64.encode(ring::hmac::sign(&key, format!("{hmac}.{claims}").as_bytes()));
+
         for (name, forged) in [
             ("algorithm none", format!("{}.{claims}.", header(r#"{"alg":"none","kid":"demo"}"#))),
             ("HMAC with the public key", format!("{hmac}.{claims}.{tag}")),

@@ -84,6 +84,7 @@ impl Clock {
             offset_ms.fetch_add(millis.into(), Ordering::SeqCst);
             return Ok(());
         };
+
         let path = file.lock().unwrap_or_else(PoisonError::into_inner);
         let new_offset = offset_ms.load(Ordering::SeqCst).saturating_add(millis.into());
         // Write the file first: after a crash the clock may be ahead of its last value, but never
@@ -110,8 +111,8 @@ pub fn to_rfc3339(millis: i64) -> String {
         .map_or_else(|_| String::new(), |time| time.to_string())
 }
 
-/// A time for an operator to read: in Chinese as Beijing time, in English as RFC 3339, which
-/// scripts read too.
+/// Formats a time for the operator. The Chinese text uses Beijing time, and the English text uses
+/// RFC 3339 so that scripts can parse it.
 pub fn describe_time(millis: i64) -> Text<String> {
     let local = yepiao_election::time::to_beijing_time(millis);
     [

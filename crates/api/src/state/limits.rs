@@ -34,7 +34,7 @@ pub enum Submission {
     Petition,
     /// Any other objection.
     Objection,
-    /// An issue (议事厅), or an objection to a named list.
+    /// An issue (议事厅), or an objection to a consultation.
     Issue,
 }
 
@@ -57,7 +57,7 @@ impl Default for Rates {
     }
 }
 
-/// A rate limit for each key. It forgets keys that have not been used for a while.
+/// A rate limiter with a separate quota for each key. Unused keys are evicted after a while.
 pub struct KeyedLimiter<K: Hash + Eq + Clone> {
     limiter: DefaultKeyedRateLimiter<K>,
     call_count: AtomicU32,
@@ -152,7 +152,8 @@ impl Limits {
         self.submissions.try_acquire(&(client_network(address), kind))
     }
 
-    /// Counts a test message of any operator. Returns whether it may be sent.
+    /// Counts a test message against a limit that all operators share. Returns whether it may be
+    /// sent.
     pub fn allow_test_message(&self) -> bool {
         self.test_messages.try_acquire(&())
     }
@@ -202,8 +203,10 @@ mod tests {
         let limits = Limits::new(Rates::default());
         let ip = address("203.0.113.1");
         let other_ip = address("203.0.113.2");
+
         assert_eq!((0..30).filter(|_| limits.allow_upload(ip, 10 << 20)).count(), 20);
         assert!(limits.allow_upload(other_ip, 10 << 20));
+
         assert_eq!(
             (0..30).filter(|_| limits.allow_submission(ip, Submission::Objection)).count(),
             10

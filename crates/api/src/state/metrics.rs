@@ -31,7 +31,8 @@ pub struct Metrics {
     counting_rounds_total: IntCounter,
     sms_rounds_total: IntCounter,
     build_info: IntGaugeVec,
-    /// It has no label, and is a vector so that it is absent without a backup folder.
+    /// This is a vector without labels, so that the metric can be omitted if there is no backup
+    /// folder.
     backup_age_seconds: IntGaugeVec,
     disk_free_bytes: IntGaugeVec,
     sms_holds: IntGauge,
@@ -49,7 +50,7 @@ impl Metrics {
             &["method", "route", "status"],
         )?;
         let buckets = vec![0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
-        let seconds = HistogramVec::new(
+        let request_duration = HistogramVec::new(
             HistogramOpts::new("yepiao_request_seconds", "Time until the answer was made.")
                 .buckets(buckets),
             &["method", "route"],
@@ -145,7 +146,7 @@ impl Metrics {
         registry.register(Box::new(waiting_messages.clone()))?;
         registry.register(Box::new(overdue_seconds.clone()))?;
         registry.register(Box::new(requests_total.clone()))?;
-        registry.register(Box::new(seconds.clone()))?;
+        registry.register(Box::new(request_duration.clone()))?;
         registry.register(Box::new(refusals_total.clone()))?;
         registry.register(Box::new(connections.clone()))?;
         registry.register(Box::new(idle_connections.clone()))?;
@@ -153,7 +154,7 @@ impl Metrics {
         Ok(Self {
             registry,
             requests_total,
-            request_duration: seconds,
+            request_duration,
             refusals_total,
             connections,
             idle_connections,
@@ -194,12 +195,12 @@ impl Metrics {
 
     /// Sets the number of waiting messages, and the time in milliseconds by which the oldest one is
     /// overdue.
-    pub(crate) fn set_backlog(&self, (waiting_count, overdue_ms): (i64, i64)) {
+    pub(crate) fn set_backlog(&self, waiting_count: i64, overdue_ms: i64) {
         self.waiting_messages.set(waiting_count);
         self.overdue_seconds.set(overdue_ms.div_euclid(1000));
     }
 
-    pub(crate) fn set_troubles(
+    pub(crate) fn set_health(
         &self,
         hold_count: usize,
         is_sms_failing: bool,
@@ -225,7 +226,7 @@ impl Metrics {
             .set(i64::try_from(free_bytes).unwrap_or(i64::MAX));
     }
 
-    /// Records that something was missing in a cache and had to be loaded.
+    /// Records a cache miss.
     pub(crate) fn record_load(&self, kind: &str) {
         self.cache_loads_total.with_label_values(&[kind]).inc();
     }
@@ -262,9 +263,11 @@ impl Metrics {
                 .with_label_values(&[place])
                 .set(i64::try_from(cache.used_bytes()).unwrap_or(i64::MAX));
         }
+
         let (connections, idle) = pool.connection_counts();
         self.connections.set(connections.into());
         self.idle_connections.set(idle.into());
+
         let mut text = Vec::new();
         let result = TextEncoder::new().encode(&self.registry.gather(), &mut text);
         if result.is_err() {

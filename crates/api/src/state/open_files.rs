@@ -6,13 +6,14 @@ const MAX_CONNECTIONS: usize = 2048;
 /// Number of file descriptors reserved for records that are being written, sending messages and
 /// similar uses.
 const RESERVED_FILES: usize = 80;
-/// A cached record is three files.
+/// Each cached record consists of three files.
 const FILES_PER_DOWNLOAD: usize = 3;
 /// Number of file descriptors that one database connection needs, including those of its PostgreSQL
 /// tunnel.
 const FILES_PER_DB_CONNECTION: usize = 8;
 
-/// Raises the limit on open files, and returns how many records and annexes may be cached under it.
+/// Raises the limit on open files, and returns how many records and attachments may be cached under
+/// it.
 pub(crate) fn max_cached_downloads() -> usize {
     (raise_file_limit().unwrap_or(usize::MAX) / 64).clamp(8, 4096)
 }
@@ -27,11 +28,13 @@ pub(crate) fn connections_per_worker(worker_count: usize, database_connections: 
         .saturating_mul(FILES_PER_DB_CONNECTION)
         .saturating_add(other_files)
         .min(limit / 2);
+
     let per_worker = limit
         .saturating_sub(reserved_files)
         .checked_div(worker_count)
         .unwrap_or(1)
         .clamp(1, MAX_CONNECTIONS);
+
     if per_worker < MAX_CONNECTIONS {
         let connections = per_worker.saturating_mul(worker_count);
         tracing::warn!(
@@ -54,6 +57,6 @@ fn raise_file_limit() -> Option<usize> {
 }
 
 #[cfg(not(unix))]
-const fn raise_limit() -> Option<usize> {
+const fn raise_file_limit() -> Option<usize> {
     None
 }

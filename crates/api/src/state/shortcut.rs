@@ -20,14 +20,14 @@ pub enum SkipTarget {
     Published,
 }
 
-/// What to skip.
+/// A request to skip ahead in a poll.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SkipRequest {
     pub to: SkipTarget,
     /// The poll's id. The default is the newest poll.
     pub poll: Option<String>,
-    /// Whether the other owners on the roll stand and vote too.
+    /// Whether to simulate nominations and votes from the other owners on the roll.
     #[serde(default)]
     pub neighbours: bool,
 }
@@ -47,11 +47,11 @@ pub struct SkipReport {
 #[derive(Debug)]
 pub struct SkipFailure(pub String);
 
-/// Plays the other people in an election.
+/// Simulates the other participants in an election.
 pub trait Shortcut: Debug + Send + Sync {
     /// Whether the demo's community and all its staff have been created.
     fn is_ready(&self) -> bool;
 
-    /// Takes the steps that are missing, and blocks until they are done.
+    /// Performs the remaining steps up to the target, and blocks until they are done.
     fn skip(&self, request: &SkipRequest) -> Result<SkipReport, SkipFailure>;
 }

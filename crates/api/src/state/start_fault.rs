@@ -1,4 +1,4 @@
-//! The errors of starting the service and of running a command.
+//! Errors that can occur when starting the service or running a command.
 
 use yepiao_flows::Error;
 use yepiao_flows::base::secrets::SecretsFault;

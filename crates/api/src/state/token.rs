@@ -34,7 +34,7 @@ pub struct Claims {
 /// Makes the JWT library sign and verify with [`yepiao_crypto`] instead of its built-in
 /// cryptography.
 static CRYPTO_PROVIDER: CryptoProvider = CryptoProvider {
-    signer_factory: signer,
+    signer_factory: create_signer,
     verifier_factory: create_verifier,
     key_utils: KeyUtils::new_unimplemented(),
 };
@@ -78,7 +78,7 @@ fn key_bytes(
     bytes.try_into().map_err(|_| ErrorKind::InvalidEddsaKey.into())
 }
 
-fn signer(algorithm: &Algorithm, key: &EncodingKey) -> Result<Box<dyn JwtSigner>, Error> {
+fn create_signer(algorithm: &Algorithm, key: &EncodingKey) -> Result<Box<dyn JwtSigner>, Error> {
     let seed = zeroize::Zeroizing::new(key_bytes(*algorithm, key.family(), key.as_bytes())?);
     let key = SigningKey::from_seed(&seed).map_err(|_| Error::from(ErrorKind::InvalidEddsaKey))?;
     Ok(Box::new(EdSigner(key)))
@@ -147,6 +147,7 @@ impl TokenService {
         let exp = iat.saturating_add(LIFETIME_SECS);
         let claims =
             Claims { aud: AUDIENCE.into(), sub: account.into(), sid: session.into(), iat, exp };
+
         let header =
             Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
         jsonwebtoken::encode(&header, &claims, &self.signing_key).ok()
@@ -157,11 +158,13 @@ impl TokenService {
         if token.len() > 2048 {
             return None;
         }
+
         let kid = jsonwebtoken::decode_header(token).ok()?.kid?;
         let claims =
             jsonwebtoken::decode::<Claims>(token, self.verifying_keys.get(&kid)?, &self.validation)
                 .ok()?
                 .claims;
+
         (claims.exp.saturating_mul(1000) > now
             && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000))
         .then_some(claims)
@@ -182,9 +185,10 @@ mod tests {
     }
 
     #[test]
-    fn a_token_is_good_for_a_quarter_of_an_hour() {
+    fn a_token_expires_after_fifteen_minutes() {
         let tokens = tokens();
         let token = tokens.issue("a", "s", NOW).unwrap();
+
         let claims = tokens.verify(&token, NOW).unwrap();
         assert_eq!((claims.sub.as_str(), claims.sid.as_str()), ("a", "s"));
         assert!(tokens.verify(&token, NOW + LIFETIME_SECS * 1000 - 1).is_some());
@@ -197,6 +201,7 @@ mod tests {
         let tokens = tokens();
         let token = tokens.issue("a", "s", NOW).unwrap();
         let [header, claims, signature] = token.split('.').collect::<Vec<_>>().try_into().unwrap();
+
         let encode = |json: &str| BASE64.encode(json);
         let text = String::from_utf8(BASE64.decode(claims).unwrap()).unwrap();
         let other_account = encode(&text.replace("\"a\"", "\"b\""));
@@ -209,6 +214,7 @@ mod tests {
         );
         let unknown_kid = encode(r#"{"alg":"EdDSA","kid":"other"}"#);
         let no_kid = encode(r#"{"alg":"EdDSA"}"#);
+
         for (name, forged) in [
             ("other account", format!("{header}.{other_account}.{signature}")),
             ("algorithm none", format!("{none}.{claims}.")),
@@ -235,6 +241,7 @@ mod tests {
         };
         let header = Header { kid: Some("demo".into()), ..Header::new(Algorithm::EdDSA) };
         let token = jsonwebtoken::encode(&header, &claims, &tokens.signing_key).unwrap();
+
         assert!(tokens.verify(&token, NOW).is_none());
     }
 }

@@ -70,8 +70,9 @@ impl Tour {
     /// Sets the poll that the demo shows to visitors.
     pub fn set_poll(&self, community: &str, poll: &str, slips: Vec<SpareSlip>) {
         let mut state = self.lock();
-        (state.status.community_id, state.status.poll_id, state.slips) =
-            (community.to_owned(), poll.to_owned(), slips);
+        community.clone_into(&mut state.status.community_id);
+        poll.clone_into(&mut state.status.poll_id);
+        state.slips = slips;
     }
 
     /// Sets the poll in which visitors can stand for election.
@@ -82,7 +83,8 @@ impl Tour {
     /// Requests a job, unless a job with the same or higher priority is pending or running.
     pub fn request_job(&self, job: Job) {
         let status = &mut self.lock().status;
-        (status.job, status.failure) = (status.job.max(Some(job)), None);
+        status.job = status.job.max(Some(job));
+        status.failure = None;
     }
 
     /// The pending or running job.
@@ -95,7 +97,8 @@ impl Tour {
     pub fn finish_job(&self, job: Job, failure: Option<JobFailure>) {
         let status = &mut self.lock().status;
         if status.job == Some(job) {
-            (status.job, status.failure) = (None, failure);
+            status.job = None;
+            status.failure = failure;
         }
     }
 
@@ -127,12 +130,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_click_while_busy_is_kept_only_if_it_asks_for_more() {
+    fn a_job_requested_while_busy_is_queued_only_if_it_has_higher_priority() {
         let tour = Tour::default();
         tour.request_job(Job::Close);
         tour.request_job(Job::Count);
         tour.finish_job(Job::Close, None);
         assert_eq!(tour.job(), Some(Job::Count));
+
         tour.request_job(Job::Close);
         tour.request_job(Job::Count);
         tour.finish_job(Job::Count, None);

@@ -52,6 +52,7 @@ impl UploadSlots {
                 self.shared_slots.clone().acquire_owned().await.ok()?,
             ])
         };
+
         timeout(SLOT_TIMEOUT, acquire_permits)
             .await
             .ok()
@@ -118,7 +119,7 @@ impl Default for Uploads {
     }
 }
 
-/// Who sends a file.
+/// The kind of user who is uploading a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Uploader {
     /// Somebody who is signed in.
@@ -178,12 +179,14 @@ mod tests {
     fn a_waiting_address_does_not_block_other_addresses() {
         actix_web::rt::System::new().block_on(async {
             let slots = UploadSlots::new(2, 1);
-            let [address_a, address_b] =
-                ["203.0.113.1", "203.0.113.2"].map(|address| address.parse().ok());
+            let address_a = "203.0.113.1".parse().ok();
+            let address_b = "203.0.113.2".parse().ok();
+
             let bytes =
                 slots.acquire(address_a).await.unwrap().attach_to(Bytes::from_static(b"file"));
             let mut second = pin!(slots.acquire(address_a));
             assert!(second.as_mut().poll(&mut Context::from_waker(Waker::noop())).is_pending());
+
             let _other = slots.acquire(address_b).await.unwrap();
             drop(bytes);
             assert!(second.await.is_ok());

@@ -11,13 +11,14 @@ pub(crate) fn is_allowed(url: &str, is_test: bool) -> bool {
         }
         (None, None) => return false,
     };
+
     let host = rest.split(['/', '?']).next().unwrap_or("");
     is_secure && !host.is_empty() && !rest.contains(['#', ' ', '@'])
 }
 
-/// Whether the URL's host is a name without a dot, as containers on one network have. No host of
-/// the internet has such a name.
-pub(crate) fn names_neighbour(url: &str) -> bool {
+/// Whether the URL's host name has no dot, like the name of a container on the same network. Public
+/// host names always contain one.
+pub(crate) fn has_single_label_host(url: &str) -> bool {
     let host = url
         .split_once("://")
         .and_then(|(_, rest)| rest.split(['/', ':', '?']).next())
@@ -58,7 +59,7 @@ mod tests {
     }
 
     #[test]
-    fn a_public_address_is_scheme_host_and_port() {
+    fn a_public_url_may_contain_only_a_scheme_host_and_port() {
         for (url, test, expected) in [
             ("https://vote.example.cn", false, true),
             ("https://vote.example.cn:8443", false, true),

@@ -1,4 +1,4 @@
-//! The JSON types for a poll's extent, annexes and offers. They have the same shapes as in
+//! The JSON types for a poll's scope, attachments and offers. They have the same structure as in
 //! `package.json`.
 
 use serde::{Deserialize, Serialize};
@@ -6,14 +6,14 @@ use utoipa::ToSchema;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package;
 
-/// A building, or one stair of it.
+/// A whole building, or one of its stairwells.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ExtentPart {
-    /// The building as the roll spells it.
+    /// The building, as written in the owner roll.
     #[schema(min_length = 1, example = "3")]
     building: String,
-    /// The stair (单元) as the roll spells it. Missing for the whole building.
+    /// The stairwell (单元), as written in the owner roll. Omit it to include the whole building.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_length = 1, nullable = false, example = "2")]
     stair: Option<String>,
@@ -63,7 +63,7 @@ pub struct Offer {
     name: String,
     /// One text for each of the question's columns.
     cells: Vec<String>,
-    /// What the offer costs the owners together, in fen.
+    /// The total cost of the offer to the owners, in fen.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     amount: Option<u64>,
@@ -83,7 +83,7 @@ impl From<&package::Offer> for Offer {
     }
 }
 
-/// An offer, as entered.
+/// An offer to add to a question.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewOffer {
@@ -93,7 +93,7 @@ pub struct NewOffer {
     /// One text for each of the question's columns.
     #[serde(default)]
     cells: Vec<String>,
-    /// What the offer costs the owners together, in fen.
+    /// The total cost of the offer to the owners, in fen.
     #[schema(minimum = 1)]
     amount: Option<u64>,
     #[serde(default)]

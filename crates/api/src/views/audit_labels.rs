@@ -1,4 +1,4 @@
-//! Finds the label of an entry of the audit log.
+//! Human-readable labels for audit log entries.
 
 use serde_json::Value;
 use yepiao_election::language::Text;
@@ -10,6 +10,7 @@ use yepiao_store::voting::poll_step::StepAction;
 /// The label of an entry's action. `None` if the action was added in a later version.
 pub fn label(entry: &Entry) -> Option<Text> {
     let action = Action::parse(&entry.action)?;
+
     // All steps of a poll are logged as one action. The field `action` of the details says which
     // step it was.
     let read_step = || {
@@ -17,6 +18,7 @@ pub fn label(entry: &Entry) -> Option<Text> {
             serde_json::from_str::<Value>(&entry.details).ok()?.get("action")?.as_str()?,
         )
     };
+
     Some((action == Action::PollMoved).then(read_step).flatten().map_or(action.label(), step_label))
 }
 
@@ -64,10 +66,10 @@ mod tests {
         }
     }
 
-    /// A new action needs no line in the snapshot. A line changes only when a label is reworded on
-    /// purpose.
+    /// New actions do not have to be added to the snapshot. Update it only when you reword a label
+    /// on purpose.
     #[test]
-    fn actions_and_steps_keep_their_words_and_labels() {
+    fn action_and_step_labels_match_the_snapshot() {
         for line in include_str!(concat!(
             env!("CARGO_MANIFEST_DIR"),
             "/../../tests/data/snapshots/audit_actions.tsv"
@@ -87,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn every_action_has_its_own_word() {
+    fn every_action_has_a_unique_name() {
         let words: BTreeSet<&str> = Action::ALL.iter().map(|action| action.as_str()).collect();
         assert_eq!(words.len(), Action::ALL.len());
     }

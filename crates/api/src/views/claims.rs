@@ -1,4 +1,4 @@
-//! A claim as its claimant finds it again.
+//! Owner registrations, as shown to the person who submitted them.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -9,11 +9,11 @@ use zeroize::Zeroizing;
 use crate::to_rfc3339;
 use crate::views::rolls::Unit;
 
-/// One of a person's own claims.
+/// An owner registration that the caller submitted.
 #[derive(Serialize, ToSchema)]
 pub struct OwnClaim {
     number: String,
-    /// Whether it asks for nothing but another phone number.
+    /// Whether the request only changes the phone number.
     is_phone_change: bool,
     unit: Unit,
     state: ClaimStatus,
@@ -22,7 +22,7 @@ pub struct OwnClaim {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime, nullable = false)]
     decided_at: Option<String>,
-    /// The day by which the staff answer. Only a waiting change of number has one.
+    /// The deadline for the staff's reply. Present only for a pending phone number change.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
@@ -30,7 +30,7 @@ pub struct OwnClaim {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
     answer: Option<Zeroizing<String>>,
-    /// True if an owner was signed in when it was submitted. Otherwise, it is missing.
+    /// True if it was submitted by a signed-in owner, and missing otherwise.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signed_in: Option<bool>,

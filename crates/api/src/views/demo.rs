@@ -15,6 +15,7 @@ pub struct DemoPerson {
 pub fn to_demo_people(mut rows: Vec<(String, String, String)>) -> Vec<DemoPerson> {
     let mut seen = std::collections::HashSet::new();
     rows.retain(|row| seen.insert(row.clone()));
+
     let to_person = |(login, name, role): &(String, String, String)| {
         let same_name_rows: Vec<_> =
             rows.iter().filter(|other| (&other.1, &other.2) == (name, role)).collect();
@@ -26,6 +27,7 @@ pub fn to_demo_people(mut rows: Vec<(String, String, String)>) -> Vec<DemoPerson
         let name = number.map_or_else(|| name.clone(), |(_, number)| format!("{name} {number}"));
         DemoPerson { login: login.clone(), name, role: role.clone() }
     };
+
     rows.iter().map(to_person).collect()
 }
 

@@ -1,4 +1,4 @@
-//! Invitations, to a community or to an office.
+//! Invitations to join the staff of a community or an office.
 
 use serde::Serialize;
 use utoipa::ToSchema;

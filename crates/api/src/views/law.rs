@@ -1,18 +1,18 @@
-//! Where a period or a threshold comes from.
+//! Legal citations for periods and thresholds.
 
 use jiff::civil::Date;
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_election::rules::{Basis, Ruled};
 
-/// The source of a value.
+/// The legal source of a period or threshold.
 #[derive(Serialize, ToSchema)]
 pub struct Citation {
-    /// `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not
-    /// law.
+    /// `L`: taken from the statute. `S`: taken from a secondary source. `A`: a Yepiao default that
+    /// is not required by law.
     #[schema(value_type = String)]
     basis: Basis,
-    /// The statute and its article, or a sentence that says that this is a default.
+    /// The statute and article, or a note that the value is a default.
     source: String,
 }
 
@@ -22,7 +22,7 @@ impl Citation {
     }
 }
 
-/// The last day for an answer, with its source.
+/// The deadline for a reply, with its legal source.
 #[derive(Serialize, ToSchema)]
 pub struct DueDay {
     #[schema(format = Date)]

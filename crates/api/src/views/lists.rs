@@ -1,4 +1,4 @@
-//! The JSON types of named lists that several route modules share.
+//! The JSON types for consultations that several route modules share.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -18,16 +18,16 @@ use crate::views::polls::BilingualText;
 use crate::views::receipts::ListSignedEnd;
 use crate::views::take_downs::TakeDownMark;
 
-/// Path parameters of a named list.
+/// Path parameters of a consultation.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 pub struct ListPath {
     /// The community's id.
     pub community: String,
-    /// The list's id.
+    /// The consultation's id.
     pub list: String,
 }
 
-/// A question of a list.
+/// A question in a consultation.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ListQuestion {
@@ -52,7 +52,7 @@ impl From<Question> for ListQuestion {
     }
 }
 
-/// Reads the answers of a request from whichever of its two fields has them.
+/// Parses a request's answers, which can be in either `answers` or `choices`.
 pub fn parse_answers(answers: Vec<Option<usize>>, choices: Vec<Vec<usize>>) -> Result<Vec<Answer>> {
     if choices.is_empty() {
         return Ok(answers
@@ -60,11 +60,13 @@ pub fn parse_answers(answers: Vec<Option<usize>>, choices: Vec<Vec<usize>>) -> R
             .map(|option| option.map_or(Answer::Skipped, Answer::One))
             .collect());
     }
+
     if !answers.is_empty() {
         let messages =
             ["answers 和 choices 只能给一个", "Give either answers or choices, not both"];
         return Err(Error::field("/choices", "unknown", messages));
     }
+
     Ok(choices.into_iter().map(Answer::new).collect())
 }
 
@@ -76,7 +78,7 @@ pub fn to_answer_fields(answers: &[Answer]) -> (Vec<Option<usize>>, Vec<Vec<usiz
         .unzip()
 }
 
-/// The totals of a list, by people and area.
+/// The totals of a consultation, by people and area.
 #[derive(Serialize, ToSchema)]
 #[schema(as = ListTotals)]
 pub struct TotalsView {
@@ -87,11 +89,11 @@ pub struct TotalsView {
     /// The number of respondents who are no longer on the roll. Their responses do not count.
     lapsed: u64,
     questions: Vec<ListQuestionTotals>,
-    /// The result. Present only for a signed vote that is closed.
+    /// The result. Present only for a recorded vote that is closed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     verdict: Option<MatterVerdict>,
-    /// The majority that a signed vote needs.
+    /// The majority that a recorded vote needs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     majority: Option<Majority>,
@@ -101,9 +103,9 @@ pub struct TotalsView {
 #[derive(Serialize, ToSchema)]
 struct ListQuestionTotals {
     /// The totals for each option, in the order of the question's options. A voter who chose
-    /// several counts in each.
+    /// several options is counted in each of them.
     options: Vec<PeopleAndArea>,
-    /// The voters who responded to the list but skipped this question.
+    /// The voters who responded to the consultation but skipped this question.
     skipped: PeopleAndArea,
 }
 
@@ -128,29 +130,29 @@ impl TotalsView {
     }
 }
 
-/// What a result says beside its totals: how the electorate changed after the publication, and how
-/// the responses came.
+/// Background information published with a result: how the electorate changed after publication,
+/// and how the responses were submitted.
 #[derive(Serialize, ToSchema)]
 struct ListDisclosure {
-    /// The eligible voters at the publication.
+    /// The eligible voters at the time of publication.
     published: PeopleAndArea,
-    /// The voters who were taken off the roll since. A sale or a changed area counts as removed and
-    /// as added.
+    /// The voters who were removed from the roll after publication. A sale or a change of area
+    /// counts as both a removal and an addition.
     removed: PeopleAndArea,
     added: PeopleAndArea,
-    /// The number of voters who stayed, with other names or co-owners.
+    /// The number of remaining voters whose names or co-owners changed.
     renamed: usize,
     /// The number of voters for whom the staff changed or added a phone number.
     numbers_changed: usize,
-    /// The number of versions of the roll that were made between the publication and the end.
+    /// The number of roll versions created between publication and closing.
     roll_versions: u64,
     /// The number of voters who were removed in the 30 days before the publication.
     removed_earlier: u64,
-    /// The number of voters who were added in those days.
+    /// The number of voters who were added in the 30 days before publication.
     added_earlier: u64,
-    /// The number of voters whose phone number was changed in those days.
+    /// The number of voters whose phone number changed in the 30 days before publication.
     numbers_changed_earlier: usize,
-    /// The number of valid responses that came by phone.
+    /// The number of valid responses submitted by phone.
     phone: usize,
     /// The number of valid responses that were signed at the door.
     door: usize,
@@ -158,28 +160,29 @@ struct ListDisclosure {
     paper: usize,
     /// The number of valid responses by a proxy.
     mandate: usize,
-    /// The number of voters whose last line was entered after `closes_at`.
+    /// The number of voters whose latest response was entered after `closes_at`.
     entered_late: usize,
-    /// The number of voters whose response by phone was replaced by a line that the staff entered.
+    /// The number of voters whose phone response was replaced by one that staff entered.
     own_replaced: usize,
-    /// The number of other voters for whom the staff entered differing lines.
+    /// The number of other voters for whom staff entered conflicting responses.
     entered_replaced: usize,
-    /// The number of voters whose last line came from a number that the staff gave them after the
+    /// The number of voters whose latest response came from a phone number that staff entered after
     /// publication.
     from_changed_numbers: usize,
-    /// The number of voters for whom a line from such a number was kept from replacing an earlier
-    /// one.
+    /// The number of voters whose response from a changed phone number was not allowed to replace
+    /// their earlier response.
     held_back: usize,
-    /// The verdict by the roll of the publication. Present only if it differs.
+    /// The verdict based on the roll at the time of publication. Present only if it differs from
+    /// the actual verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     verdict_as_published: Option<MatterVerdict>,
-    /// The verdict without changed numbers, and with each owner's own response in place of an
-    /// entered one. Present only if it differs.
+    /// The verdict if responses from changed phone numbers are ignored, and owners' own responses
+    /// override those entered by staff. Present only if it differs from the actual verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     verdict_by_own_lines: Option<MatterVerdict>,
-    /// All this in sentences, as on the board.
+    /// A summary of these figures in sentences, as shown on the notice board.
     remarks: Vec<ListDisclosureRemark>,
 }
 
@@ -187,7 +190,7 @@ struct ListDisclosure {
 #[derive(Serialize, ToSchema)]
 struct ListDisclosureRemark {
     words: BilingualText,
-    /// Whether it says that the verdict depends on what the staff did.
+    /// Whether the remark warns that the staff's actions affected the verdict.
     warns: bool,
 }
 
@@ -205,6 +208,7 @@ impl From<Disclosure> for ListDisclosure {
             words: text.into(),
             warns: is_warning,
         };
+
         Self {
             published: electorate.published.into(),
             removed: electorate.removed.into(),
@@ -231,16 +235,16 @@ impl From<Disclosure> for ListDisclosure {
     }
 }
 
-/// How many people had voted when a signed vote was cancelled.
+/// How many people had voted when a recorded vote was cancelled.
 #[derive(Serialize, ToSchema)]
 struct ListHeadCount {
     entitled: u64,
     answered: u64,
-    /// The people for each option. Present from five responses on.
+    /// The number of people who chose each option. Present if there are at least five responses.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     options: Option<Vec<u64>>,
-    /// The same in a sentence.
+    /// A sentence that summarises these figures.
     words: BilingualText,
 }
 
@@ -255,8 +259,8 @@ impl From<&HeadCount> for ListHeadCount {
     }
 }
 
-/// A named list (签名册). This view contains no owners' names, and is the same for the staff and
-/// the public.
+/// A non-secret consultation (签名册). This view contains no owners' names, and is the same for staff
+/// and the public.
 #[derive(Serialize, ToSchema)]
 #[schema(as = NamedList)]
 pub struct ListView {
@@ -264,19 +268,19 @@ pub struct ListView {
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
     purpose: Purpose,
-    /// A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is
-    /// reached.
+    /// A consultation stays `open` after `closes_at`, until the staff close it or `entry_ends_at`
+    /// is reached.
     state: State,
     title: String,
     text: String,
-    /// The paragraphs of the text, if the list collects comments on a draft. Comments refer to them
-    /// by number, from 1. Empty for other lists.
+    /// The paragraphs of the text, if the consultation collects comments on a draft. Comments refer
+    /// to them by number, from 1. Empty for other consultations.
     paragraphs: Vec<String>,
-    /// The buildings and stairs whose owners are asked. Empty for the whole estate.
+    /// The buildings and stairwells whose owners are asked. Empty for the whole community.
     extent: Vec<ExtentPart>,
     annexes: Vec<Annex>,
     questions: Vec<ListQuestion>,
-    /// The legal category of a signed vote's proposal.
+    /// The legal category of a recorded vote's proposal.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     subject: Option<Subject>,
@@ -285,67 +289,68 @@ pub struct ListView {
     #[schema(nullable = false)]
     company_decision: Option<CompanyDecision>,
     convener: Convener,
-    /// The role that published the list in the name of another body (代录).
+    /// The role that published the consultation in the name of another body (代录).
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
-    /// Present if the text or the annexes were taken down.
+    /// Present if the text or the attachments were taken down.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     /// The number of full days during which owners can respond.
     days: u16,
-    /// When the list opens. For a draft, this assumes that it is published now.
+    /// When the consultation opens. For a draft, this assumes that it is published now.
     #[schema(format = DateTime)]
     opens_at: String,
     /// The deadline for responses (exclusive). For a draft, this assumes that it is published now.
     #[schema(format = DateTime)]
     closes_at: String,
-    /// Until when the staff can enter responses that were signed in time. The list then closes by
-    /// itself. Missing in a draft.
+    /// The deadline for staff to enter responses that were signed in time. The consultation then
+    /// closes automatically. Missing for a draft.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     entry_ends_at: Option<String>,
     /// Whether an owner can answer now.
     takes_lines: bool,
-    /// False for a signed vote in a place whose law allows votes by phone only on its own platform.
+    /// False for a recorded vote if local law allows phone voting only on the official platform.
     takes_phone: bool,
-    /// What the law of the place says about votes by phone, if it restricts them.
+    /// An explanation of the local restrictions on phone voting, if there are any.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     phone_note: Option<BilingualText>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     published_at: Option<String>,
-    /// When the list was closed or cancelled.
+    /// When the consultation was closed or cancelled.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     ended_at: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     cancel_reason: Option<String>,
-    /// The eligible voters at the time of publication. Updated when the list is closed.
+    /// The eligible voters at the time of publication. Updated when the consultation is closed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     entitled: Option<PeopleAndArea>,
-    /// Present once the list is closed.
+    /// Present once the consultation is closed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     totals: Option<TotalsView>,
-    /// Present with `totals` or `head_count`, unless a program before 0.4.0 closed the list.
+    /// Present with `totals` or `head_count`, unless the consultation was closed by a version
+    /// before 0.4.0.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     disclosure: Option<ListDisclosure>,
-    /// Present if a signed vote was cancelled after owners had voted.
+    /// Present if a recorded vote was cancelled after owners had voted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     head_count: Option<ListHeadCount>,
-    /// SHA-256 of `table.csv`. Present once the list is closed.
+    /// SHA-256 of `table.csv`. Present once the consultation is closed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     digest: Option<String>,
-    /// Present once it has ended, unless a program before 0.4.0 ended it. There is then an
-    /// `evidence.zip`.
+    /// The signed tally. Present once the consultation has ended, unless it ended under a version
+    /// before 0.4.0. If present, `evidence.zip` is available.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signed_end: Option<ListSignedEnd>,
@@ -359,6 +364,7 @@ impl ListView {
         let (opens_at, closes_at) = steps::find_schedule(ctx, list)?;
         let phone_votes = steps::find_phone_votes(ctx, list)?;
         let NamedList { row, content, figures } = list;
+
         Ok(Self {
             id: row.id.clone(),
             version: row.version,

@@ -6,8 +6,8 @@ use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::fund::ShareBasis;
 use yepiao_assembly::meaning;
 
-/// What an agenda item means, whatever its wording. A field that does not apply to the item's
-/// subject is ignored.
+/// The effect of an agenda item, independent of its wording. Fields that do not apply to the item's
+/// subject are ignored.
 #[derive(Clone, Copy, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ItemMeaning {
@@ -18,15 +18,15 @@ pub struct ItemMeaning {
     #[schema(nullable = false)]
     company_decision: Option<CompanyDecision>,
     /// For `use_of_fund`, `raising_of_fund` and `rebuilding`: how the cost is divided. `agreement`
-    /// requires an annex, and no shares are calculated. The default is `area`, unless the title of
-    /// one of the item's annexes contains 约定分摊.
+    /// requires an attachment, and no shares are calculated. The default is `area`, unless the
+    /// title of one of the item's attachments contains 约定分摊.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     share_basis: Option<ShareBasis>,
 }
 
 impl ItemMeaning {
-    /// `None` if there is nothing to show.
+    /// Returns `None` if neither field is set.
     pub(super) fn new(meaning: &meaning::ItemMeaning) -> Option<Self> {
         let meaning::ItemMeaning { company_decision, share_basis, .. } = *meaning;
         (company_decision.is_some() || share_basis.is_some())

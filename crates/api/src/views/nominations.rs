@@ -1,4 +1,4 @@
-//! A nomination as 我家 lists it.
+//! Nominations as listed on the My Home page.
 
 use serde::Serialize;
 use utoipa::ToSchema;

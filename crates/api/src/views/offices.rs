@@ -1,21 +1,21 @@
-//! Street offices and districts.
+//! Subdistrict offices and districts.
 
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_store::accounts::office::{Office, OfficeKind};
 
-/// A street office 街道 or a district 区.
+/// A subdistrict office 街道 or a district 区.
 #[derive(Serialize, ToSchema)]
 #[schema(as = SupervisingOffice)]
 pub struct OfficeView {
     id: String,
     kind: OfficeKind,
     name: String,
-    /// The id of a street office's district.
+    /// The id of a subdistrict office's district.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     district: Option<String>,
-    /// Where it receives owners.
+    /// The address at which owners can visit the office.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     address: Option<String>,

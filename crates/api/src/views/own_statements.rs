@@ -1,4 +1,4 @@
-//! An owner's own issues and objections, and what the owner adds to them.
+//! An owner's own issues and objections, and their follow-up comments.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -11,12 +11,12 @@ use zeroize::Zeroizing;
 
 use crate::to_rfc3339;
 
-/// An issue, or an objection to a named list, as its raiser sees it.
+/// An issue or an objection to a consultation, as shown to the owner who raised it.
 #[derive(Serialize, ToSchema)]
 #[schema(as = OwnIssue)]
 pub struct OwnIssueView {
     number: i64,
-    /// The id of the named list, if the issue is an objection to one.
+    /// The id of the consultation, if the issue is an objection to one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     list: Option<String>,
@@ -29,7 +29,7 @@ pub struct OwnIssueView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     summary: Option<String>,
-    /// The owner's own words, with their additions.
+    /// The owner's original text, including any follow-up comments.
     #[schema(value_type = String)]
     text: Zeroizing<String>,
     /// False if somebody typed the owner's name and number without signing in.
@@ -40,7 +40,7 @@ pub struct OwnIssueView {
     reply: Option<LatestIssueReply>,
 }
 
-/// What a party has last said about an issue.
+/// The latest reply to an issue.
 #[derive(Serialize, ToSchema)]
 struct LatestIssueReply {
     party: Party,
@@ -58,6 +58,7 @@ impl From<OwnIssue> for OwnIssueView {
                 text: reply.text?,
             })
         });
+
         let row = progress.row;
         Self {
             number: row.number,
@@ -86,12 +87,12 @@ pub struct OwnObjectionView {
     #[schema(format = DateTime)]
     at: String,
     withdrawn: bool,
-    /// The owner's own words, with their additions.
+    /// The owner's original text, including any follow-up comments.
     #[schema(value_type = String)]
     text: Zeroizing<String>,
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
-    /// Missing until the objection is answered, like `answer`.
+    /// The decision. This field and `answer` are missing until the objection is answered.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     decision: Option<ObjectionDecision>,
@@ -117,17 +118,17 @@ impl From<OwnObjection> for OwnObjectionView {
     }
 }
 
-/// More words about your own issue or objection, or the withdrawal of an objection.
+/// A follow-up comment on your own issue or objection, or the withdrawal of an objection.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewAddition {
-    /// It is appended to the text under today's date, and is not published. A withdrawal needs
-    /// none.
+    /// The comment, which is appended to the original text with today's date and is not published.
+    /// Optional for a withdrawal.
     #[serde(default)]
     #[schema(value_type = String, max_length = 2000)]
     text: Zeroizing<String>,
-    /// Whether this withdraws the objection. That cannot be undone, and takes a pass from a code,
-    /// not a remembered one.
+    /// Whether to withdraw the objection. This cannot be undone. It requires an owner token
+    /// obtained with a verification code, so a remembered sign-in is not enough.
     #[serde(default)]
     withdraws: bool,
 }

@@ -23,9 +23,9 @@ pub struct PlanStage {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     post_by: Option<String>,
-    /// The last day of the publication, nomination or voting period. For `filed`, the filing
-    /// deadline. Missing if it has passed. Owners can stand while the roll is on display, so for
-    /// `nominating` it can be before `from`.
+    /// The last day of the publication, nomination or voting period. For `filed`, this is the
+    /// filing deadline. Missing if the day has passed. For `nominating`, it can be before `from`,
+    /// because nominations are also accepted while the roll is on display.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     until: Option<String>,
@@ -35,7 +35,8 @@ pub struct PlanStage {
 
 impl From<Stage> for PlanStage {
     fn from(Stage { phase, from, post_by, until, is_provisional }: Stage) -> Self {
-        let [post_by, until] = [post_by, until].map(|day| day.map(|day| day.to_string()));
+        let post_by = post_by.map(|day| day.to_string());
+        let until = until.map(|day| day.to_string());
         Self { state: phase, from: from.to_string(), post_by, until, provisional: is_provisional }
     }
 }

@@ -112,18 +112,18 @@ pub enum PollItem {
         /// The majority required among participants, both by people and by area. `ordinary`: more
         /// than half; `special`: at least three quarters.
         majority: Majority,
-        /// What the matter costs the owners together, in fen.
+        /// The total cost of the proposal to the owners, in fen.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         amount: Option<u64>,
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[schema(required = false)]
         annexes: Vec<Annex>,
-        /// What was stated about the item.
+        /// The item's effect, as explicitly set by staff.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         meaning: Option<ItemMeaning>,
-        /// What applies: `meaning`, with defaults for anything that was not stated.
+        /// The same as `meaning`, with defaults filled in for missing fields.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         effective_meaning: Option<ItemMeaning>,
@@ -145,11 +145,11 @@ pub enum PollItem {
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[schema(required = false)]
         annexes: Vec<Annex>,
-        /// What was stated about the item.
+        /// The item's effect, as explicitly set by staff.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         meaning: Option<ItemMeaning>,
-        /// What applies: `meaning`, with defaults for anything that was not stated.
+        /// The same as `meaning`, with defaults filled in for missing fields.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         effective_meaning: Option<ItemMeaning>,
@@ -157,7 +157,8 @@ pub enum PollItem {
 }
 
 fn item_view(poll: &polls::Poll, position: usize, poll_item: &AgendaItem) -> PollItem {
-    // They are separate so that a client that sends an item back does not turn a guess into a fact.
+    // Defaults go into a separate field, so that they are not saved as explicit values when a
+    // client sends the item back.
     let stated = poll.meaning.of_item(position);
     let meaning = ItemMeaning::new(stated);
     let effective_meaning = ItemMeaning::new(&stated.resolve(poll_item));
@@ -257,7 +258,7 @@ struct AnnouncedMeeting {
     announced_at: String,
     #[schema(format = DateTime)]
     opens: String,
-    /// The end of the voting (exclusive).
+    /// The end of the voting period (exclusive).
     #[schema(format = DateTime)]
     closes: String,
 }
@@ -337,8 +338,7 @@ struct RemovedCandidateView {
     authority: String,
     #[schema(format = DateTime)]
     at: String,
-    /// The index of the log entry that records the removal's digest. Missing until the voting
-    /// begins.
+    /// The index of the log entry that records the removal's digest. Missing until voting begins.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     index: Option<i64>,
@@ -382,17 +382,18 @@ pub struct PollSummary {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     run_off: Option<String>,
-    /// The buildings and stairs that decide alone. Missing if the whole estate decides.
+    /// The buildings and stairwells that the poll is limited to. Missing if the whole community
+    /// votes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     extent: Vec<ExtentPart>,
-    /// The annexes of the whole poll.
+    /// The attachments of the whole poll.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     annexes: Vec<Annex>,
-    /// The seed of the lot that ordered the offers: the poll's id and the millisecond of the
-    /// announcement. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before
-    /// the announcement, or if there are no offers.
+    /// The seed used to shuffle the offers, which consists of the poll's id and the announcement
+    /// time in milliseconds. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`.
+    /// Missing before the announcement, or if there are no offers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     offer_seed: Option<String>,
@@ -400,11 +401,12 @@ pub struct PollSummary {
     items: Vec<PollItem>,
     /// Who convenes the meeting and signs its notices.
     convener: Convener,
-    /// The role that runs the poll in the name of a convener for whom it does not speak (代录).
+    /// The role that runs the poll on the convener's behalf (代录), if it does not represent the
+    /// convener.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
-    /// The id of the poll whose arrangements this one took over.
+    /// The id of the poll from which this poll's settings were copied.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     began_from: Option<String>,
@@ -459,6 +461,7 @@ fn period_view(poll: &polls::Poll, dates: PeriodDates) -> PeriodView {
         Err(CalendarFault::NoTable(year)) => Some(year),
         Ok(_) | Err(CalendarFault::OutOfRange) => None,
     };
+
     PeriodView {
         period: dates.period,
         name: dates.period.names().into(),
@@ -596,21 +599,22 @@ pub struct PublicPoll {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     rehearsal: bool,
-    /// Whether the time for voting has passed without its opening. The state stays `announced`
-    /// until the poll is cancelled.
+    /// Whether the voting period ended before voting was opened. The state stays `announced` until
+    /// the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     never_began: bool,
-    /// Whether the voting has not begun at its announced time, or will not begin by itself because
-    /// its notice was late.
+    /// Whether voting did not open at the announced time, or will not open automatically because
+    /// the notice was posted late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
-    /// After a late notice: the day after its period, on which the chair can begin the voting.
+    /// If the notice was posted late, the day after the notice period ends. The chair can open
+    /// voting on that day.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     expected_start: Option<String>,
-    /// The id of the later public poll that asks again what this one left undecided.
+    /// The id of a later public poll that repeats this poll's undecided questions.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     repeated_by: Option<String>,
@@ -629,8 +633,8 @@ pub struct PublicPoll {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     identity_checks: Option<i64>,
-    /// How many voters get their codes at a phone number that the staff changed or first gave in
-    /// the 90 days before the roll was frozen. Missing if there are none.
+    /// The number of voters whose verification codes go to a phone number that staff added or
+    /// changed in the 90 days before the roll was frozen. Missing if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     changed_phones: Option<i64>,
@@ -662,8 +666,8 @@ pub struct PublicPoll {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     nomination_ends: Option<String>,
-    /// Whether owners can ask for a new slip or a paper ballot: from the making of the slips until
-    /// the voting ends.
+    /// Whether owners can request a new slip or a paper ballot. This is possible from when the
+    /// slips are generated until voting ends.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     takes_requests: bool,
@@ -688,7 +692,7 @@ pub struct LogRestoration {
     resumed_at: Option<String>,
 }
 
-/// Who can download a record: anybody, the estate's staff and owners, or nobody.
+/// Who can download a record: anybody, the community's staff and owners, or nobody.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum RecordAccess {
@@ -724,6 +728,7 @@ impl PublicPoll {
             entries: loss.size.saturating_sub(loss.kept),
             since: since.map(to_rfc3339),
         };
+
         Self {
             stands: poll.into(),
             community_name: community.name.clone(),
@@ -760,8 +765,7 @@ impl PublicPoll {
         Self { takes_requests: offer.takes_requests, slip_by_sms: offer.has_slip_by_sms, ..self }
     }
 
-    /// Sets whether the voting's start is delayed, and whether its time has passed without its
-    /// opening.
+    /// Sets whether voting is delayed, and whether the voting period ended before it was opened.
     pub fn with_delay(self, poll: &polls::Poll, now: i64) -> Self {
         let expected_start = poll.find_expected_start(now).map(|day| day.to_string());
         Self {

@@ -1,4 +1,4 @@
-//! The JSON types for the evidence of named lists and petitions.
+//! The JSON types for the evidence of consultations and petitions.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -7,18 +7,19 @@ use yepiao_flows::governance::lists::signed_end::EndSummary;
 
 use crate::to_rfc3339;
 
-/// The signed receipt (回执) for a line. Only a receipt that its owner keeps binds the service.
+/// The signed receipt (回执) for a response or signature. The owner must keep it to be able to prove
+/// what the service accepted.
 #[derive(Serialize, ToSchema)]
 pub struct ListReceipt {
-    /// The line's number in its list, from 1.
+    /// The entry's number in the consultation or petition, starting at 1.
     number: i64,
-    /// A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take
-    /// it.
+    /// A signed note that reveals neither the answer nor the flat. You can check it with `yepiao
+    /// verify --receipt` or at `/verify`.
     note: String,
-    /// The estate's public key, which signed it.
+    /// The community's public key, for verifying the note.
     key: String,
-    /// The canonical JSON whose leaf hash is in the note. Present only for a line that this reply
-    /// shows anyway.
+    /// The canonical JSON whose leaf hash is in the note. Present only if the API response already
+    /// reveals the entry's content.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     line: Option<String>,
@@ -30,13 +31,13 @@ impl From<IssuedReceipt> for ListReceipt {
     }
 }
 
-/// The signed tally with which a list or petition ended.
+/// The final signed tally of a consultation or petition.
 #[derive(Serialize, ToSchema)]
 pub struct ListSignedEnd {
     /// SHA-256 of the signed text.
     digest: String,
-    /// From when changes would show: the publication, or the upgrade if a program before 0.4.0
-    /// published it.
+    /// The time from which tampering can be detected. This is the publication time, or the time of
+    /// the upgrade if it was published by a version before 0.4.0.
     #[schema(format = DateTime)]
     proved_from: String,
 }

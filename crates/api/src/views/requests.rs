@@ -7,7 +7,7 @@ use yepiao_flows::voting::casting::requests::Way;
 
 use crate::to_rfc3339;
 
-/// What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home
+/// The status of a request for a slip or a paper ballot. It does not reveal whether the household
 /// has voted.
 #[derive(Serialize, ToSchema)]
 pub struct OwnRequest {
@@ -17,16 +17,16 @@ pub struct OwnRequest {
     state: RequestState,
     #[schema(format = DateTime)]
     since: String,
-    /// By when the staff are to come or to call. Only in the states `waiting` and `ready`.
+    /// The deadline for staff to visit or call. Present only in the states `waiting` and `ready`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
-    /// When the newest paper ballot was handed over or posted. Only for the owner who is signed in,
-    /// in the state `delivered`.
+    /// When the latest paper ballot was handed over or posted. Shown only to a signed-in owner, in
+    /// the state `delivered`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     issued_at: Option<String>,
-    /// Whether the voting has ended or was cancelled.
+    /// Whether voting has ended or was cancelled.
     voting_over: bool,
     /// The name of the canvasser who will come. Missing if the building has none, or if no visit is
     /// pending.

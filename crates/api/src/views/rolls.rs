@@ -81,7 +81,8 @@ pub struct RollVoter {
     name: String,
     area_centi_m2: u64,
     units: Vec<RollVoterUnit>,
-    /// Whether the owner is unknown and has to register before voting. `name` then says so too.
+    /// Whether the owner is unknown and has to register before voting. If so, `name` is a
+    /// placeholder.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     is_owner_unknown: bool,
@@ -94,7 +95,7 @@ pub struct LateOwner {
     unit: Address,
     /// The two staff members who checked the title document.
     checked_by: Vec<String>,
-    /// When the second of them approved.
+    /// When the second staff member gave their approval.
     #[schema(format = DateTime)]
     approved_at: String,
 }
@@ -138,6 +139,7 @@ impl RollVoter {
             area_centi_m2: unit.area,
             counts: unit.counts,
         };
+
         let units = voter.units.into_iter().map(unit).collect();
         Self {
             is_owner_unknown: voter.name == unknown::LABEL,
@@ -229,6 +231,7 @@ impl VotersQuery {
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let after = parse_cursor_key(&after, 0)?;
+
         let unit = UnitAddress {
             building: self.building.clone(),
             stair: self.stair.clone(),

@@ -1,4 +1,4 @@
-//! The shares (分摊) of units in the costs of a poll.
+//! Each unit's share (分摊) of the costs proposed in a poll.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -14,15 +14,15 @@ use crate::views::rolls::Address;
 #[derive(Serialize, ToSchema)]
 pub struct Shares {
     costs: Vec<SharedCost>,
-    /// The area of all units of the extent, including parking spaces, in 0.01 m².
+    /// The total area of all units in scope, including parking spaces, in 0.01 m².
     area_centi_m2: u64,
-    /// The number of these units.
+    /// The number of units in scope.
     unit_count: usize,
     #[serde(flatten)]
     page: Page<UnitShare>,
 }
 
-/// The amount of a matter or of an offer.
+/// The cost of a proposal or an offer.
 #[derive(Serialize, ToSchema)]
 struct SharedCost {
     /// The position of the question, from 0.
@@ -33,7 +33,7 @@ struct SharedCost {
     offer: Option<usize>,
     /// The matter's title or the offer's name.
     name: String,
-    /// In fen.
+    /// The total cost, in fen.
     amount: u64,
 }
 
@@ -45,12 +45,13 @@ struct UnitShare {
     #[serde(rename = "use")]
     purpose: UnitUse,
     area_centi_m2: u64,
-    /// In fen, one for each of the `costs`.
+    /// The unit's share of each entry in `costs`, in fen.
     amounts: Vec<u64>,
 }
 
 impl Shares {
-    /// The page that begins after `skip` rows. With an `address`, it has only that unit.
+    /// Builds the page that starts after `skip` rows. If `address` is given, only that unit is
+    /// included.
     pub fn new(
         table: &ShareTable,
         address: Option<&UnitAddress>,
@@ -62,12 +63,14 @@ impl Shares {
         let rows = rows.filter(|(_, unit)| address.is_none_or(|address| *address == unit.address));
         let rows: Vec<(usize, &UnitShares)> =
             rows.take(usize::try_from(fetch_limit).unwrap_or(0)).collect();
+
         let to_view = |(_, unit): (usize, &UnitShares)| UnitShare {
             unit: unit.address.clone().into(),
             purpose: unit.purpose,
             area_centi_m2: unit.area,
             amounts: unit.amounts.clone(),
         };
+
         Self {
             costs: table.costs.iter().cloned().map(to_cost).collect(),
             area_centi_m2: table.area,
@@ -77,7 +80,7 @@ impl Shares {
     }
 }
 
-/// A voter's estimated share of the amount of a matter or of an offer.
+/// A voter's estimated share of the cost of a proposal or an offer.
 #[derive(Serialize, ToSchema)]
 pub struct OwnShare {
     /// The position of the question, from 0.
@@ -86,7 +89,7 @@ pub struct OwnShare {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     offer: Option<usize>,
-    /// For all of the voter's units together, in fen.
+    /// The total for all of the voter's units, in fen.
     amount: u64,
     units: Vec<OwnUnitShare>,
 }
@@ -96,7 +99,7 @@ pub struct OwnShare {
 struct OwnUnitShare {
     #[serde(flatten)]
     unit: Address,
-    /// In fen.
+    /// The unit's share, in fen.
     amount: u64,
 }
 

@@ -1,4 +1,4 @@
-//! A code that was sent to a member of the staff.
+//! Verification codes sent to staff members.
 
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -6,14 +6,14 @@ use yepiao_flows::owners::codes::staff::IssuedCode;
 
 use crate::to_rfc3339;
 
-/// A code that is on its way by SMS.
+/// Confirms that a verification code was sent by SMS.
 #[derive(Serialize, ToSchema)]
 pub struct StaffCodeSent {
-    /// The last four digits of the number that gets it.
+    /// The last four digits of the recipient's phone number.
     phone_end: String,
     #[schema(format = DateTime)]
     expires_at: String,
-    /// When another one can be asked for.
+    /// The earliest time at which you can request another code.
     #[schema(format = DateTime)]
     resend_at: String,
 }

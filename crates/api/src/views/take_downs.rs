@@ -11,19 +11,19 @@ use yepiao_store::governance::take_down::{Ground, Scope};
 
 use crate::to_rfc3339;
 
-/// Says that a text was taken down (撤下) or replaced. Supervisors can read the original.
+/// A notice that a text was taken down (撤下) or replaced. Supervisors can read the original.
 #[derive(Serialize, ToSchema)]
 pub struct TakeDownMark {
     /// The take-down's id.
     id: String,
     #[schema(format = DateTime)]
     at: String,
-    /// The role that did it. `staff` if that was not recorded.
+    /// The role that took the text down, or `staff` if the role was not recorded.
     by: Enterer,
-    /// `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title
-    /// and questions too. `replaced`: a new text stands in its place.
+    /// `files`: only the attachments. `text`: the text and the attachments. `everything`: also a
+    /// consultation's title and questions. `replaced`: the text was replaced with a new one.
     scope: Scope,
-    /// Missing if none was given.
+    /// The reason for the take-down, if one was given.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     ground: Option<Ground>,
@@ -33,16 +33,17 @@ pub struct TakeDownMark {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     put_back: Option<PutBack>,
-    /// The roles that can undo it now. A supervisor or operator who is also chair or member counts
-    /// as that.
+    /// The roles that can currently undo the take-down. A supervisor or operator who is also the
+    /// chair or a member is treated as the chair or a member.
     undoable_by: Vec<Enterer>,
-    /// When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
+    /// When `chair` and `member` lose the right to undo the take-down. Missing if they are not in
+    /// `undoable_by`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     staff_undo_until: Option<String>,
 }
 
-/// When a text was put back (恢复), and in which role.
+/// When a text was restored (恢复), and by which role.
 #[derive(Serialize, ToSchema)]
 struct PutBack {
     #[schema(format = DateTime)]
@@ -68,12 +69,12 @@ impl From<&Mark> for TakeDownMark {
 }
 
 impl TakeDownMark {
-    /// The mark of an entry, a list or a petition.
+    /// Loads the take-down notice for a notice board entry, consultation or petition.
     pub fn of_subject(ctx: &mut Context<'_>, id: &str) -> Result<Option<Self>> {
         Ok(Self::of_parts(ctx, id)?.remove(&0))
     }
 
-    /// The marks of a list's comments, by their numbers.
+    /// Loads the take-down notices for a consultation's comments, keyed by comment number.
     pub fn of_parts(ctx: &mut Context<'_>, id: &str) -> Result<HashMap<i64, Self>> {
         Ok(take_downs::load_marks(ctx, id)?
             .iter()

@@ -1,4 +1,4 @@
-//! A task, as an estate's list and an office's overview show it.
+//! Tasks as shown in a community's task list and an office's overview.
 
 use jiff::civil::Date;
 use serde::Serialize;
@@ -11,40 +11,40 @@ use yepiao_store::voting::poll_step::StepAction;
 use crate::views::law::Citation;
 use crate::views::polls::BilingualText;
 
-/// Something that somebody in an estate can do now.
+/// A task that can be done now in a community.
 #[derive(Serialize, ToSchema)]
 pub struct EstateTask {
-    /// Unique in the estate. It is the same from day to day, for every caller, and in the office's
-    /// overview.
+    /// A stable key that is unique within the community. It is the same for every caller and in the
+    /// office's overview.
     key: String,
     /// The kind of task, such as `name_trustees` or the name of a legal duty. More kinds may be
     /// added later.
     kind: &'static str,
-    /// What it is about. More areas may be added later.
+    /// The task's category. More categories may be added later.
     #[schema(schema_with = yepiao_enums::schema::words::<Area>)]
     area: Area,
     title: BilingualText,
-    /// The title of its poll, or the name of its meeting or period, in Chinese.
+    /// The name of the related poll, meeting or period, in Chinese.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     about: Option<String>,
-    /// Why it matters or how it is done, in a line.
+    /// A one-line explanation of why the task matters or how to do it.
     hint: BilingualText,
-    /// Further lines. Missing if there are none.
+    /// Additional explanations. Missing if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     details: Vec<BilingualText>,
-    /// The words on its button.
+    /// The label of the task's button.
     button: BilingualText,
-    /// `blocking`: a voting or a count stands still, or will within a week. `optional`: a
-    /// suggestion, or news.
+    /// `blocking`: the task is holding up voting or counting, or will within a week. `optional`:
+    /// the task is only a suggestion or a notification.
     #[schema(schema_with = yepiao_enums::schema::words::<Urgency>)]
     urgency: Urgency,
-    /// When it is due or how long it has waited, in a few words.
+    /// A short description of when the task is due or how long it has been pending.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     when: Option<BilingualText>,
-    /// The last day (inclusive), in the estate's time zone.
+    /// The last day (inclusive), in the community's time zone.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     due: Option<String>,
@@ -52,43 +52,44 @@ pub struct EstateTask {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     days_left: Option<i64>,
-    /// Where the date comes from. Missing if it follows from the estate's own plans.
+    /// The legal source of the deadline. Missing if the deadline comes from the community's own
+    /// schedule.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     law: Option<Citation>,
-    /// How many things wait.
+    /// The number of pending items.
     count: i64,
-    /// The roles that may do it.
+    /// The roles that may perform the task.
     roles: Vec<Role>,
-    /// Whether the caller may do it.
+    /// Whether the caller may perform the task.
     mine: bool,
-    /// The path of the desk's screen on which it is done, below the estate or below `poll`.
+    /// The path of the task's screen in the staff console, relative to the community or to `poll`.
     screen: String,
-    /// Whether `screen` is below `poll`.
+    /// Whether `screen` is relative to `poll`.
     of_poll: bool,
-    /// The id of the poll that it belongs to.
+    /// The id of the related poll.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     poll: Option<String>,
-    /// What tells it from others of its kind: the subject of a duty, the kind of a notice, or the
-    /// id of a member.
+    /// Distinguishes tasks of the same kind. This is a duty's subject, a notice's kind or a
+    /// member's id.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     subject: Option<String>,
-    /// The step of `poll` that it consists of.
+    /// The poll step that completes the task.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     step: Option<StepAction>,
-    /// The id of the committee's member whom it is about.
+    /// The id of the committee member that the task concerns.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     member: Option<String>,
-    /// The duty that the caller can mark as done, together with `subject`. Missing if the task
-    /// takes no mark.
+    /// The duty that the caller can mark as done, identified together with `subject`. Missing if
+    /// the task cannot be marked as done manually.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     tickable_duty: Option<Duty>,
-    /// Whether it is done outside the service, so that the mark is all there is to do here.
+    /// Whether the work happens outside Yepiao, so that the task only has to be marked as done.
     only_tick: bool,
 }
 

@@ -1,4 +1,4 @@
-//! API types that show an owner's claims, slip and paper ballots to the staff.
+//! The JSON types that show an owner's registrations, slip and paper ballots to staff.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -14,7 +14,7 @@ use yepiao_store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
 use crate::state::clock::to_rfc3339;
 use crate::views::rolls::{Address, Unit};
 
-/// A claim without personal data.
+/// An owner registration, without personal data.
 #[derive(Serialize, ToSchema)]
 pub struct Claim {
     id: String,
@@ -23,10 +23,9 @@ pub struct Claim {
     state: ClaimStatus,
     unit: Unit,
     basis: Basis,
-    /// Whether it asks for nothing but another phone number.
+    /// Whether the request only changes the phone number.
     is_phone_change: bool,
-    /// The day by which the claimant was promised an answer. Only a waiting change of number has
-    /// one.
+    /// The deadline for the staff's reply. Present only for a pending phone number change.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
@@ -75,7 +74,7 @@ pub struct SlipListItem {
     building: String,
     stair: String,
     room: String,
-    /// The parts of `room`.
+    /// The address in `room`, split into its components.
     address: Address,
     /// Masked name.
     name: String,
@@ -156,7 +155,7 @@ pub struct PaperListItem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     room: Option<String>,
-    /// The parts of `room`.
+    /// The address in `room`, split into its components.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     address: Option<Address>,

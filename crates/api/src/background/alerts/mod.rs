@@ -16,32 +16,38 @@ use yepiao_flows::owners::sms_health;
 use yepiao_store::Millis;
 use yepiao_store::voting::restoration;
 
-use crate::background::alerts::push::Pusher;
+use crate::background::alerts::push::AlertSender;
 use crate::background::checks::{self, Level};
 use crate::state::service::Service;
 use crate::state::transaction;
 
-/// Pause between two readings of the service's clock.
+/// How often to poll the service's clock.
 const TICK: Duration = Duration::from_secs(1);
 const GAUGE_INTERVAL_MS: Millis = 5000;
-/// The first check also waits this long, which gives `yepiao setup` the time for its first backup.
+/// The first check is delayed by this interval too, so that `yepiao setup` can finish its first
+/// backup.
 const BRIEF_INTERVAL_MS: Millis = 60_000;
 const FULL_INTERVAL_MS: Millis = HOUR_MS;
 
-/// When each kind of work was last done.
-struct Watch {
+/// Tracks when each periodic job last ran.
+struct HealthMonitor {
     gauges_at: Millis,
     brief_check_at: Millis,
     full_check_at: Millis,
-    pusher: Pusher,
+    sender: AlertSender,
 }
 
-/// Checks and alerts until the service stops. The intervals count from this call, before which no
-/// request can set the clock.
+/// Runs health checks and sends alerts until the service stops. The start time is read immediately,
+/// before a request can advance the test clock.
 pub(crate) fn watch(service: web::Data<Service>) -> impl Future<Output = ()> {
     let now = service.now();
-    let mut watch =
-        Watch { gauges_at: 0, brief_check_at: now, full_check_at: now, pusher: Pusher::default() };
+    let mut watch = HealthMonitor {
+        gauges_at: 0,
+        brief_check_at: now,
+        full_check_at: now,
+        sender: AlertSender::default(),
+    };
+
     async move {
         loop {
             let service = service.clone();
@@ -56,7 +62,7 @@ pub(crate) fn watch(service: web::Data<Service>) -> impl Future<Output = ()> {
     }
 }
 
-/// Whether the interval has passed, or the clock was set back. If so, the next one begins.
+/// Starts a new interval and returns true if the current one has elapsed or the clock was set back.
 fn begin_next_interval(began_at: &mut Millis, interval: Millis, now: Millis) -> bool {
     let is_over = !(0..interval).contains(&now.saturating_sub(*began_at));
     if is_over {
@@ -65,32 +71,35 @@ fn begin_next_interval(began_at: &mut Millis, interval: Millis, now: Millis) -> 
     is_over
 }
 
-impl Watch {
+impl HealthMonitor {
     fn run_due(&mut self, service: &Service) {
         let now = service.now();
         if begin_next_interval(&mut self.gauges_at, GAUGE_INTERVAL_MS, now) {
-            // The scheduler logs it if the database is unreachable.
+            // Errors are ignored, because the scheduler already logs an unreachable database.
             drop(update_gauges(service));
-            self.pusher.refresh_phones(service);
+            self.sender.refresh_phones(service);
         }
+
         if !begin_next_interval(&mut self.brief_check_at, BRIEF_INTERVAL_MS, now)
-            || !self.pusher.has_channel(service)
+            || !self.sender.has_channel(service)
         {
             return;
         }
+
         let mut findings = if begin_next_interval(&mut self.full_check_at, FULL_INTERVAL_MS, now) {
             checks::report(service, true).findings
         } else {
             checks::run_brief(service)
         };
         findings.retain(|finding| finding.level == Level::Bad);
-        self.pusher.push_all_clear(service);
-        self.pusher.push(service, &findings);
+
+        self.sender.push_all_clear(service);
+        self.sender.push(service, &findings);
     }
 }
 
-/// Reads the metrics that come from the database. A scrape does not, so that it is answered while
-/// the database is down.
+/// Updates the metrics that come from the database. Doing this in the background keeps `/metrics`
+/// available while the database is down.
 fn update_gauges(service: &Service) -> Result<(), Error> {
     let (sms, restored_at) = transaction::read(service, |ctx| {
         Ok::<_, Error>((
@@ -98,6 +107,6 @@ fn update_gauges(service: &Service) -> Result<(), Error> {
             restoration::oldest_pending_time(ctx.conn)?,
         ))
     })?;
-    service.metrics().set_troubles(sms.holds.len(), sms.is_failing(), restored_at.is_some());
+    service.metrics().set_health(sms.holds.len(), sms.is_failing(), restored_at.is_some());
     Ok(())
 }

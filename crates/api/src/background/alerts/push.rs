@@ -23,14 +23,15 @@ const ALL_CLEAR_SUBJECT: &str = "messages: all clear";
 const ALL_CLEAR: &str =
     "短信的故障已经不再出现。同样的故障一天只报一次，所以今天请再看一看“系统”。";
 
-/// Keeps in memory what is needed to report a database that is down or full.
+/// Sends alerts. Its state is held in memory, so that it still works when the database is down or
+/// full.
 #[derive(Default)]
-pub(super) struct Pusher {
+pub(super) struct AlertSender {
     phones: Vec<Zeroizing<String>>,
     /// When this instance may try each alert again, by channel and subject.
     due_times: HashMap<(&'static str, String), Millis>,
     /// Whether SMS were held or failing at the last check.
-    were_sms_out: bool,
+    was_sms_down: bool,
 }
 
 /// The key that identifies a finding across checks. It omits the state, which contains times and
@@ -48,14 +49,15 @@ fn describe(service: &Service, finding: &Finding) -> String {
     )
 }
 
-impl Pusher {
-    /// Reads the operators' phones again. The earlier ones stay if the database cannot be read, or
-    /// is suddenly empty.
+impl AlertSender {
+    /// Reloads the operators' phone numbers. The previous numbers are retained if the database is
+    /// unreadable or unexpectedly empty.
     pub(super) fn refresh_phones(&mut self, service: &Service) {
         let read = |ctx: &mut Context<'_>| -> Result<_, Error> {
             let phones = alerts::list_operator_phones(ctx.conn, ctx.vault)?;
             Ok((!phones.is_empty() || moving::has_accounts_or_estates(ctx.conn)?).then_some(phones))
         };
+
         if service.sms().check_can_send(StaffText::Trouble).is_ok()
             && let Ok(Some(phones)) = transaction::read(service, read)
         {
@@ -76,8 +78,8 @@ impl Pusher {
                 if posts_left > 0 && self.claim(service, AlertChannel::Webhook, &subject) {
                     posts_left = posts_left.saturating_sub(1);
                     // Several findings can have one subject, such as two templates that are held.
-                    let alike = findings.iter().filter(|other| to_subject(other) == subject);
-                    let text = alike
+                    let related = findings.iter().filter(|other| to_subject(other) == subject);
+                    let text = related
                         .map(|finding| describe(service, finding))
                         .collect::<Vec<_>>()
                         .join("\n\n");
@@ -111,13 +113,16 @@ impl Pusher {
         else {
             return;
         };
-        let are_sms_out = !health.holds.is_empty() || health.is_failing();
-        if !std::mem::replace(&mut self.were_sms_out, are_sms_out) || are_sms_out {
+
+        let is_sms_down = !health.holds.is_empty() || health.is_failing();
+        if !std::mem::replace(&mut self.was_sms_down, is_sms_down) || is_sms_down {
             return;
         }
+
         if let Err(error) = transaction::write(service, alerts::forget_sms_failure) {
             tracing::error!(%error, "the failure of an alert cannot be forgotten");
         }
+
         if let Some(webhook) = service.alert_webhook()
             && self.claim(service, AlertChannel::Webhook, ALL_CLEAR_SUBJECT)
         {
@@ -138,6 +143,7 @@ impl Pusher {
         if self.due_times.get(&key).is_some_and(|due_at| !alerts::is_due(*due_at, now)) {
             return false;
         }
+
         self.due_times.insert(key, now.saturating_add(RETRY_MS));
         transaction::write(service, |ctx| alerts::claim(ctx, channel, subject)).unwrap_or(true)
     }
@@ -145,20 +151,21 @@ impl Pusher {
     /// Sends the SMS to every operator. Returns the failure if none was reached.
     fn send_sms(&self, service: &Service) -> Option<Text<String>> {
         let mut failure = None;
-        let mut has_reached_one = false;
+        let mut was_any_sent = false;
         for phone in &self.phones {
             match service.sms().send_to_staff(StaffText::Trouble, phone, None, service.now()) {
                 Ok(()) => {
-                    has_reached_one = true;
-                    // The alert may be about the database.
+                    was_any_sent = true;
+                    // Errors are ignored, because the database may be the reason for the alert.
                     drop(transaction::write(service, |ctx| {
                         sms_budget::spend(ctx, Share::Operator)
                     }));
                 }
-                Err(SmsFault(words)) => failure = Some(words),
+                Err(SmsFault(message)) => failure = Some(message),
             }
         }
-        failure.filter(|_| !has_reached_one)
+
+        failure.filter(|_| !was_any_sent)
     }
 
     fn record(
@@ -176,6 +183,7 @@ impl Pusher {
                 tracing::error!(channel = name, %about, %cause, "the operator cannot be alerted");
             }
         }
+
         let due_at =
             service.now().saturating_add(if failure.is_some() { RETRY_MS } else { REPEAT_MS });
         self.due_times.extend(subjects.iter().map(|subject| ((name, subject.clone()), due_at)));

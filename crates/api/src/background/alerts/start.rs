@@ -1,4 +1,4 @@
-//! The checks that cannot wait until the service has run for a minute.
+//! Checks that run at startup, before the periodic health checks begin.
 
 use yepiao_flows::upkeep::keys::{self, KeyFault, KeyVerdict};
 use yepiao_store::Connection;
@@ -7,18 +7,20 @@ use crate::state::service::Service;
 use crate::state::start_fault::StartFault;
 
 impl Service {
-    /// Refuses the secrets of another database. A command calls it before it seals anything.
+    /// Fails if the secrets belong to a different database. Commands call this before encrypting
+    /// anything.
     pub fn check_keys(&self) -> Result<(), StartFault> {
         check_keys(&mut connect(self)?, self)
     }
 }
 
-/// Reading the sealed data of a city takes longer than the pool allows.
+/// Opens a connection without a timeout, because scanning a large database's encrypted data would
+/// exceed the pool's timeout.
 fn connect(service: &Service) -> Result<Connection, StartFault> {
     Ok(Connection::open_with_timeout(service.database_url(), None)?.0)
 }
 
-/// Refuses the secrets of another database, and logs a missing key.
+/// Fails if the secrets belong to a different database, and logs any missing keys.
 fn check_keys(connection: &mut Connection, service: &Service) -> Result<(), StartFault> {
     match keys::check_at_start(connection, service.vault())? {
         KeyVerdict::Usable(faults) => {
@@ -40,7 +42,7 @@ fn check_keys(connection: &mut Connection, service: &Service) -> Result<(), Star
     Ok(())
 }
 
-/// Checks the keys, and logs a database that seems to have been lost.
+/// Checks the keys, and logs an error if the database seems to have been lost.
 pub(crate) fn check_before_serving(service: &Service) -> Result<(), StartFault> {
     let mut connection = connect(service)?;
     check_keys(&mut connection, service)?;

@@ -22,13 +22,13 @@ use crate::state::transaction;
 
 /// Pause between two rounds.
 const SAVE_INTERVAL: Duration = Duration::from_secs(5);
-/// The pause with a test clock, where nobody wants to wait for real seconds.
+/// A shorter interval for use with a test clock, so that tests run quickly.
 const TEST_SAVE_INTERVAL: Duration = Duration::from_millis(200);
-/// Once in this many rounds, the files of unchanged logs are read again, and a problem that lasts
-/// is logged.
-const ROUNDS_PER_REVIEW: u64 = 12;
+/// The number of rounds between full checks, which reread the files of unchanged logs and log
+/// persistent errors.
+const ROUNDS_PER_FULL_CHECK: u64 = 12;
 
-/// The polls that are watched, each with the head that its file is known to have.
+/// Maps each monitored poll to the checkpoint last saved in its file.
 type SavedHeads = BTreeMap<String, Option<Checkpoint>>;
 
 #[derive(Debug, thiserror::Error)]
@@ -43,12 +43,13 @@ enum SaveFault {
 pub(crate) async fn save_checkpoints(service: web::Data<Service>) {
     let Some(folder) = service.backup_folder().cloned() else { return };
     let interval = if service.clock().is_movable() { TEST_SAVE_INTERVAL } else { SAVE_INTERVAL };
+
     let mut polls = SavedHeads::new();
     for round in 0_u64.. {
         let service = service.clone();
         let folder = folder.clone();
         match web::block(move || {
-            save_all(&service, &folder, polls, round.is_multiple_of(ROUNDS_PER_REVIEW))
+            save_all(&service, &folder, polls, round.is_multiple_of(ROUNDS_PER_FULL_CHECK))
         })
         .await
         {
@@ -65,9 +66,9 @@ fn save_all(
     service: &Service,
     folder: &BackupFolder,
     mut polls: SavedHeads,
-    is_review: bool,
+    is_full_check: bool,
 ) -> SavedHeads {
-    // The scheduler logs it if the database is unreachable.
+    // Errors are ignored, because the scheduler already logs an unreachable database.
     let Ok(active_logs) = transaction::read(service, log::list_active_logs) else { return polls };
     let heads: BTreeMap<String, Option<Checkpoint>> = active_logs.into_iter().collect();
     for poll in heads.keys() {
@@ -76,7 +77,7 @@ fn save_all(
 
     polls.retain(|poll, saved_head| {
         let head = heads.get(poll).and_then(Option::as_ref);
-        if !is_review && head.is_some() && head == saved_head.as_ref() {
+        if !is_full_check && head.is_some() && head == saved_head.as_ref() {
             return true;
         }
 
@@ -89,7 +90,7 @@ fn save_all(
             // The poll was erased, or it waits for `admin resume`, which needs the file as it is.
             Err(SaveFault::Flow(Error::NotFound | Error::Refused(Refusal::Restored))) => false,
             Err(error) => {
-                if is_review {
+                if is_full_check {
                     let folder = folder.path().display();
                     tracing::error!(
                         %poll,
@@ -137,12 +138,12 @@ fn save_one(
         // The old file proves that entries were lost, so it must not be overwritten.
         let replaced = checkpoints.join("replaced");
         create_if_missing(&replaced)?;
-        let kept_path =
+        let archive_path =
             replaced.join(format!("{poll}-{:.8}.txt", hex::encode(digest(&SHA256, &saved_bytes))));
-        write_atomically(&replaced, &kept_path, &saved_bytes)?;
+        write_atomically(&replaced, &archive_path, &saved_bytes)?;
         tracing::warn!(
             %poll,
-            file = %kept_path.display(),
+            file = %archive_path.display(),
             "the log lacks entries that its saved checkpoint had"
         );
     }

@@ -1,8 +1,7 @@
-//! The backup folder: the names of the automatic backups in it, and the checkpoints that the
-//! service keeps beside them.
+//! Manages the backup folder, which holds the automatic backups and the saved checkpoints.
 //!
-//! A backup gets its name only after it has been checked, so the names alone tell when the last
-//! good one was made.
+//! A backup gets its final name only after verification, so the file names show when the last good
+//! backup was made.
 
 mod checkpoints;
 pub mod room;
@@ -25,8 +24,8 @@ const POSTGRES_EXTENSION: &str = "dump";
 /// The file that identifies the database that the backups belong to.
 const DATABASE_ID_FILE: &str = "database-id.txt";
 
-/// The folder named by `--backup-dir`. Nothing creates it, so that a disk that is not mounted is
-/// noticed.
+/// The folder set with `--backup-dir`. The service never creates it, because that would hide an
+/// unmounted disk.
 #[derive(Debug, Clone)]
 pub struct BackupFolder(PathBuf);
 
@@ -63,6 +62,7 @@ impl BackupFolder {
                 backups.push(Backup { path: entry.path(), made_at });
             }
         }
+
         backups.sort_by_key(|backup| backup.made_at);
         Ok(backups)
     }
@@ -82,8 +82,8 @@ impl BackupFolder {
         }
     }
 
-    /// Whether the backups are of another database. A service that has lost its database starts
-    /// with an empty one, whose backups would look like the newest and push out the good ones.
+    /// Whether the backups belong to a different database. A service that has lost its database
+    /// starts with an empty one, and backing that up would rotate out the good backups.
     pub fn has_foreign_backups(&self, database_id: Option<&str>) -> io::Result<bool> {
         let saved_id = self.read_database_id()?;
         Ok(saved_id.is_some()
@@ -105,6 +105,7 @@ impl BackupFolder {
         if self.read_database_id()?.as_deref() == database_id {
             return Ok(());
         }
+
         let path = self.0.join(DATABASE_ID_FILE);
         database_id.map_or_else(
             || std::fs::remove_file(&path),
@@ -149,6 +150,7 @@ fn parse_backup_name(name: &str) -> Option<Millis> {
     let (text, extension) = name.strip_prefix(BACKUP_PREFIX)?.split_once('.')?;
     let time = jiff::civil::DateTime::strptime(TIME_FORMAT, text).ok()?;
     let time = jiff::tz::Offset::UTC.to_timestamp(time).ok()?.as_millisecond();
+
     // The parser also accepts forms that are never written, such as a missing zero.
     (matches!(extension, SQLITE_EXTENSION | POSTGRES_EXTENSION) && format_time(time) == text)
         .then_some(time)

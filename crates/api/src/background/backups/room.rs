@@ -1,5 +1,5 @@
-//! Finds out beforehand whether a backup fits, because one that fills the database's disk stops the
-//! voting.
+//! Checks in advance that there is enough space for a backup, because filling the database's disk
+//! would stop voting.
 
 use std::path::Path;
 

@@ -50,10 +50,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bad_hints_slow_one_credential_down_and_no_other() {
+    fn invalid_hints_lower_the_rate_limit_only_for_the_offending_credential() {
         let limiter = CastLimiter::new();
         let key = |name: &str| ("poll".to_owned(), name.to_owned());
         let casts = |name: &str| (0..30).filter(|_| limiter.may_cast(&key(name))).count();
+
         limiter.penalize(key("a"));
         assert!(limiter.is_penalized(&key("a")) && !limiter.is_penalized(&key("b")));
         assert_eq!((casts("a"), casts("b")), (3, 20));

@@ -2,9 +2,9 @@
 //! verify the proofs without a database connection. Writer threads append the valid ballots to the
 //! logs, many per transaction. A voter gets a receipt only after the commit.
 //!
-//! Ballots of all polls share the transactions of one writer, and its statements. It never waits
-//! for a log. On PostgreSQL another transaction may hold one; then a pool of writers takes one such
-//! poll each, so that it does not hold up the others.
+//! One shared writer batches the ballots of all polls into the same transactions and statements,
+//! and never waits for a lock. If another PostgreSQL transaction has locked a poll's log, that poll
+//! is handed to a pool of per-poll writers, so that it does not block the others.
 //!
 //! There is a queue instead of one task per request, because batching makes a small machine fast
 //! enough. Checking a batch with hints costs a third as much as checking each ballot alone, and
@@ -50,8 +50,8 @@ struct BallotJob {
     parsed_ballot: Ballot,
     hints: Option<String>,
     reply_tx: oneshot::Sender<Result<String>>,
-    /// It lasts as long as the job, even if the client disconnects, so that the voter's next ballot
-    /// cannot overtake this one.
+    /// The guard lives as long as the job, even if the client disconnects, so that the voter's next
+    /// ballot cannot overtake this one.
     in_flight: InFlightGuard,
 }
 
@@ -76,10 +76,10 @@ struct SharedState {
     limiter: CastLimiter,
     check_queue: Queue<BallotJob>,
     write_queue: Queue<BallotJob>,
-    /// The ballots whose log was locked when their turn came.
+    /// Ballots that the shared writer skipped because their log was locked.
     locked_queue: Queue<BallotJob>,
-    /// Counts the writers' transactions, so that the heads they wrote can be put in order.
-    write_turns: AtomicU64,
+    /// A sequence number for write transactions, used to order the checkpoints that they produce.
+    write_sequence: AtomicU64,
     /// Signals that new ballots were logged, so that their voters can be notified.
     notify_queue: Queue<()>,
     /// The credentials with a ballot in progress. Each may have only one, so that a voter cannot
@@ -111,14 +111,13 @@ impl BallotQueue {
             check_queue: Queue::new(MAX_QUEUED_BALLOTS),
             write_queue: Queue::new(MAX_QUEUED_BALLOTS.saturating_mul(2)),
             locked_queue: Queue::new(MAX_QUEUED_BALLOTS.saturating_mul(2)),
-            write_turns: AtomicU64::new(0),
+            write_sequence: AtomicU64::new(0),
             notify_queue: Queue::new(1),
             in_flight: InFlightSet::default(),
         });
 
         let checker_count = std::thread::available_parallelism().map_or(1, usize::from);
-        // With the shared writer they take half of the connections, so that the other half stays
-        // free for requests.
+        // All writers together use half of the connections, leaving the other half for requests.
         let poll_writer_count =
             (shared.service.pool().max_size() / 2).saturating_sub(1).clamp(1, MAX_POLL_WRITERS);
 
@@ -166,14 +165,17 @@ impl BallotQueue {
         if !self.shared.limiter.may_cast(&key) {
             return Err(Code::TooMany.into());
         }
+
         let in_flight = self.shared.in_flight.try_mark(key.clone()).ok_or(Refusal::CastInFlight)?;
         let hints = hints.filter(|_| !self.shared.limiter.is_penalized(&key));
+
         let (reply_tx, reply_rx) = oneshot::channel();
         let job =
             BallotJob { open_poll, incoming, parsed_ballot: parsed, hints, reply_tx, in_flight };
         if self.shared.check_queue.push(&key.0, job).is_err() {
             return Err(Code::Busy.into());
         }
+
         reply_rx.await.unwrap_or(Err(Code::Busy.into()))
     }
 }
@@ -196,8 +198,10 @@ impl Drop for BallotQueue {
         self.shared.check_queue.close();
         self.shared.notify_queue.close();
         join_all(self.threads.drain(..));
+
         self.shared.write_queue.close();
         join_all(self.shared_writer.take());
+
         self.shared.locked_queue.close();
         join_all(self.poll_writers.drain(..));
     }

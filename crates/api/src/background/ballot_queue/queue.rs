@@ -35,7 +35,7 @@ pub(super) struct Batching {
     pub(super) max_delay: Duration,
 }
 
-/// Keeps other consumers from a poll, until dropped.
+/// Gives a consumer exclusive access to a poll until it is dropped.
 pub(super) struct Reservation<'q, T> {
     queue: &'q Queue<T>,
     poll: String,
@@ -59,12 +59,13 @@ impl<T> Queue<T> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Adds an item behind the others of its poll. Returns it if the queue is full or closed.
+    /// Appends an item to its poll's group. Returns the item if the queue is full or closed.
     pub(super) fn push(&self, poll: &str, item: T) -> Result<(), T> {
         let mut state = self.lock();
         if state.is_closed || state.len >= self.capacity {
             return Err(item);
         }
+
         match state.groups.iter_mut().find(|group| group.poll == poll) {
             Some(group) => group.items.push(item),
             None => state.groups.push_back(Group {
@@ -73,28 +74,30 @@ impl<T> Queue<T> {
                 items: vec![item],
             }),
         }
+
         state.len = state.len.saturating_add(1);
         self.state_changed.notify_one();
         Ok(())
     }
 
-    /// Waits for a batch of any polls, and returns it with one list for each poll. It does not wait
-    /// any longer once `target_len` items are queued. Returns `None` once the queue is closed and
-    /// empty.
+    /// Waits for a batch and returns its items grouped by poll. Stops waiting as soon as
+    /// `target_len` items are queued. Returns `None` once the queue is closed and empty.
     pub(super) fn take_batch(
         &self,
         batching: Batching,
         target_len: impl Fn() -> usize,
     ) -> Option<Vec<Vec<T>>> {
         let mut state = self.wait_for_batch(batching, target_len)?;
+
         let mut batch = Vec::new();
-        let mut room = batching.max_items;
-        while room > 0
-            && let Some(Group { items, .. }) = state.take_group(room)
+        let mut remaining = batching.max_items;
+        while remaining > 0
+            && let Some(Group { items, .. }) = state.take_group(remaining)
         {
-            room = room.saturating_sub(items.len());
+            remaining = remaining.saturating_sub(items.len());
             batch.push(items);
         }
+
         self.state_changed.notify_all();
         Some(batch)
     }
@@ -179,26 +182,27 @@ impl<T> Drop for Reservation<'_, T> {
 mod tests {
     use super::*;
 
-    /// A queue in which odd and even numbers are two polls.
+    /// Creates a queue in which odd numbers belong to one poll and even numbers to another.
     fn queue_of(items: &[u32]) -> Queue<u32> {
         let queue = Queue::new(5);
         items.iter().for_each(|item| queue.push(&(item % 2).to_string(), *item).unwrap());
         queue
     }
 
-    const fn at_once(max_items: usize) -> Batching {
+    const fn without_delay(max_items: usize) -> Batching {
         Batching { max_items, max_delay: Duration::ZERO }
     }
 
     #[test]
-    fn a_poll_keeps_its_order_and_polls_take_turns() {
+    fn items_stay_in_order_within_a_poll_and_polls_are_served_round_robin() {
         let queue = queue_of(&[1, 2, 3, 4, 5]);
         assert_eq!(queue.push("0", 6), Err(6), "full");
-        assert_eq!(queue.take_batch(at_once(2), || 1), Some(vec![vec![1, 3]]));
+        assert_eq!(queue.take_batch(without_delay(2), || 1), Some(vec![vec![1, 3]]));
+
         queue.close();
         assert_eq!(queue.push("1", 7), Err(7), "closed");
-        assert_eq!(queue.take_batch(at_once(9), || 1), Some(vec![vec![2, 4], vec![5]]));
-        assert_eq!(queue.take_batch(at_once(9), || 1), None);
+        assert_eq!(queue.take_batch(without_delay(9), || 1), Some(vec![vec![2, 4], vec![5]]));
+        assert_eq!(queue.take_batch(without_delay(9), || 1), None);
     }
 
     #[test]
@@ -208,6 +212,7 @@ mod tests {
         let (reservation, items) = queue.take_poll(1).unwrap();
         queue.push("0", 2).unwrap();
         assert_eq!((items, take()), (vec![1], Some(vec![2])));
+
         queue.close();
         let mut taken = std::thread::scope(|scope| {
             let consumers = [(); 2].map(|()| scope.spawn(take));
@@ -232,11 +237,13 @@ mod tests {
                 queue.take_batch(Batching { max_items: 4, max_delay }, begin).unwrap()
             })
         };
+
         assert_eq!(
             gather(Duration::MAX, &|| (2..=3).for_each(|n| queue.push("b", n).unwrap())),
             [vec![1], vec![2, 3]]
         );
         assert_eq!(gather(Duration::from_millis(1), &|| ()), [[1]]);
+
         (2..=5).for_each(|n| queue.push("a", n).unwrap());
         assert_eq!(
             gather(Duration::MAX, &|| ()),

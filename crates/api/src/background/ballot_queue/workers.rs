@@ -61,7 +61,8 @@ impl PollBatch {
 
 /// Sends the reply. The ballot is processed even if the client has disconnected.
 fn send_reply(job: BallotJob, result: Result<String>) {
-    // Whoever has the reply may send the next ballot at once.
+    // Release the guard first, because the client may send another ballot as soon as it has the
+    // reply.
     drop(job.in_flight);
     let _ = job.reply_tx.send(result);
 }
@@ -116,6 +117,7 @@ pub(super) fn run_checker(shared: &SharedState) {
     let precheck = |batches: &[PollBatch]| {
         transaction::read(&shared.service, |ctx| precheck_ballots(ctx, batches))
     };
+
     while let Some(groups) = shared.check_queue.take_batch(CHECK_BATCHING, target_len) {
         let prechecked =
             run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &precheck);
@@ -159,10 +161,12 @@ fn send_receipt(job: BallotJob, leaf: Result<Leaf, Refusal>) {
     send_reply(job, receipt);
 }
 
-/// Verifies the proofs of ballots of any polls, and queues the valid ones for writing.
+/// Verifies the ballots' proofs and queues the valid ballots for writing. They may belong to
+/// different polls.
 fn verify_ballots(shared: &SharedState, jobs: Vec<BallotJob>) {
     let (hinted, unhinted): (Vec<BallotJob>, Vec<BallotJob>) =
         jobs.into_iter().partition(|job| job.hints.is_some());
+
     for (job, verdict) in
         verify_batch(shared, hinted).into_iter().chain(unhinted.into_iter().map(verify_single))
     {
@@ -182,7 +186,8 @@ fn verify_ballots(shared: &SharedState, jobs: Vec<BallotJob>) {
     }
 }
 
-/// Verifies the ballots. Those that have hints are verified together in one batch.
+/// Verifies ballots that have hints in a single batch, and penalises credentials that sent invalid
+/// hints.
 fn verify_batch(
     shared: &SharedState,
     jobs: Vec<BallotJob>,
@@ -220,8 +225,8 @@ fn verify_single(job: BallotJob) -> (BallotJob, Result<(), BallotFault>) {
     (job, verdict.map(drop))
 }
 
-/// Writes valid ballots until the queue is closed. All polls share its transactions. It waits for
-/// no log, and leaves the ballots of a locked one to [`run_poll_writer`].
+/// Writes valid ballots from all polls until the queue is closed. If a log is locked, its ballots
+/// are passed to [`run_poll_writer`] instead of waiting.
 pub(super) fn run_shared_writer(shared: &SharedState) {
     while let Some(groups) =
         shared.write_queue.take_batch(WRITE_BATCHING, || target_write_len(shared))
@@ -236,7 +241,7 @@ pub(super) fn run_shared_writer(shared: &SharedState) {
 }
 
 /// Waits for locked logs and writes their ballots, one poll at a time, until the queue is closed.
-/// No other of these writers takes that poll meanwhile, so a locked log blocks one at most.
+/// Each poll is reserved, so a locked log blocks at most one writer.
 pub(super) fn run_poll_writer(shared: &SharedState) {
     while let Some((reservation, jobs)) = shared.locked_queue.take_poll(WRITE_BATCHING.max_items) {
         // A frozen instance may hold locks on hundreds of logs. Waiting for each in turn would
@@ -270,15 +275,16 @@ fn write_ballots(
     let service = &shared.service;
     let commit = |batches: &[PollBatch]| {
         let ballots: Vec<_> = batches.iter().map(PollBatch::to_ballots).collect();
-        let (committed, turn) = transaction::write(service, |ctx| -> Result<_, Error> {
+        let (committed, sequence) = transaction::write(service, |ctx| -> Result<_, Error> {
             let committed = cast::commit_batches(ctx, &ballots, locking)?;
-            Ok((committed, shared.write_turns.fetch_add(1, Ordering::SeqCst)))
+            Ok((committed, shared.write_sequence.fetch_add(1, Ordering::SeqCst)))
         })?;
+
         if committed.iter().any(Option::is_some) {
             service.metrics().record_ballot_commit();
         }
         for batch in committed.iter().flatten() {
-            service.written_heads().remember(batch.head.clone(), turn);
+            service.written_heads().remember(batch.head.clone(), sequence);
         }
         Ok(committed)
     };
@@ -322,23 +328,24 @@ fn wake_notifier(shared: &SharedState) {
 /// notifications left from before a restart.
 pub(super) fn run_notifier(shared: &SharedState) {
     wake_notifier(shared);
-    let mut put_off_at = None;
+    let mut deferred_since = None;
     // The queue holds only one signal, so the batch is never full and the whole delay passes.
     while shared
         .notify_queue
         .take_batch(Batching { max_items: usize::MAX, max_delay: NOTIFY_DELAY }, || usize::MAX)
         .is_some()
     {
-        put_off_at = put_off_notifications(put_off_at, shared.in_flight.count(), Instant::now());
-        match put_off_at {
+        deferred_since =
+            defer_notifications(deferred_since, shared.in_flight.count(), Instant::now());
+        match deferred_since {
             Some(_) => wake_notifier(shared),
             None => notify_pending_voters(shared),
         }
     }
 }
 
-/// Returns since when the notifications have been put off, or `None` if they have to go out now.
-fn put_off_notifications(
+/// Returns the time at which notifications were first deferred, or `None` if they must be sent now.
+fn defer_notifications(
     since: Option<Instant>,
     ballots_in_flight: usize,
     now: Instant,
@@ -367,12 +374,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_busy_instance_puts_notifications_off_for_five_seconds_at_most() {
+    fn a_busy_instance_defers_notifications_for_at_most_five_seconds() {
         let list_rounds = |ballots_in_flight| {
             let start = Instant::now();
             let mut since = None;
             Vec::from_iter((0..13).filter(|second| {
-                since = put_off_notifications(
+                since = defer_notifications(
                     since,
                     ballots_in_flight,
                     start + Duration::from_secs(*second),
@@ -380,6 +387,7 @@ mod tests {
                 since.is_none()
             }))
         };
+
         assert_eq!(list_rounds(BUSY_THRESHOLD), [5, 11]);
         assert_eq!(list_rounds(BUSY_THRESHOLD - 1).len(), 13);
     }

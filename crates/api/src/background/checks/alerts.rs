@@ -13,14 +13,15 @@ const BY_SMS: Subject<'static> = Subject(Topic::Alerts, ["故障提醒（短信�
 const BY_WEBHOOK: Subject<'static> =
     Subject(Topic::Alerts, ["故障提醒（群机器人）", "alerts by webhook"]);
 
-const ADD_ROBOT: Text = [
+const ADD_WEBHOOK_ADVICE: Text = [
     "请在企业微信、钉钉或飞书的群里添加机器人，再运行 sudo yepiao setup，填上它的网址",
     "Add a bot to a WeCom, DingTalk or Feishu group, then enter its URL in sudo yepiao setup (or --alert-url)",
 ];
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let Ok(keyed) = &setup.secrets else { return Vec::new() };
-    let obstacle = find_sms_obstacle(conn, keyed);
+    let sms_problem = find_sms_problem(conn, keyed);
+
     let by_webhook = match &setup.has_alert_webhook {
         Err([zh, en]) => BY_WEBHOOK.explained(Level::Bad, [zh, en]),
         Ok(true) => describe_failure(conn, setup, AlertChannel::Webhook, BY_WEBHOOK)
@@ -30,22 +31,23 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
                     "each bad finding is posted once a day",
                 ])
             }),
-        Ok(false) if obstacle.is_none() => BY_WEBHOOK.note(
+        Ok(false) if sms_problem.is_none() => BY_WEBHOOK.note(
             [
                 "没有设置。短信欠费或者发不出去的时候，提醒短信也发不出去，没有人会通知您。",
                 "not set up: when the SMS account is empty or fails, so does its alert, and nobody tells you. ",
             ],
-            ADD_ROBOT,
+            ADD_WEBHOOK_ADVICE,
         ),
         Ok(false) => BY_WEBHOOK.note(
             [
                 "没有设置，提醒短信也发不了：出了问题没有人会通知您，只能自己每天来看。",
                 "not set up, and no SMS can be sent either: nobody tells you of trouble, so look every day. ",
             ],
-            ADD_ROBOT,
+            ADD_WEBHOOK_ADVICE,
         ),
     };
-    let by_sms = match obstacle {
+
+    let by_sms = match sms_problem {
         Some([zh, en]) => BY_SMS
             .explained(Level::Note, [&format!("发不了：{zh}"), &format!("none are sent: {en}")]),
         None => describe_failure(conn, setup, AlertChannel::Sms, BY_SMS).unwrap_or_else(|| {
@@ -55,13 +57,14 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
             ])
         }),
     };
+
     vec![by_sms, by_webhook]
 }
 
-/// Why no operator can get an alert by SMS, and what to do.
-fn find_sms_obstacle(conn: &mut Connection, keyed: &KeyedSetup<'_>) -> Option<Text<String>> {
-    let words = match keyed.sms.as_ref().map(|sender| sender.check_can_send(StaffText::Trouble)) {
-        Ok(Err(SmsFault(words))) => return Some(words),
+/// If no operator can receive SMS alerts, returns the reason and how to fix it.
+fn find_sms_problem(conn: &mut Connection, keyed: &KeyedSetup<'_>) -> Option<Text<String>> {
+    let message = match keyed.sms.as_ref().map(|sender| sender.check_can_send(StaffText::Trouble)) {
+        Ok(Err(SmsFault(message))) => return Some(message),
         Err(_) => ["短信的设置不对。请先改正", "the SMS settings are wrong. Correct them first"],
         Ok(Ok(()))
             if alerts::list_operator_phones(conn, keyed.vault)
@@ -74,7 +77,7 @@ fn find_sms_obstacle(conn: &mut Connection, keyed: &KeyedSetup<'_>) -> Option<Te
         }
         Ok(Ok(())) => return None,
     };
-    Some(words.map(String::from))
+    Some(message.map(String::from))
 }
 
 fn describe_failure(

@@ -1,11 +1,11 @@
-//! Checks the audit logs. `doctor` reads every entry; a running service reads those that came since
-//! its last check.
+//! Verifies the audit logs. `doctor` reads every entry, while a running service reads only those
+//! added since its last check.
 
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::accounts::audit_progress::{self, AuditProgress};
 use yepiao_store::Connection;
 
-use crate::background::checks::database::{LOOK_AT_DATABASE, REPORT_TAMPERING};
+use crate::background::checks::database::{CHECK_DATABASE_ADVICE, REPORT_TAMPERING};
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, Setup, Topic};
 
@@ -24,10 +24,11 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
         Err(error) => {
             return vec![
                 Subject(Topic::AuditLog, ["操作记录", "audit log"])
-                    .failed(&error, LOOK_AT_DATABASE),
+                    .failed(&error, CHECK_DATABASE_ADVICE),
             ];
         }
     };
+
     let unlisted = log_count.saturating_sub(chains.len());
     let state = [format!("{unlisted} 份完整"), format!("{unlisted} are intact")];
     let summary =
@@ -43,6 +44,7 @@ fn describe(chain: &ChainStatus) -> Finding {
     };
     let en = format!("audit log {}", chain.id);
     let subject = Subject(Topic::AuditLog, [&zh, &en]);
+
     let count = chain.valid_entry_count;
     let head = &chain.head_digest;
     match chain.fault {

@@ -116,8 +116,8 @@ pub(super) fn check_origin(conn: &mut Connection, setup: &Setup<'_>) -> Option<F
     })
 }
 
-/// Checks that the next backup will fit, which the age of the last one would show only after two
-/// days.
+/// Checks that there is space for the next backup. The age check would take two days to detect this
+/// problem.
 pub(super) fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
     let [zh, en] =
         room::describe_lack_of_room(conn, setup.database_url, setup.backup_folder?.path())?;

@@ -12,8 +12,8 @@ use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, Setup, Topic};
 
 /// Maximum number of shortages that one finding names.
-const MAX_NAMED: usize = 5;
-/// The disk is nearly spent if files of this size no longer fit.
+const MAX_LISTED_SHORTAGES: usize = 5;
+/// The disk counts as nearly full if a file of this size no longer fits.
 const WARNING_BYTES: u64 = 20 << 20;
 const SMS: Subject<'static> = Subject(Topic::Messages, ["短信额度", "SMS budget"]);
 /// Voting has its own subject, so that its alert is sent even if another quota has already caused
@@ -22,7 +22,7 @@ const VOTING_CODES: Subject<'static> =
     Subject(Topic::Messages, ["投票验证码的额度", "budget of voting codes"]);
 const QUOTAS: Subject<'static> =
     Subject(Topic::Disk, ["小区的文件额度", "estates' quotas of files"]);
-const ROOM: Subject<'static> = Subject(Topic::Disk, ["存放文件的空间", "room for files"]);
+const FILE_SPACE: Subject<'static> = Subject(Topic::Disk, ["存放文件的空间", "room for files"]);
 const RAISE_SMS: Text = [
     "用完以后验证码发不出去，通知要等到第二天。用量正常的话，请在“系统”页的“用量和额度”里调高每天的短信额度",
     "once the limit is reached, codes are not sent and notices wait for the next day. If the usage is genuine, raise the daily limit under System, Usage and limits",
@@ -41,17 +41,19 @@ fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding
         let lines = if share == Share::VotingCodes { &mut voting } else { &mut others };
         lines.push(describe_sms(share, &shortage));
     }
+
     let quotas: Vec<_> =
         usage::list_storage_shortages(conn, setup.budgets)?.iter().map(describe_storage).collect();
     let raise_quota = [
         "用完以后这个小区不能再上传文件。请在“系统”页的“用量和额度”里调高它的文件额度",
         "once the limit is reached, the community cannot upload files. Raise its quota under System, Usage and limits",
     ];
+
     let findings = [
         summarize(VOTING_CODES, &voting, RAISE_SMS),
         summarize(SMS, &others, RAISE_SMS),
         summarize(QUOTAS, &quotas, raise_quota),
-        check_room(conn, setup)?,
+        check_file_space(conn, setup)?,
     ];
     Ok(findings.into_iter().flatten().collect())
 }
@@ -59,19 +61,21 @@ fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding
 fn summarize(subject: Subject<'_>, lines: &[Text<String>], advice: Text<&str>) -> Option<Finding> {
     let mut chinese = String::new();
     let mut english = String::new();
-    for [zh, en] in lines.iter().take(MAX_NAMED) {
+    for [zh, en] in lines.iter().take(MAX_LISTED_SHORTAGES) {
         chinese.extend([zh.as_str(), "；"]);
         english.extend([en.as_str(), "; "]);
     }
-    let rest = lines.len().saturating_sub(MAX_NAMED);
+
+    let rest = lines.len().saturating_sub(MAX_LISTED_SHORTAGES);
     if rest > 0 {
-        (chinese, english) =
-            (format!("{chinese}另外还有 {rest} 项；"), format!("{english}and {rest} more; "));
+        chinese = format!("{chinese}另外还有 {rest} 项；");
+        english = format!("{english}and {rest} more; ");
     }
+
     (!lines.is_empty()).then(|| subject.bad([chinese, english], advice))
 }
 
-fn name_spender(spender: &Spender) -> Text<&str> {
+fn spender_name(spender: &Spender) -> Text<&str> {
     match spender {
         Spender::Service => ["整个系统", "the service"],
         Spender::Estate { name } => [name.as_str(); 2],
@@ -90,7 +94,8 @@ fn describe_sms(share: Share, Shortage { spender, used, limit }: &Shortage) -> T
         Share::SignIn => ["工作人员的验证码", "codes for staff"],
         Share::Operator => ["报警和测试", "alerts and tests"],
     };
-    let [zh_spender, en_spender] = name_spender(spender);
+
+    let [zh_spender, en_spender] = spender_name(spender);
     [
         format!("{zh_spender}今天的{zh}已发 {used} 条，最多 {limit} 条"),
         format!("{en_spender} has sent {used} of {limit} {en} today"),
@@ -98,7 +103,7 @@ fn describe_sms(share: Share, Shortage { spender, used, limit }: &Shortage) -> T
 }
 
 fn describe_storage(Shortage { spender, used, limit }: &Shortage) -> Text<String> {
-    let [zh, en] = name_spender(spender);
+    let [zh, en] = spender_name(spender);
     let used_mib = used >> 20;
     let limit_mib = limit >> 20;
     [
@@ -107,11 +112,14 @@ fn describe_storage(Shortage { spender, used, limit }: &Shortage) -> Text<String
     ]
 }
 
-fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding>, StoreError> {
+fn check_file_space(
+    conn: &mut Connection,
+    setup: &Setup<'_>,
+) -> Result<Option<Finding>, StoreError> {
     let database_mib = setup.budgets.load_for(conn, SERVICE_SCOPE)?.database_mib;
     let room = room::measure(conn, database_mib)?;
     let Some(free_bytes) = room.free_bytes else {
-        return Ok(Some(ROOM.note(
+        return Ok(Some(FILE_SPACE.note(
             [
                 "量不到数据库的磁盘，没法给投票留出空间；",
                 "the database's disk cannot be measured, so no room is kept for voting; ",
@@ -142,5 +150,6 @@ fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding
         ),
     ];
 
-    Ok((!room.fits(WARNING_BYTES.max(room.reserved_bytes >> 3))).then(|| ROOM.bad(state, advice)))
+    Ok((!room.fits(WARNING_BYTES.max(room.reserved_bytes >> 3)))
+        .then(|| FILE_SPACE.bad(state, advice)))
 }

@@ -1,5 +1,5 @@
-//! Checks the certificate of the public address as a browser would: by a TLS handshake, after which
-//! nothing is sent.
+//! Checks the public URL's certificate as a browser would. It performs a TLS handshake but sends no
+//! request.
 
 use std::io;
 use std::net::{IpAddr, TcpStream, ToSocketAddrs as _};
@@ -68,6 +68,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         Ok(roots) => roots,
         Err(cause) => return SUBJECT.failed(&format!("--https-ca-file: {cause}"), CORRECT_SETTING),
     };
+
     let now = u64::try_from(setup.now.div_euclid(1000)).unwrap_or(0);
     match fetch_validity(host, port, roots, now) {
         Ok(validity) => describe_validity(&validity, now, setup.https_ca_file.is_some()),
@@ -182,6 +183,7 @@ fn describe_failure(url: &str, error: &io::Error) -> Finding {
             ],
         );
     };
+
     match tls_error {
         rustls::Error::InvalidCertificate(
             CertificateError::Expired | CertificateError::ExpiredContext { .. },

@@ -15,7 +15,7 @@ use crate::background::checks::{Finding, Setup, Topic, audit_logs, backup, sms};
 use crate::state::clock::describe_time;
 
 /// The advice for a query that failed.
-pub(super) const LOOK_AT_DATABASE: Text = [
+pub(super) const CHECK_DATABASE_ADVICE: Text = [
     "请检查数据库是否在运行、磁盘有没有空间",
     "check that the database is running and has free disk space",
 ];
@@ -32,7 +32,9 @@ pub(super) fn check(
     let subject = Subject(Topic::Database, ["数据库", "database"]);
     let (mut connection, link) = match database {
         Ok(database) => database,
-        Err(cause) if setup.is_running => return vec![subject.failed(&cause, LOOK_AT_DATABASE)],
+        Err(cause) if setup.is_running => {
+            return vec![subject.failed(&cause, CHECK_DATABASE_ADVICE)];
+        }
         Err(cause) => return vec![subject.bad([&cause, &cause], ["", ""])],
     };
 
@@ -48,7 +50,7 @@ pub(super) fn check(
         ));
     }
 
-    match check_form(conn) {
+    match check_schema_version(conn) {
         Ok(good) => findings.push(good),
         // The other checks need the tables of this version.
         Err(bad) => return [findings, vec![*bad]].concat(),
@@ -78,7 +80,7 @@ pub(super) fn check(
     findings
 }
 
-fn check_form(conn: &mut Connection) -> Result<Finding, Box<Finding>> {
+fn check_schema_version(conn: &mut Connection) -> Result<Finding, Box<Finding>> {
     let subject = Subject(Topic::Database, ["数据库版本", "form"]);
     let bad = match store::pending_names(conn) {
         Ok(pending) if pending.is_empty() => return Ok(subject.good(["最新", "this program's"])),
@@ -105,7 +107,7 @@ fn check_guards(conn: &mut Connection) -> Finding {
     match store::missing_guards(conn) {
         Ok(missing) if missing.is_empty() => subject.good(["有", "there"]),
         Ok(missing) => subject.failed(&missing.join(", "), REPORT_TAMPERING),
-        Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
+        Err(error) => subject.failed(&error, CHECK_DATABASE_ADVICE),
     }
 }
 
@@ -115,7 +117,9 @@ fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
     let [local_now, now] = describe_time(setup.now);
     let detect_jump =
         if setup.is_running { clock::detect_runtime_jump } else { clock::detect_long_downtime };
-    match if setup.has_test_clock { Ok(None) } else { detect_jump(conn, setup.now) } {
+    let jump = if setup.has_test_clock { Ok(None) } else { detect_jump(conn, setup.now) };
+
+    match jump {
         Ok(None) => subject.good([&local_now, &now]),
         Ok(Some(seen)) => {
             let [local_seen, seen] = describe_time(seen);
@@ -134,14 +138,14 @@ fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
                 ],
             )
         }
-        Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
+        Err(error) => subject.failed(&error, CHECK_DATABASE_ADVICE),
     }
 }
 
 fn check_writing(conn: &mut Connection) -> Finding {
     let subject = Subject(Topic::Database, ["数据库写入", "writing"]);
     match store::check_writable(conn) {
-        // A busy database is one to which others are writing.
+        // `Busy` means that another connection is writing, so the database is writable.
         Ok(()) | Err(StoreError::Busy) => subject.good(["可以", "the database takes changes"]),
         Err(StoreError::ReadOnly) => subject.bad(
             [
@@ -150,16 +154,16 @@ fn check_writing(conn: &mut Connection) -> Finding {
             ],
             ["请连接主库，或者解除只读", "Connect to the primary, or turn off read-only mode"],
         ),
-        Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
+        Err(error) => subject.failed(&error, CHECK_DATABASE_ADVICE),
     }
 }
 
-/// Checks whether the database is a copy that no service has seen yet, and whether a failover would
-/// be handled as the operator thinks.
+/// Checks whether the database is a copy that has not been used yet, and whether the failover
+/// settings match the server's configuration.
 fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Finding> {
     let subject = Subject(Topic::Database, ["备份和备库", "copies and standbys"]);
     let mut findings = Vec::new();
-    // A standby does not tell its timeline, and is reported as read-only.
+    // A standby does not expose its timeline. `check_writing` already reports it as read-only.
     if store::is_read_only(conn).unwrap_or(true) {
         return findings;
     }
@@ -174,7 +178,7 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
             ["进行中的表决要等 yepiao admin resume", "polls will wait for yepiao admin resume"],
         )),
         Ok(_) => {}
-        Err(error) => findings.push(subject.failed(&error, LOOK_AT_DATABASE)),
+        Err(error) => findings.push(subject.failed(&error, CHECK_DATABASE_ADVICE)),
     }
 
     if current.is_some_and(|current| !current.can_detect_failover()) {
@@ -203,16 +207,16 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
     findings
 }
 
-/// Reports a database on which no service starts because of a move.
+/// Reports whether a database move prevents the service from starting.
 fn check_move(conn: &mut Connection) -> Option<Finding> {
     let subject = Subject(Topic::Database, ["搬迁", "move"]);
     match moving::find_startup_blocker(conn) {
-        Ok(obstacle) => obstacle.map(|advice| subject.bad(["", ""], advice)),
-        Err(error) => Some(subject.failed(&error, LOOK_AT_DATABASE)),
+        Ok(blocker) => blocker.map(|advice| subject.bad(["", ""], advice)),
+        Err(error) => Some(subject.failed(&error, CHECK_DATABASE_ADVICE)),
     }
 }
 
-/// Checks whether a restored database waits for checkpoints, and of which polls.
+/// Checks whether any polls are waiting for a checkpoint after a restore.
 fn check_restoration(conn: &mut Connection) -> Finding {
     let subject = Subject(Topic::Database, ["恢复标记", "restoration mark"]);
     match restoration::oldest_pending_time(conn)
@@ -235,12 +239,11 @@ fn check_restoration(conn: &mut Connection) -> Finding {
                 ],
             )
         }
-        Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
+        Err(error) => subject.failed(&error, CHECK_DATABASE_ADVICE),
     }
 }
 
-/// Checks whether new polls, and those that run, have the holidays of the years that their dates
-/// may reach.
+/// Checks that holiday calendars exist for every year that new or running polls may need.
 fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let subject = Subject(Topic::Holidays, ["放假安排", "holidays"]);
     let table = match &setup.holidays {
@@ -253,7 +256,7 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let (polls, year_for_new_polls) =
         match polls::find_missing_holidays(conn, setup.now, table, known_gaps) {
             Ok(missing) => missing,
-            Err(error) => return vec![subject.failed(&error, LOOK_AT_DATABASE)],
+            Err(error) => return vec![subject.failed(&error, CHECK_DATABASE_ADVICE)],
         };
     if let Some(gaps) = gaps_to_renew {
         gaps.remember(setup.now, &polls);

@@ -6,12 +6,13 @@ use yepiao_election::language::Text;
 use yepiao_enums::{inline_schemas, text_enum};
 
 text_enum! {
-    /// How serious a finding is. A note is not wrong yet, or could not be checked.
+    /// The severity of a finding. `note` marks a potential problem, or something that could not be
+    /// checked.
     pub enum Level { Good, Note, Bad }
 }
 
 text_enum! {
-    /// What a finding is about.
+    /// The category of a finding.
     pub enum Topic {
         Secrets,
         Messages,
@@ -31,21 +32,21 @@ text_enum! {
 
 inline_schemas!(Level, Topic);
 
-/// What a check found. Each text is `[Chinese, English]`.
+/// The result of a health check. Each text is `[Chinese, English]`.
 #[derive(Debug, Clone)]
 pub struct Finding {
     pub topic: Topic,
     pub level: Level,
     /// The thing that was checked.
     pub subject: Text<String>,
-    /// Its state. If there is advice, this ends with the punctuation that leads to it, so that the
-    /// two can be joined.
+    /// The subject's state. If there is advice, this ends with punctuation so that the advice can
+    /// be appended.
     pub state: Text<String>,
-    /// What to do. It is empty if all is well.
+    /// How to fix the problem. Empty if there is no problem.
     pub advice: Text<String>,
 }
 
-/// A thing that is checked, with its name.
+/// The topic and name of the thing being checked.
 #[derive(Clone, Copy)]
 pub(super) struct Subject<'s>(pub(super) Topic, pub(super) Text<&'s str>);
 
@@ -70,7 +71,8 @@ impl Subject<'_> {
         self.finding(Level::Bad, state, advice)
     }
 
-    /// A finding from a text whose first sentence is the state. The rest says what to do.
+    /// Builds a finding by splitting a text into the state (its first sentence) and the advice (the
+    /// rest).
     pub(super) fn explained(self, level: Level, [zh, en]: Text<&str>) -> Finding {
         let split = |text: &str, full_stop: &str| match text
             .split_once(full_stop)
@@ -79,9 +81,10 @@ impl Subject<'_> {
             Some((state, advice)) => (format!("{state}{full_stop}"), advice.to_owned()),
             None => (text.to_owned(), String::new()),
         };
-        let zh = split(zh, "。");
-        let en = split(en, ". ");
-        self.finding(level, [zh.0, en.0], [zh.1, en.1])
+
+        let (zh_state, zh_advice) = split(zh, "。");
+        let (en_state, en_advice) = split(en, ". ");
+        self.finding(level, [zh_state, en_state], [zh_advice, en_advice])
     }
 
     /// A failure whose cause is not translated.

@@ -1,5 +1,5 @@
-//! Remembers which polls lack holidays, so that a running service reads all polls only once an
-//! hour.
+//! Caches which polls are missing a holiday calendar, so that the service scans all polls only once
+//! an hour.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -7,7 +7,7 @@ use yepiao_election::time::HOUR_MS;
 use yepiao_flows::voting::polls::MissingHolidays;
 use yepiao_store::Millis;
 
-/// When all running polls were last read, and the ids of those that lacked a year.
+/// The time of the last full scan, and the ids of the polls that were missing a holiday calendar.
 #[derive(Debug, Default)]
 pub struct HolidayGaps(Mutex<Option<(Millis, Vec<String>)>>);
 

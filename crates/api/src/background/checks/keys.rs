@@ -1,4 +1,4 @@
-//! Checks that the secrets are those with which the data were stored.
+//! Checks that the configured secrets match the keys used to encrypt the stored data.
 
 use yepiao_flows::upkeep::keys::{self, KeyFault};
 use yepiao_store::Connection;
@@ -8,8 +8,8 @@ use crate::background::checks::{Finding, Setup, Topic};
 
 const SUBJECT: Subject<'static> = Subject(Topic::Secrets, ["密钥", "secrets"]);
 
-/// Returns a finding for each key that is missing or wrong. A running service has read the data
-/// when it started.
+/// Returns a finding for each missing or wrong key. A running service does not scan the data,
+/// because it already did so at startup.
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let Ok(keyed) = &setup.secrets else { return Vec::new() };
     let find_faults = if setup.is_running { keys::list_known_faults } else { keys::search_faults };
@@ -40,6 +40,7 @@ fn describe(fault: &KeyFault) -> Finding {
             ],
         );
     }
+
     SUBJECT.bad(
         [
             format!("{zh}，用它加密的资料打不开。"),

@@ -1,8 +1,8 @@
 //! Health checks of a service's settings, machine and database. `yepiao doctor` prints them, and
 //! the staff console shows them on its System page.
 //!
-//! Scripts read the English lines of `doctor`, so their subjects and states keep the words that
-//! were released.
+//! Scripts parse the English output of `doctor`, so the wording of subjects and states must not
+//! change.
 
 mod alerts;
 mod audit_logs;
@@ -74,8 +74,8 @@ pub struct KeyedSetup<'s> {
     pub has_real_names: Result<bool, String>,
 }
 
-/// Runs all checks. `database` is a connection that is in no transaction, or the reason why there
-/// is none.
+/// Runs all checks. `database` is either a connection with no open transaction, or the connection
+/// error.
 pub fn run_all(setup: &Setup<'_>, database: Result<(Connection, Link), String>) -> Vec<Finding> {
     let mut findings = check_secrets(setup);
     let site = Subject(Topic::Site, ["网站信息", "about the site"]);
@@ -115,12 +115,14 @@ fn check_secrets(setup: &Setup<'_>) -> Vec<Finding> {
         Ok(keyed) => keyed,
         Err(cause) => return vec![subject.bad([cause, cause], ["", ""])],
     };
+
     let mut findings = vec![subject.good(if keyed.is_test {
         ["测试用", "for tests"]
     } else {
         ["正式", "for production"]
     })];
     findings.extend(sms::check(setup, &keyed.sms));
+
     let subject = Subject(Topic::RealNames, ["实名认证", "real-name service"]);
     findings.push(match &keyed.has_real_names {
         Ok(true) => subject.good(["有", "there"]),
@@ -130,7 +132,7 @@ fn check_secrets(setup: &Setup<'_>) -> Vec<Finding> {
     findings
 }
 
-/// Checks that the proxy which has to do TLS is known.
+/// Warns if the service uses HTTPS, which requires a proxy, but `--proxies` is 0.
 fn check_proxies(setup: &Setup<'_>) -> Option<Finding> {
     (setup.public_url.starts_with("https://") && setup.proxy_count == 0).then(|| {
         Subject(Topic::Proxy, ["代理", "proxy"]).note(
@@ -153,6 +155,7 @@ fn check_disk(name: Text<&str>, disk: Option<DiskSpace>) -> Option<Finding> {
     } else {
         format!("还剩 {} GB", free_mib >> 10)
     };
+
     let level = match disk.free_space_level() {
         FreeSpace::Enough => return Some(subject.good([free, format!("{free_mib} MiB free")])),
         FreeSpace::Low => Level::Note,

@@ -1,4 +1,4 @@
-//! What a running service remembers of its health checks.
+//! Caches the results of a running service's health checks.
 
 use std::sync::Mutex;
 

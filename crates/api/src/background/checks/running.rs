@@ -1,4 +1,4 @@
-//! Runs the checks inside a running service, and keeps the result for a while.
+//! Runs the health checks inside a running service, and caches the result.
 
 use std::sync::PoisonError;
 use std::time::Duration;
@@ -9,19 +9,20 @@ use crate::background::checks::report_cache::Report;
 use crate::background::checks::{Finding, KeyedSetup, Setup, run_all};
 use crate::state::service::Service;
 
-/// How long a report is reused. The checks ask other machines.
+/// How long a report is cached. The checks are slow because they make network requests.
 const MAX_REPORT_AGE_MS: Millis = 5 * 60_000;
 const STATEMENT_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Returns a recent report, or a new one if `must_be_new` is set. This can block for seconds.
-pub fn report(service: &Service, must_be_new: bool) -> Report {
+/// Returns a recent report, or a new one if `force_refresh` is set. This can block for seconds.
+pub fn report(service: &Service, force_refresh: bool) -> Report {
     let mut latest = service.reports().latest.lock().unwrap_or_else(PoisonError::into_inner);
     let now = service.now();
     let is_recent =
         |report: &&Report| (0..MAX_REPORT_AGE_MS).contains(&now.saturating_sub(report.checked_at));
-    if let Some(report) = latest.as_ref().filter(is_recent).filter(|_| !must_be_new) {
+    if let Some(report) = latest.as_ref().filter(is_recent).filter(|_| !force_refresh) {
         return report.clone();
     }
+
     latest.insert(Report { checked_at: now, findings: run(service, now, false) }).clone()
 }
 
@@ -57,12 +58,14 @@ fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
             has_real_names: Ok(service.identity_service().is_configured()),
         }),
     };
-    // Connecting would put an empty database in the place of a file that is gone.
+
+    // Check for a missing SQLite file first, because connecting would create an empty database.
     if let Some(path) = store::sqlite_path(service.database_url())
         .filter(|path| store::is_sqlite_file_missing(path))
     {
         return run_all(&setup, Err(format!("{path} 不见了 (the file is gone)")));
     }
+
     // Use a separate connection, so that the pool stays free for voters.
     let database = Connection::open_with_timeout(service.database_url(), Some(STATEMENT_TIMEOUT));
     run_all(&setup, database.map_err(|error| error.to_string()))

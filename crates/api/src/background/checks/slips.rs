@@ -1,9 +1,9 @@
-//! Reports slips that lead to an earlier public URL.
+//! Reports slips whose links point to a previous public URL.
 
 use yepiao_flows::voting::opening::slip_origins;
 use yepiao_store::Connection;
 
-use crate::background::checks::database::LOOK_AT_DATABASE;
+use crate::background::checks::database::CHECK_DATABASE_ADVICE;
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, Setup, Topic};
 
@@ -12,7 +12,7 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let current = setup.public_url;
     let former = match slip_origins::find_former(conn, current) {
         Ok(former) => former,
-        Err(error) => return vec![subject.failed(&error, LOOK_AT_DATABASE)],
+        Err(error) => return vec![subject.failed(&error, CHECK_DATABASE_ADVICE)],
     };
 
     // These are only notes, because nothing is wrong while the old address still leads here.

@@ -10,7 +10,7 @@ use yepiao_flows::owners::{sending, sms_health, sms_holds, sms_signature};
 use yepiao_store::accounts::second_factor;
 use yepiao_store::{Connection, Millis};
 
-use crate::background::checks::database::LOOK_AT_DATABASE;
+use crate::background::checks::database::CHECK_DATABASE_ADVICE;
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{CORRECT_SETTING, Finding, Level, Setup, Topic};
 use crate::{Provider, SmsFinding, SmsLevel, SmsSender, Way};
@@ -56,7 +56,7 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         Way::Webhook => check_provider(setup, sender),
     };
 
-    // Such an account has neither templates nor a signature of its own.
+    // A codes-only account has no custom templates or signature to check.
     if sender.is_codes_only() {
         return findings;
     }
@@ -95,12 +95,13 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
 
 /// Checks the settings of a built-in provider, and asks it about the account if that is allowed.
 fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
-    // The settings can only lack templates.
+    // Missing template ids are the only possible failure at this point.
     let describe_setting = |finding: SmsFinding| {
         describe(if finding.level == SmsLevel::Bad { TEMPLATES } else { SUBJECT }, finding)
     };
     let mut findings: Vec<Finding> =
         sender.check_settings().into_iter().map(describe_setting).collect();
+
     if setup.may_connect {
         findings.extend(
             sender.check_account(setup.now).into_iter().map(|finding| describe(ACCOUNT, finding)),
@@ -121,10 +122,10 @@ fn describe(subject: Subject<'_>, SmsFinding { level, words: [zh, en] }: SmsFind
     subject.explained(level, [&zh, &en])
 }
 
-/// Checks what the database knows of the latest messages. It uses no network.
+/// Checks the stored results of recent messages, without using the network.
 pub(super) fn check_sending(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     list_sending_findings(conn, setup)
-        .unwrap_or_else(|error| vec![QUEUE.failed(&error, LOOK_AT_DATABASE)])
+        .unwrap_or_else(|error| vec![QUEUE.failed(&error, CHECK_DATABASE_ADVICE)])
 }
 
 fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding>, Error> {
@@ -167,7 +168,8 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
     }
 
     let has_cause = health.is_failing() || !health.holds.is_empty();
-    findings.push(describe_queue(sending::backlog(conn, setup.now)?, has_cause));
+    let (waiting, overdue) = sending::backlog(conn, setup.now)?;
+    findings.push(describe_queue(waiting, overdue, has_cause));
 
     if let Some(crate::SmsFault([zh, en])) =
         sender.and_then(|sender| sender.check_can_send(StaffText::Code).err())
@@ -182,7 +184,8 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
         findings.push(SIGN_IN_CODES.explained(Level::Bad, [&zh, &en]));
     }
 
-    // Otherwise the provider has just been asked.
+    // Use the stored result only when offline. Otherwise, `check_provider` has just queried the
+    // provider.
     if !setup.may_connect {
         let faults = sms_signature::list_faults(conn)?;
         findings
@@ -191,7 +194,7 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
     Ok(findings)
 }
 
-/// Good settings are not shown as "good" beside messages that do not go out.
+/// Hides the passing settings checks while messages are failing, because they would be misleading.
 pub(super) fn drop_contradicted(findings: &mut Vec<Finding>) {
     let is_among = |finding: &Finding, level: Level, subjects: [Subject<'_>; 2]| {
         finding.level == level && subjects.iter().any(|Subject(_, name)| finding.subject == *name)
@@ -201,8 +204,9 @@ pub(super) fn drop_contradicted(findings: &mut Vec<Finding>) {
     }
 }
 
-/// `has_cause`: whether another finding says why messages do not go out.
-fn describe_queue((waiting, overdue): (i64, Millis), has_cause: bool) -> Finding {
+/// Describes the message backlog. `has_cause` is true if another finding explains why messages are
+/// not being sent.
+fn describe_queue(waiting: i64, overdue: Millis, has_cause: bool) -> Finding {
     let minutes = overdue.div_euclid(MINUTE_MS);
     let state = [
         format!("{waiting} 条，已经 {minutes} 分钟没有发出；"),
@@ -212,6 +216,7 @@ fn describe_queue((waiting, overdue): (i64, Millis), has_cause: bool) -> Finding
         "请先处理短信的其他问题，它们就会接着发",
         "fix the other SMS problems and these messages will be sent",
     ];
+
     match (overdue >= OVERDUE_MS, has_cause) {
         (true, true) => QUEUE.bad(state, see_cause),
         (true, false) => QUEUE.bad(

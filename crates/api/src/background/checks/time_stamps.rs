@@ -5,19 +5,19 @@ use yepiao_election::time::DAY_MS;
 use yepiao_store::voting::time_stamp;
 use yepiao_store::{self as store, Connection, Millis};
 
-use crate::background::checks::database::LOOK_AT_DATABASE;
+use crate::background::checks::database::CHECK_DATABASE_ADVICE;
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, Level, Setup, Topic};
 
 const SUBJECT: Subject<'static> = Subject(Topic::Clock, ["时间戳", "time stamps"]);
 
-/// There is no finding unless the operator has named an authority.
+/// Returns `None` if no timestamp authority is configured.
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
     match &setup.stamp_authority {
         Ok(None) => None,
         Ok(Some(_)) => Some(
             describe_queue(conn, setup.now)
-                .unwrap_or_else(|error| SUBJECT.failed(&error, LOOK_AT_DATABASE)),
+                .unwrap_or_else(|error| SUBJECT.failed(&error, CHECK_DATABASE_ADVICE)),
         ),
         Err([zh, en]) => Some(SUBJECT.explained(Level::Bad, [zh, en])),
     }
@@ -46,6 +46,7 @@ fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> 
             format!("no request has failed, {count} waiting"),
         ]));
     };
+
     Ok(SUBJECT.finding(
         // Only failed checks alert the operator, and a short outage needs no action.
         if now.saturating_sub(since) < DAY_MS { Level::Note } else { Level::Bad },

@@ -33,6 +33,7 @@ pub async fn authorize_download(
     let audience = find_audience(call, poll).await?;
     let poll = poll.to_owned();
     let secret = call.secret();
+
     match audience {
         Audience::Public => return Ok(true),
         Audience::Nobody => return Err(call.problem(Refusal::Erased.into())),

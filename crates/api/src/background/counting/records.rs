@@ -42,6 +42,7 @@ impl CachedFile {
     /// Reads the file once to compute its digest and length.
     pub fn new(mut file: File) -> io::Result<Self> {
         file.rewind()?;
+
         let mut hasher = Hasher::default();
         let mut length = 0_u64;
         let mut buffer = vec![0; CHUNK_BYTES];
@@ -51,6 +52,7 @@ impl CachedFile {
             hasher.update(chunk);
             length = length.saturating_add(u64::try_from(count).unwrap_or(u64::MAX));
         }
+
         Ok(Self { file, digest: hasher.finish(), length })
     }
 
@@ -130,6 +132,7 @@ pub fn get_or_build_record(service: &Service, poll: &str) -> Result<Arc<RecordFi
     if files.stage == stage {
         return Ok(files);
     }
+
     cache.discard(poll, &files);
     Ok(cache.get_or_load(poll, || build_record(service, poll))?)
 }
@@ -142,6 +145,7 @@ fn build_record(service: &Service, poll: &str) -> Result<RecordFiles, Error> {
             counting::write_record(ctx, poll, create_temp_files()?)?,
         ))
     })?;
+
     service.metrics().record_load("record");
     RecordFiles::new(stage, files).map_err(write_error)
 }

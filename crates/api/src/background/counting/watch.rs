@@ -44,6 +44,7 @@ fn run_due_steps(
             return retry_at;
         }
     };
+
     for due in
         due_steps.into_iter().filter(|due| !retry_at.contains_key(&due.poll)).collect::<Vec<_>>()
     {
@@ -84,6 +85,7 @@ fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
                 counting::decrypt_result(ctx, poll, create_temp_files()?)
             })?;
             let Some(opened) = decrypted else { return Ok(false) };
+
             let is_saved = ignore_duplicate_step(transaction::write(service, |ctx| {
                 counting::save_result(ctx, poll, &opened)
             }))?;

@@ -1,9 +1,9 @@
 //! Handles one request: identifies the caller, runs the handler's work in a transaction, and
 //! converts errors to replies. Every handler uses it.
 //!
-//! Every route checks in the same order: signed in (401); stored reply for the same
-//! `Idempotency-Key`; access to the community (404); role (403); version (428, 412); body (400,
-//! 422). So callers without access to an object learn nothing about it.
+//! Every route runs its checks in the same order: authentication (401), stored reply for the
+//! `Idempotency-Key`, access to the community (404), role (403), version (428, 412) and body (400,
+//! 422). This way, callers learn nothing about objects that they cannot access.
 
 mod passwords;
 mod responses;
@@ -61,12 +61,14 @@ impl FromRequest for Call {
         let Some(service) = request.app_data::<web::Data<Service>>() else {
             return ready(Err(Problem::new(request, Code::Internal).into()));
         };
+
         let headers = request.headers();
         let bearer_token =
             single_header(headers, header::AUTHORIZATION.as_str()).and_then(|value| {
                 let (scheme, token) = value.split_once(' ')?;
                 scheme.eq_ignore_ascii_case("bearer").then(|| token.trim().to_owned())
             });
+
         ready(Ok(Self {
             service: service.clone(),
             request: request.clone(),
@@ -90,6 +92,7 @@ fn parse_idempotency_key(headers: &HeaderMap) -> Result<Option<String>, Code> {
     if !headers.contains_key("idempotency-key") {
         return Ok(None);
     }
+
     let key = single_header(headers, "idempotency-key").ok_or(Code::BadKey)?;
     let is_valid = (1..=MAX_IDEMPOTENCY_KEY_LEN).contains(&key.len())
         && key.bytes().all(|b| b.is_ascii_graphic());
@@ -150,6 +153,7 @@ impl Call {
         if !headers.contains_key(header::IF_MATCH) {
             return Err(Code::NoVersion);
         }
+
         let value = single_header(headers, header::IF_MATCH.as_str()).unwrap_or("");
         let number = value.strip_prefix('"').and_then(|value| value.strip_suffix('"'));
         number.and_then(|number| number.parse().ok()).ok_or(Code::BadVersion)
@@ -218,7 +222,7 @@ impl Call {
         run_blocking(job).await.ok_or_else(|| self.problem(Code::Busy.into()))
     }
 
-    /// Runs a job that waits for another machine, without a connection from the pool.
+    /// Runs a job that blocks on I/O, without holding a database connection.
     pub async fn wait_for<T: Send + 'static>(
         &self,
         job: impl FnOnce() -> T + Send + 'static,

@@ -52,8 +52,8 @@ impl Call {
         self.write_and_respond(body, Box::new(move |ctx, caller| job(ctx, caller).map(Ok)))
     }
 
-    /// Like [`Self::write_signed_in`], for a job whose refusal must be committed, such as that of a
-    /// wrong code.
+    /// Like [`Self::write_signed_in`], but commits even if the request is rejected, for example to
+    /// count a failed attempt to enter a code.
     pub fn write_signed_in_or_refuse<F>(self, body: Bytes, job: F) -> PendingAnswer
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<ReplyOrRefusal> + Send + 'static,
@@ -99,6 +99,7 @@ impl Call {
         else {
             return Ok(None);
         };
+
         let method = self.request.method().to_string();
         let path = self.request.path().to_owned();
         self.write_signed_in_value(move |ctx, caller| {
@@ -119,6 +120,7 @@ impl Call {
         let key = self.idempotency_key.clone();
         let method = self.request.method().to_string();
         let path = self.request.path().to_owned();
+
         self.run_transaction(
             true,
             self.authenticate(Box::new(move |ctx, caller| {
@@ -145,6 +147,7 @@ impl Call {
         let key = self.idempotency_key.clone();
         let method = self.request.method().to_string();
         let path = self.request.path().to_owned();
+
         let future = self.run_transaction(
             true,
             Box::new(move |ctx| {
@@ -231,6 +234,7 @@ impl Call {
                 transaction::read(&service, job)
             }
         });
+
         result
             .await
             .unwrap_or(Err(Failure::Code(Code::Busy)))
@@ -258,6 +262,7 @@ fn run_idempotent(
     if let Some(stored) = idempotency::find_reply(ctx, request)? {
         return Ok(Ok(reply::with_header(stored, "Idempotent-Replayed", "true".into())));
     }
+
     let result = job(ctx);
     match &result {
         Ok(Ok(response)) => idempotency::save(ctx, request, response)?,

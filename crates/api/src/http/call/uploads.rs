@@ -13,10 +13,10 @@ use crate::render::picture::PictureEncoder;
 use crate::state::uploads::{Upload, Uploader};
 
 /// What to do about a file that is too large, in Chinese and English.
-const SEND_A_SMALLER_FILE: Text = ["请换小一点的文件", "choose a smaller file"];
+const OVERSIZED_FILE_ADVICE: Text = ["请换小一点的文件", "choose a smaller file"];
 
-/// The same for an annex, for which no other file will do.
-const SHRINK_THE_ANNEX: Text = [
+/// The advice for an oversized attachment, where choosing a different file is not an option.
+const OVERSIZED_ATTACHMENT_ADVICE: Text = [
     "扫描件请用黑白或 150 dpi 重新扫描，或者分成几份；Word、WPS 文件请先另存为 PDF",
     "scan it again in black and white or at 150 dpi, or split it; save a Word or WPS file as PDF first",
 ];
@@ -35,11 +35,11 @@ impl Call {
             .acquire(self.client_ip())
             .await
             .map_err(|code| self.problem(code.into()))?;
-        Ok(permit.attach_to(self.read_file(payload, max_bytes, SEND_A_SMALLER_FILE).await?))
+        Ok(permit.attach_to(self.read_file(payload, max_bytes, OVERSIZED_FILE_ADVICE).await?))
     }
 
-    /// Reads a body of at most `max_bytes` bytes, within two minutes. `advice` says what to do
-    /// about a larger one.
+    /// Reads a body of at most `max_bytes` bytes, with a two-minute timeout. `advice` is added to
+    /// the error message if the body is too large.
     async fn read_file(
         &self,
         payload: web::Payload,
@@ -51,6 +51,7 @@ impl Call {
             payload.to_bytes_limited(max_bytes),
         )
         .await;
+
         match result {
             Ok(Ok(Ok(bytes))) => Ok(bytes),
             Ok(Err(_)) => {
@@ -82,15 +83,21 @@ impl Call {
         let uploads = self.service.uploads();
         let problem = |code: Code| self.problem(code.into());
         let permit = uploads.slots(sender).acquire(self.client_ip()).await.map_err(problem)?;
-        let advice =
-            if kind == files::Kind::Annex { SHRINK_THE_ANNEX } else { SEND_A_SMALLER_FILE };
+
+        let advice = if kind == files::Kind::Annex {
+            OVERSIZED_ATTACHMENT_ADVICE
+        } else {
+            OVERSIZED_FILE_ADVICE
+        };
         let file = self
             .sanitize_file(self.read_file(payload, files::MAX_UPLOAD_BYTES, advice).await?, kind)
             .await?;
+
         let has_quota = |address| self.service.limits().allow_upload(address, file.content().len());
         if sender == Uploader::Visitor && !self.client_ip().is_none_or(has_quota) {
             return Err(problem(Code::UploadQuota));
         }
+
         uploads.wait_to_store(sender, permit, file).await.map_err(problem)
     }
 

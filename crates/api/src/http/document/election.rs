@@ -41,8 +41,8 @@ const RECORD: ErrorCodes =
     &["record_not_public", "erased", "owner_pass_ended", "owner_code_needed", "former_owner"];
 const TRUSTEE: ErrorCodes = &["trustee_link_worthless", "wrong_state", "message_given"];
 
-/// Each operation's ID, shared errors and own errors. This includes the steps that the demo's
-/// shortcut takes in the tutorial, because a real service has no shortcut.
+/// Each operation's ID, shared errors and specific errors. This includes the steps that the
+/// tutorial skips with the demo's shortcut, which is not available in production.
 #[rustfmt::skip]
 const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     // Sign in and set up a community.
@@ -164,7 +164,7 @@ pub(super) fn includes(operation_id: &str) -> bool {
     OPERATIONS.iter().any(|(id, ..)| *id == operation_id)
 }
 
-/// Empty for an operation that is not part of an election.
+/// Returns an operation's error codes, or an empty list if it is not part of an election.
 pub(super) fn error_codes(operation_id: &str) -> Vec<&'static str> {
     let Some((_, shared, own)) = OPERATIONS.iter().find(|(id, ..)| *id == operation_id) else {
         return Vec::new();

@@ -37,8 +37,12 @@ const COMMON_ERRORS: [CommonError; 10] = [
         description: "The credential is missing, wrong or expired. For a staff session, the code \
                       is `not_signed_in` or `session_ended`.",
         applies_to: |operation| {
-            let is_credential = |way: &SecurityRequirement| *way != SecurityRequirement::default();
-            operation.security.as_ref().is_none_or(|ways| ways.iter().any(is_credential))
+            let is_credential =
+                |requirement: &SecurityRequirement| *requirement != SecurityRequirement::default();
+            operation
+                .security
+                .as_ref()
+                .is_none_or(|requirements| requirements.iter().any(is_credential))
         },
     },
     CommonError {

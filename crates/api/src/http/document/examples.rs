@@ -18,7 +18,7 @@ pub(super) struct Examples {
     problems: BTreeMap<u16, Value>,
 }
 
-/// Bodies that are empty or binary are left out.
+/// A recorded request and response. Empty and binary bodies are omitted.
 #[derive(Deserialize)]
 struct Exchange {
     request: Option<Value>,

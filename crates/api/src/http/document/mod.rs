@@ -57,6 +57,7 @@ pub fn base() -> Document {
             .build(),
     );
     document.info.contact = None;
+
     // This is not next to `x-tagGroups`, because utoipa writes extensions in a random order.
     document.info.extensions =
         Some(Extensions::from_iter([("x-tutorial", election::tutorial_steps())]));
@@ -139,6 +140,7 @@ fn describe_file_bodies(operation: &mut Operation) {
             *content = ContentBuilder::new().schema(Some(file)).build().into();
         }
     };
+
     if let Some(RefOr::T(body)) = &mut operation.request_body {
         body.content.iter_mut().for_each(mark_as_binary);
     }
@@ -154,7 +156,7 @@ fn describe_file_bodies(operation: &mut Operation) {
 fn add_workbook_response(operation: &mut Operation) {
     let has_count = find_parameter(operation, "count").is_some();
     if has_count && let Some(RefOr::T(page)) = operation.responses.responses.get_mut("200") {
-        page.description.push_str("; or all rows that fit as `.xlsx`, if `Accept` asks for it");
+        page.description.push_str("; or all matching rows as `.xlsx`, if `Accept` asks for it");
         page.content.insert(XLSX_MEDIA_TYPE.to_owned(), ContentBuilder::new().build().into());
     }
 }
@@ -167,6 +169,7 @@ const DRY_RUN_OPERATION_IDS: [&str; 3] =
 fn add_common_parts(operation: &mut Operation, is_post: bool, is_public: bool) {
     add_workbook_response(operation);
     describe_file_bodies(operation);
+
     // Handlers in different files can have the same name, so the tag is added as a prefix to make
     // the operation id unique.
     let tag = operation.tags.iter().flatten().next().cloned().unwrap_or_default();
@@ -179,6 +182,7 @@ fn add_common_parts(operation: &mut Operation, is_post: bool, is_public: bool) {
         Some(RefOr::T(body)) => body.content.contains_key("application/json"),
         _ => false,
     };
+
     // Replies to voters' pages and trustees' programs are not stored, because repeating their
     // requests is harmless. The same ballot gets the same receipt, the same share is counted only
     // once, and a proof of possession works only once. Also, these replies contain tokens and

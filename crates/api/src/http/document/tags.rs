@@ -1,8 +1,8 @@
 //! The table of contents of the OpenAPI document: its tags, grouped by what people do and in the
 //! order of a vote.
 //!
-//! A tag's name begins the ids of its operations, so it never changes. Its title and description
-//! may.
+//! A tag's name is the prefix of its operation ids, so it must never change. Its title and
+//! description can be edited.
 
 use serde_json::{Value, json};
 use utoipa::openapi::OpenApi;
@@ -24,13 +24,13 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "me",
             "My account",
-            "Read and change your own account, and list the tasks that wait for you."
+            "Read and change your own account, and list your pending tasks."
         ),
     ]),
     ("Set up a community", &[
         (
             "communities",
-            "Estates",
+            "Communities",
             "Create a community (小区), start a rehearsal, and see how long its data is kept."
         ),
         ("staff", "Staff", "Invite the staff of a community and give them roles."),
@@ -44,7 +44,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "claims",
             "Self-registration",
-            "Owners who are missing from the roll or recorded wrongly register 业主登记. Staff confirm or reject each registration."
+            "Owners can register (业主登记) if their entry in the roll is missing or wrong. Staff confirm or reject each registration."
         ),
         ("units", "Units", "Look up and correct the flats and other units of the newest roll."),
         (
@@ -67,7 +67,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "notices",
             "Notices",
-            "Write notices 公告, record where they were posted, and keep the community's notice board."
+            "Write notices 公告, record where they were posted, and manage the community's notice board."
         ),
     ]),
     ("Prepare for voting", &[
@@ -84,7 +84,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "opening",
             "Opening",
-            "Sign the opening, which fixes everything decided before voting, or extend voting."
+            "Sign the opening record, which locks the poll's settings before voting starts, or extend the voting period."
         ),
         (
             "slips",
@@ -96,12 +96,12 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "voting",
             "Online voting",
-            "Prove a slip, confirm the voter, cast an encrypted ballot and get its receipt. Follow the turnout."
+            "Authenticate with a slip, confirm the voter's identity, cast an encrypted ballot and get its receipt. Follow the turnout."
         ),
         (
             "papers",
             "Paper ballots and proxies",
-            "Issue, take back and count paper ballots 纸质选票, and record proxies."
+            "Issue, collect and count paper ballots 纸质选票, and record proxies."
         ),
     ]),
     ("Count and verify", &[
@@ -126,7 +126,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "public",
             "Public pages",
-            "Read what communities and polls publish, raise an objection, or get an owner's pass. No account is needed."
+            "Read what communities and polls publish, raise an objection, or get an owner token. No account is needed."
         ),
     ]),
     ("Govern between votes", &[
@@ -143,7 +143,7 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         (
             "lists",
             "Surveys and recorded votes",
-            "Collect consultations 签名册: surveys of opinions, comments on drafts, and recorded votes."
+            "Run consultations 签名册: opinion surveys, comments on drafts, and recorded votes."
         ),
         (
             "petitions",
@@ -161,12 +161,12 @@ const GROUPS: [(&str, &[Tag]); 11] = [
         ("audit", "Audit log", "Read what the staff of a community did."),
     ]),
     ("Run the service", &[
-        ("health", "Health", "Check that the service runs, and read its metrics."),
+        ("health", "Health", "Check that the service is running, and read its metrics."),
         ("system", "System checks", "Operators check the installation and send a test message."),
         (
             "messages",
             "Text messages",
-            "Follow the delivery of SMS, and receive the reports of gateways."
+            "Track SMS delivery, and receive delivery reports from gateways."
         ),
     ]),
 ];

@@ -1,4 +1,4 @@
-//! Posts alerts to a group chat, which still works when the SMS account is empty.
+//! Posts alerts to a group chat, which still works when the SMS account has run out of credit.
 //!
 //! WeCom (企业微信) and DingTalk (钉钉) accept the same JSON, which is also sent to any other URL. Feishu
 //! (飞书) has its own format. All three report errors in the body of a 200 response.
@@ -21,7 +21,7 @@ const MAX_TEXT_BYTES: usize = 2048;
 const MAX_REPLY_BYTES: u64 = 4096;
 const FEISHU_PATH: &str = "/open-apis/bot/";
 
-/// The address named by `--alert-url`. It contains the webhook's key, so it is never shown.
+/// The webhook set with `--alert-url`. Its URL contains a key, so it is never shown.
 pub struct AlertWebhook {
     url: Zeroizing<String>,
     agent: Agent,
@@ -34,17 +34,18 @@ impl fmt::Debug for AlertWebhook {
 }
 
 impl AlertWebhook {
-    /// Checks the form of the address. It uses no network.
+    /// Validates the URL without using the network.
     pub fn new(url: &str) -> Result<Self, Text<String>> {
         let url = url.trim();
         if !urls::is_allowed(url, false) || url.parse::<ureq::http::Uri>().is_err() {
-            let words = [
+            let message = [
                 "群机器人的网址（--alert-url）要以 https:// 开头，不能有空格。请到群里把它完整地复制一遍",
                 "the alert webhook URL (--alert-url) must begin with https:// and contain no \
                  spaces. Copy the full URL from the group chat",
             ];
-            return Err(words.map(String::from));
+            return Err(message.map(String::from));
         }
+
         Ok(Self {
             url: Zeroizing::new(url.to_owned()),
             agent: http::build_agent(RootCerts::WebPki),

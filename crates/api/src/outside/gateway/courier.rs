@@ -1,8 +1,9 @@
-//! Sends queued messages. One thread works in turns: in one transaction it records the calls that
-//! have ended and claims as many messages as there is room for. Each call then runs on a thread of
-//! its own, which holds no database connection. Notices get only a part of the room, so a one-time
-//! code never waits for them. Another thread asks the provider for delivery reports and about the
-//! signature.
+//! Sends queued messages.
+//!
+//! In each round, the sender thread uses one transaction to record finished calls and claim as many
+//! messages as it has capacity for. Each call then runs on its own thread, without a database
+//! connection. Notices may use only part of the capacity, so they never delay a one-time code. A
+//! second thread polls the provider for delivery reports and the SMS signature's status.
 
 use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::thread::{JoinHandle, Scope, ScopedJoinHandle};
@@ -20,16 +21,16 @@ use crate::state::transaction;
 
 /// Pause between two checks for due messages, and between two updates of the backlog.
 const CHECK_INTERVAL: Duration = Duration::from_millis(500);
-/// Pause between two turns while there is work. It lets results gather, and leaves the database
-/// time for ballots.
-const TURN_DELAY: Duration = Duration::from_millis(25);
+/// The delay between rounds while there is work. It lets results accumulate and leaves the database
+/// free for ballots.
+const ROUND_DELAY: Duration = Duration::from_millis(25);
 /// Only one in this many concurrent calls may carry a notice.
 const CALLS_PER_NOTICE: usize = 4;
-/// This makes about a hundred notices a second at most. Few carriers accept more.
-const NOTICES_PER_TURN: usize = 3;
+/// Limits the rate to about a hundred notices a second. Few carriers accept more.
+const NOTICES_PER_ROUND: usize = 3;
 /// Pause between two requests for a delivery report. Tencent allows twenty a second.
 const REPORT_DELAY: Duration = Duration::from_millis(100);
-/// Pause between two checks for due reports where no provider is set, and old ones are only
+/// The polling interval when no provider is configured, in which case old reports only have to be
 /// deleted.
 const REPORT_CLEANUP_INTERVAL: Duration = Duration::from_secs(60);
 /// Delay before the next attempt after an error.
@@ -94,7 +95,7 @@ impl SenderThreads {
     }
 }
 
-/// A call that has ended.
+/// A message and the result of sending it.
 type FinishedCall = (OutgoingMessage, SendResult);
 
 struct RunningCall<'s> {
@@ -102,7 +103,7 @@ struct RunningCall<'s> {
     thread: ScopedJoinHandle<'s, FinishedCall>,
 }
 
-/// What the sending thread keeps between its turns.
+/// The state of the sender thread.
 struct Courier<'s> {
     service: &'s Service,
     running: Vec<RunningCall<'s>>,
@@ -122,32 +123,38 @@ impl<'s> Courier<'s> {
         }
     }
 
-    fn room(&self) -> Room {
+    fn free_capacity(&self) -> Room {
         let sms = self.service.sms();
         let calls = if sms.gateway.is_some() { sms.calls } else { 0 };
         let notices = self.running.iter().filter(|call| !call.is_urgent).count();
         Room {
             total: calls.saturating_sub(self.running.len()),
-            notices: calls.div_ceil(CALLS_PER_NOTICE).saturating_sub(notices).min(NOTICES_PER_TURN),
+            notices: calls
+                .div_ceil(CALLS_PER_NOTICE)
+                .saturating_sub(notices)
+                .min(NOTICES_PER_ROUND),
         }
     }
 
     /// Updates the backlog, expires old messages and recovers abandoned ones, unless that was just
     /// done.
-    fn tidy_up(&mut self) -> Result<(), Error> {
+    fn maintain_queue(&mut self) -> Result<(), Error> {
         let service = self.service;
         if self.checked_at.is_some_and(|at| at.elapsed() < service.polling_interval(CHECK_INTERVAL))
         {
             return Ok(());
         }
         self.checked_at = Some(Instant::now());
+
         let (needs_cleanup, backlog) = service.pool().with_connection(|conn| {
             store::read(conn, |conn| {
                 let now = service.now();
                 Ok::<_, Error>((sending::needs_cleanup(conn, now)?, sending::backlog(conn, now)?))
             })
         })?;
-        service.metrics().set_backlog(backlog);
+        let (waiting_count, overdue_ms) = backlog;
+        service.metrics().set_backlog(waiting_count, overdue_ms);
+
         // Old records are deleted only while there is work, so that an idle service causes no
         // writes.
         if needs_cleanup || !self.finished.is_empty() {
@@ -158,21 +165,22 @@ impl<'s> Courier<'s> {
     }
 
     /// Records the finished calls and claims messages. Returns `None` if there was nothing to do.
-    fn exchange(&mut self, room: Room) -> Result<Option<Vec<OutgoingMessage>>, Error> {
+    fn record_and_claim(&mut self, capacity: Room) -> Result<Option<Vec<OutgoingMessage>>, Error> {
         let service = self.service;
         let has_due = |conn: &mut store::Connection| {
-            sending::has_due(conn, service.now(), room).map_err(Error::from)
+            sending::has_due(conn, service.now(), capacity).map_err(Error::from)
         };
         if self.finished.is_empty()
             && !service.pool().with_connection(|conn| store::read(conn, has_due))?
         {
             return Ok(None);
         }
+
         let claimed = transaction::write(service, |ctx| {
             for (message, result) in &self.finished {
                 sending::record_result(ctx, message, result)?;
             }
-            sending::claim_due(ctx, room, service.sms().provider_gateway.is_some())
+            sending::claim_due(ctx, capacity, service.sms().provider_gateway.is_some())
         })?;
         self.finished.clear();
         Ok(Some(claimed))
@@ -182,14 +190,17 @@ impl<'s> Courier<'s> {
         let service = self.service;
         let is_urgent = message.urgent;
         let Some(gateway) = service.sms().gateway.as_deref() else { return };
-        // The list in memory takes no time, and is read in the order in which it is written.
+
+        // Write to the in-memory outbox on this thread. It is fast, and its readers rely on the
+        // order of messages.
         if service.sms().way() == Way::Outbox {
-            self.finished.push(call(service, gateway, message));
+            self.finished.push(send_message(service, gateway, message));
             return;
         }
+
         match std::thread::Builder::new()
             .name("courier".into())
-            .spawn_scoped(scope, move || call(service, gateway, message))
+            .spawn_scoped(scope, move || send_message(service, gateway, message))
         {
             Ok(thread) => self.running.push(RunningCall { is_urgent, thread }),
             // The attempt counts as abandoned after a minute.
@@ -197,12 +208,12 @@ impl<'s> Courier<'s> {
         }
     }
 
-    /// Returns whether there is work under way.
-    fn take_turn(&mut self, scope: &'s Scope<'s, '_>) -> Result<bool, Error> {
+    /// Runs one round. Returns whether there is still work in progress.
+    fn run_round(&mut self, scope: &'s Scope<'s, '_>) -> Result<bool, Error> {
         self.collect_finished();
-        self.tidy_up()?;
+        self.maintain_queue()?;
 
-        let claimed = self.exchange(self.room())?;
+        let claimed = self.record_and_claim(self.free_capacity())?;
         self.service.metrics().record_sms_round();
 
         let Some(claimed) = claimed else { return Ok(!self.running.is_empty()) };
@@ -217,7 +228,7 @@ impl<'s> Courier<'s> {
     fn record_only(&mut self) {
         self.collect_finished();
         if !self.finished.is_empty()
-            && let Err(fault) = self.exchange(Room::default())
+            && let Err(fault) = self.record_and_claim(Room::default())
         {
             tracing::error!(%fault, "the results of sent messages cannot be recorded");
             self.finished.clear();
@@ -225,7 +236,11 @@ impl<'s> Courier<'s> {
     }
 }
 
-fn call(service: &Service, gateway: &dyn Gateway, message: OutgoingMessage) -> FinishedCall {
+fn send_message(
+    service: &Service,
+    gateway: &dyn Gateway,
+    message: OutgoingMessage,
+) -> FinishedCall {
     let result = match reports::look_up(service, &message) {
         Ok(found) => found.unwrap_or_else(|| service.sms().send(gateway, &message, service.now())),
         Err(fault) => {
@@ -233,6 +248,7 @@ fn call(service: &Service, gateway: &dyn Gateway, message: OutgoingMessage) -> F
             SendOutcome::Unreachable { pause: 0 }.into()
         }
     };
+
     service.metrics().record_message(message.kind.as_str(), outcome_label(&result.outcome));
     (message, result)
 }
@@ -243,8 +259,8 @@ fn run_sender(service: &Service, stop: &StopSignal) {
             Courier { service, running: Vec::new(), finished: Vec::new(), checked_at: None };
         let mut pause = service.polling_interval(CHECK_INTERVAL);
         while !stop.wait(pause) {
-            pause = match courier.take_turn(scope) {
-                Ok(true) => TURN_DELAY,
+            pause = match courier.run_round(scope) {
+                Ok(true) => ROUND_DELAY,
                 Ok(false) => service.polling_interval(CHECK_INTERVAL),
                 Err(fault) => {
                     tracing::error!(%fault, "messages cannot be delivered");
@@ -254,8 +270,9 @@ fn run_sender(service: &Service, stop: &StopSignal) {
                 }
             };
         }
+
         while courier.running.iter().any(|call| !call.thread.is_finished()) {
-            std::thread::sleep(TURN_DELAY);
+            std::thread::sleep(ROUND_DELAY);
         }
         courier.record_only();
     });

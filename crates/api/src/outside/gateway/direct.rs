@@ -28,7 +28,8 @@ fn to_fault(error: impl std::fmt::Display) -> SmsFault {
 }
 
 impl SmsSender {
-    /// Says why the settings do not let this text be sent, and what to do. It uses no network.
+    /// Checks that the settings allow this message to be sent, without using the network. The error
+    /// explains how to fix them.
     pub fn check_can_send(&self, text: StaffText) -> Result<(), SmsFault> {
         let name = text.text().name;
         let title = template_title(name);
@@ -57,8 +58,8 @@ impl SmsSender {
         }
     }
 
-    /// Sends a message to a member of the staff or to the operator. Only [`StaffText::Code`] takes
-    /// a `code`. It blocks until the provider has answered, for ten seconds at most, so call it
+    /// Sends a message to a staff member or to the operator. Only [`StaffText::Code`] takes a
+    /// `code`. It blocks until the provider has answered, for ten seconds at most, so call it
     /// outside a transaction. The caller limits how often it is used.
     pub(crate) fn send_to_staff(
         &self,
@@ -68,12 +69,13 @@ impl SmsSender {
         now: i64,
     ) -> Result<(), SmsFault> {
         self.check_can_send(text)?;
+
         let values: Values = code
             .into_iter()
             .map(|code| ("code".to_owned(), Zeroizing::new(code.to_owned())))
             .collect();
         let template = text.text().template(&self.signature, &self.host).map_err(to_fault)?;
-        self.send_now("staff", phone, (text.text().name, template, values), now)
+        self.send_now("staff", phone, text.text().name, &template, &values, now)
     }
 
     /// Sends a made-up code and returns it. It uses the template of the voting code, because that
@@ -86,12 +88,10 @@ impl SmsSender {
         ];
         let selected =
             self.templates.select(Kind::Code, &values.into(), &self.signature, &self.host);
-        self.send_now(
-            "test",
-            phone,
-            selected.ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?,
-            now,
-        )?;
+        let (name, template, values) =
+            selected.ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?;
+
+        self.send_now("test", phone, name, &template, &values, now)?;
         Ok(code.as_str().to_owned())
     }
 
@@ -99,7 +99,9 @@ impl SmsSender {
         &self,
         id_prefix: &str,
         phone: &str,
-        (name, template, values): (&'static str, Template, Values),
+        name: &'static str,
+        template: &Template,
+        values: &Values,
         now: i64,
     ) -> Result<(), SmsFault> {
         let phone = fields::phone(phone.trim())
@@ -117,12 +119,12 @@ impl SmsSender {
 
         let id =
             format!("{id_prefix}-{:016x}", transaction::new_rng().map_err(to_fault)?.next_u64());
-        let text = template.render(&values).map_err(to_fault)?;
+        let text = template.render(values).map_err(to_fault)?;
         let message = GatewayMessage {
             id: &id,
             template: name,
             phone: &phone,
-            values: &values,
+            values,
             text: text.text(),
             now,
         };

@@ -1,4 +1,4 @@
-//! The HTTP client with which gateways and providers are reached.
+//! The HTTP client for gateways and providers.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
 
 use crate::outside::gateway::{MAX_CALLS, SmsFault};
 
-/// Timeout for a reply. An attempt, with the questions that precede it, ends before
+/// The request timeout. A send attempt, including any lookups before it, must finish within
 /// [`yepiao_flows::owners::sending::LEASE_MS`].
 const TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -20,7 +20,7 @@ pub(super) fn build_agent(authorities: RootCerts) -> Agent {
         .max_redirects(0)
         .max_redirects_will_error(false)
         .proxy(None)
-        // Otherwise most calls would begin with a TLS handshake.
+        // Keep connections open, or most calls would need a new TLS handshake.
         .max_idle_connections(MAX_CALLS)
         .max_idle_connections_per_host(MAX_CALLS)
         .tls_config(TlsConfig::builder().root_certs(authorities).build())
@@ -35,12 +35,14 @@ pub(super) fn read_authorities(path: &str) -> Result<RootCerts, SmsFault> {
     if path.is_empty() {
         return Ok(RootCerts::WebPki);
     }
+
     let pem = std::fs::read(path).map_err(|error| {
         SmsFault::new(
             format!("--sms-ca-file：不能读取 {path}（{error}）"),
             format!("--sms-ca-file: {path} cannot be read ({error})"),
         )
     })?;
+
     let as_certificate = |item| {
         if let Ok(PemItem::Certificate(certificate)) = item { Some(certificate) } else { None }
     };
@@ -57,6 +59,7 @@ pub(super) fn read_authorities(path: &str) -> Result<RootCerts, SmsFault> {
             ),
         ));
     }
+
     Ok(RootCerts::new_with_certs(&certificates))
 }
 

@@ -100,7 +100,7 @@ impl From<SmsTemplates> for TemplateSet {
 }
 
 impl Sms {
-    /// Returns the templates of a set as they are handed in for review.
+    /// Returns a set's templates in the form in which they are submitted for review.
     #[doc(hidden)]
     pub fn registrations(&self, set: TemplateSet, public_url: &str) -> Vec<Registration> {
         set.registrations(&self.signature, host(public_url))
@@ -314,22 +314,23 @@ impl SmsSender {
         }
     }
 
-    /// Whether the codes of this use cannot be counted on, because of the settings or an outage.
+    /// Whether codes for this purpose are unavailable, because of the settings or an outage.
     pub fn are_codes_out(&self, code_use: CodeUse, outage: &Outage) -> bool {
-        let lacks_id = |name: &str| {
+        let is_id_missing = |name: &str| {
             self.provider_gateway
                 .as_deref()
                 .is_some_and(|provider| provider.check_has_id(name).is_err())
         };
+
         self.gateway.is_none()
             || self
                 .templates
                 .code_templates(code_use)
                 .iter()
-                .any(|name| outage.stops(name) || lacks_id(name))
+                .any(|name| outage.stops(name) || is_id_missing(name))
     }
 
-    /// The signature, under which owners see the messages.
+    /// The SMS signature, which recipients see as the sender's name.
     pub fn signature(&self) -> &str {
         &self.signature
     }
@@ -339,8 +340,8 @@ impl SmsSender {
         self.templates.has_link()
     }
 
-    /// Who gets phone numbers and texts, in Chinese and English. `None` if no message leaves the
-    /// service.
+    /// The name of the company that receives phone numbers and messages, in Chinese and English.
+    /// `None` if no messages are sent.
     pub(crate) fn recipient_name(&self) -> Option<language::Text> {
         let name = match self.provider() {
             Provider::Webhook => {
@@ -375,6 +376,7 @@ impl SmsSender {
         let Some((template, values, text)) = self.render(message) else {
             return SendOutcome::Refused.into();
         };
+
         gateway.send(&GatewayMessage {
             id: &message.id,
             template,
@@ -394,6 +396,7 @@ impl SmsSender {
                 message.values.clone(),
             ))
         };
+
         let (name, template, values) = match message.kind {
             Topic::Standard(kind) => {
                 self.templates.select(kind, &message.values, &self.signature, &self.host)?
@@ -403,9 +406,10 @@ impl SmsSender {
                 as_queued(decision.text())?
             }
             Topic::Alert(alert) if self.templates.is_fourth() => as_queued(alert.text())?,
-            // It was queued before the operator went back to an older set.
+            // The message was queued before the operator switched back to an older template set.
             Topic::Decision(_) | Topic::Alert(_) => return None,
         };
+
         let rendered = template.render(&values).ok()?;
         Some((name, values, rendered))
     }

@@ -1,5 +1,5 @@
-//! Asks a built-in provider what became of messages: for delivery reports, and before a notice is
-//! repeated. It also asks whether the carriers still know the signature.
+//! Queries a built-in provider for the status of messages, both for delivery reports and before
+//! resending a notice. It also checks that the SMS signature is still registered with the carriers.
 
 use yepiao_flows::Error;
 use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
@@ -10,16 +10,20 @@ use crate::outside::gateway::provider::ErrorClass;
 use crate::state::service::Service;
 use crate::state::transaction;
 
-/// Asks about the signature's filing with the carriers, if that is due.
+/// Checks the signature's carrier registration, if a check is due.
 pub(super) fn check_signature(service: &Service) -> Result<(), Error> {
-    let provider =
-        service.sms().provider_gateway.as_deref().filter(|provider| provider.tells_filing());
+    let provider = service
+        .sms()
+        .provider_gateway
+        .as_deref()
+        .filter(|provider| provider.reports_carrier_registration());
     let signature = provider.map(|_| service.sms().signature());
     let is_due =
         |conn: &mut store::Connection| sms_signature::is_check_due(conn, signature, service.now());
     if !service.pool().with_connection(|conn| store::read(conn, is_due))? {
         return Ok(());
     }
+
     let answer = provider.and_then(|provider| provider.list_carrier_faults(service.now()));
     transaction::write(service, |ctx| sms_signature::record(ctx, signature, answer.as_deref()))
 }
@@ -58,8 +62,8 @@ pub(super) fn pull_next(service: &Service) -> Result<bool, Error> {
     Ok(true)
 }
 
-/// Looks for a notice whose last attempt had no answer, because providers do not recognise a
-/// repeated request. Returns `None` if the message is to be sent.
+/// Checks whether a notice was already sent when its last attempt got no response, because
+/// providers do not deduplicate requests. Returns `None` if the message should be sent.
 pub(super) fn look_up(
     service: &Service,
     message: &OutgoingMessage,
@@ -87,9 +91,9 @@ pub(super) fn look_up(
         // If the provider does not return our ids, assume that an unrecognised message to this
         // phone is the one we are looking for.
         None => {
-            let unnamed =
+            let without_id =
                 sent.iter().filter(|sent| sent.id.is_empty() && !sent.reference.is_empty());
-            let references: Vec<&str> = unnamed.map(|sent| sent.reference.as_str()).collect();
+            let references: Vec<&str> = without_id.map(|sent| sent.reference.as_str()).collect();
             transaction::read(service, |ctx| sms_reports::find_unknown_reference(ctx, &references))?
         }
     };

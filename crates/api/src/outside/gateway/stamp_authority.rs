@@ -1,4 +1,4 @@
-//! Asks a time-stamp authority over HTTP (RFC 3161 section 3.4). It learns nothing but digests.
+//! An HTTP client for a timestamp authority (RFC 3161 section 3.4). Only digests are sent.
 
 use std::fmt;
 
@@ -28,7 +28,7 @@ const PASSWORD_NEEDS_TLS: Text = [
      add `allow_http = true` under [tsa] in the secrets file",
 ];
 
-/// The address named by `--tsa-url`. It may contain a customer's key, so it is never shown.
+/// The authority set with `--tsa-url`. Its URL may contain a customer key, so it is never shown.
 pub struct StampAuthority {
     url: Zeroizing<String>,
     authorization: Option<Zeroizing<String>>,
@@ -76,8 +76,8 @@ impl StampAuthority {
         self.authorization.is_some() && !urls::is_allowed(&self.url, false)
     }
 
-    /// Returns a reply that grants a stamp for this digest, or a few words on why there is none. It
-    /// blocks for ten seconds at most.
+    /// Requests a timestamp for this digest. Returns the response, or a short error message. Blocks
+    /// for at most ten seconds.
     pub(crate) fn fetch_stamp(&self, digest: Digest) -> Result<Vec<u8>, String> {
         let describe = |error: ureq::Error| http::error_kind(&error).to_owned();
         let mut request = self
@@ -93,6 +93,7 @@ impl StampAuthority {
         if !response.status().is_success() {
             return Err(format!("HTTP {}", response.status().as_u16()));
         }
+
         let limit = u64::try_from(MAX_STAMP_BYTES).unwrap_or(u64::MAX);
         let reply =
             response.body_mut().with_config().limit(limit).read_to_vec().map_err(describe)?;

@@ -42,12 +42,15 @@ struct Body<'b> {
     id: &'b str,
     template: &'static str,
     phone: &'b str,
-    #[serde(serialize_with = "shown")]
+    #[serde(serialize_with = "serialize_values")]
     values: &'b Values,
     text: &'b str,
 }
 
-fn shown<S: serde::Serializer>(values: &Values, serializer: S) -> Result<S::Ok, S::Error> {
+fn serialize_values<S: serde::Serializer>(
+    values: &Values,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
     serializer.collect_map(values.iter().map(|(name, value)| (name, value.as_str())))
 }
 
@@ -59,7 +62,7 @@ impl Webhook {
         signature_keys: SignatureKeys,
         agent: Agent,
     ) -> Result<Self, SmsFault> {
-        if !urls::is_allowed(url, is_test || urls::names_neighbour(url)) {
+        if !urls::is_allowed(url, is_test || urls::has_single_label_host(url)) {
             return Err(SmsFault::new(
                 "短信网关的地址要以 https:// 开头；只有本机和同一台机器上的容器可以用 http://",
                 "the gateway URL must begin with https:// (http:// is allowed only for \
@@ -130,6 +133,7 @@ fn classify_response(status: StatusCode, headers: &HeaderMap) -> SendOutcome {
             SendOutcome::Unreachable { pause: i64::from(seconds.unwrap_or(0)).saturating_mul(1000) }
         }
     };
+
     tracing::warn!(status = status.as_u16(), "the SMS gateway did not accept a message");
     outcome
 }

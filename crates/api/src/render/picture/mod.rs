@@ -95,6 +95,7 @@ fn flatten_alpha(picture: &DynamicImage) -> RgbImage {
     if !picture.color().has_alpha() {
         return picture.to_rgb8();
     }
+
     let pixels = picture.to_rgba8();
     let mut flattened = RgbImage::new(pixels.width(), pixels.height());
     for (target, Rgba([red, green, blue, alpha])) in flattened.pixels_mut().zip(pixels.pixels()) {

@@ -1,11 +1,12 @@
-//! Tests with pictures as phones and attackers send them.
+//! Tests image processing with typical phone photos and with malicious files.
 
 use image::{ImageBuffer, ImageEncoder as _, Luma};
 use yepiao_flows::base::files::{self, Kind};
 
 use super::*;
 
-/// Red on the left, blue on the right, to show how it was rotated.
+/// Creates an image that is red on the left and blue on the right, so that rotation can be
+/// detected.
 fn two_colours(width: u32, height: u32) -> RgbImage {
     RgbImage::from_fn(width, height, |x, _| {
         if x < width / 2 { Rgb([250, 10, 10]) } else { Rgb([10, 10, 250]) }
@@ -34,6 +35,7 @@ fn exif(orientation: u16) -> Vec<u8> {
         bytes.extend(value.to_le_bytes());
         bytes
     };
+
     let mut tiff = b"II*\0\x08\0\0\0".to_vec();
     tiff.extend(3_u16.to_le_bytes());
     tiff.extend(entry(0x010f, 2, 14, 50));
@@ -86,10 +88,12 @@ fn metadata_is_removed_and_the_photo_is_rotated_upright() {
             && contains(&photo, b"SECRET-DEVICE")
             && contains(&photo, b"Exif")
     );
+
     let output = PictureEncoder.redraw(MediaType::Jpeg, &photo, 1200).unwrap();
     for needle in [b"GPS:43.8868".as_slice(), b"SECRET-DEVICE", b"Exif", b"http://ns.adobe.com"] {
         assert!(!contains(&output, needle), "{:?}", String::from_utf8_lossy(needle));
     }
+
     // Rotated 90° clockwise: the left side is now at the top.
     let upright = redraw(&photo, 1200);
     assert_eq!(upright.dimensions(), (40, 80));
@@ -102,6 +106,7 @@ fn an_embedded_file_is_removed() {
     polyglot.extend(b"PK\x03\x04 <script>alert(1)</script>");
     let output = PictureEncoder.redraw(MediaType::Jpeg, &polyglot, 1200).unwrap();
     assert!(!contains(&output, b"PK\x03\x04") && !contains(&output, b"<script>"));
+
     let mut polyglot = png(&two_colours(80, 40).into());
     polyglot.extend(b"<?php ?>");
     assert!(!contains(&PictureEncoder.redraw(MediaType::Png, &polyglot, 1200).unwrap(), b"<?php"));
@@ -130,11 +135,13 @@ fn greyscale_transparent_and_webp_pictures_are_converted() {
         redraw(&png(&DynamicImage::ImageLuma16(grey)), 1200).get_pixel(5, 5).0,
         [156, 156, 156]
     );
+
     let transparent = ImageBuffer::from_pixel(20, 20, Rgba([0, 0, 0, 0_u8]));
     assert_eq!(
         redraw(&png(&DynamicImage::ImageRgba8(transparent)), 1200).get_pixel(5, 5).0,
         [255, 255, 255]
     );
+
     let mut webp = Vec::new();
     let picture = two_colours(80, 40);
     let encoder = image::codecs::webp::WebPEncoder::new_lossless(&mut webp);
@@ -159,6 +166,7 @@ fn an_oversized_picture_is_refused_before_decoding() {
         bomb.extend(b"\0\0\0\x01IDAT\0\0\0\0\0\0\0\0\0");
         assert_eq!(redraw_error(&bomb), PictureFault::TooLarge, "{side}");
     }
+
     // A complete JPEG whose height and width are overwritten.
     let mut bomb = jpeg(&two_colours(80, 40));
     let frame = bomb.windows(2).position(|pair| pair == [0xff, 0xc0]).unwrap();
@@ -174,6 +182,7 @@ fn a_corrupt_picture_is_refused_as_unreadable() {
     }
     assert_eq!(redraw_error(b"\xff\xd8\xff\xe0 no picture at all"), PictureFault::Unreadable);
     assert_eq!(redraw_error(b"RIFF\x04\0\0\0WEBPVP8 "), PictureFault::Unreadable);
+
     let photo = with_exif(&jpeg(&two_colours(80, 40)), 6);
     let webp = {
         let mut bytes = Vec::new();
@@ -181,6 +190,7 @@ fn a_corrupt_picture_is_refused_as_unreadable() {
         encoder.write_image(&two_colours(16, 16), 16, 16, image::ExtendedColorType::Rgb8).unwrap();
         bytes
     };
+
     for picture in [good, photo, webp] {
         for index in 0..picture.len() {
             let mut corrupted = picture.clone();
@@ -194,17 +204,18 @@ fn a_corrupt_picture_is_refused_as_unreadable() {
 
 #[test]
 fn pdfs_are_accepted_only_for_claims_and_unknown_formats_are_refused() {
-    let clean = |kind, bytes: &[u8]| {
+    let sanitise_as = |kind, bytes: &[u8]| {
         files::sanitise(&PictureEncoder, kind, bytes)
             .map(drop)
             .map_err(|refusal| format!("{refusal:?}"))
     };
+
     let pdf = b"%PDF-1.4\n1 0 obj\nendobj\ntrailer\n%%EOF\n";
-    assert_eq!(clean(Kind::Claim, pdf), Ok(()));
+    assert_eq!(sanitise_as(Kind::Claim, pdf), Ok(()));
     for kind in [Kind::Nomination, Kind::Posting] {
-        assert_eq!(clean(kind, pdf), Err("FileKind".into()));
+        assert_eq!(sanitise_as(kind, pdf), Err("FileKind".into()));
     }
     for bytes in [b"".as_slice(), b"PK\x03\x04", b"<svg/>", b"GIF89a\x01\0\x01\0"] {
-        assert_eq!(clean(Kind::Claim, bytes), Err("FileKind".into()));
+        assert_eq!(sanitise_as(Kind::Claim, bytes), Err("FileKind".into()));
     }
 }

@@ -1,5 +1,5 @@
-//! 附件目录: the files that were announced with a poll, each with its digest and a QR code that
-//! opens it.
+//! Prints the list of a poll's attachments (附件目录), each with its digest and a QR code that opens
+//! it.
 
 use maud::{Markup, html};
 use yepiao_flows::voting::annexes::{self as files, PlacedAnnex};
@@ -8,8 +8,8 @@ use yepiao_flows::voting::polls::Poll;
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, QrLink, annexes, shorten_digest};
 
-/// The sentence that says where printed copies of the annexes are. Empty if the poll has no
-/// annexes.
+/// The sentence that says where printed copies of the attachments are. Empty if the poll has no
+/// attachments.
 pub(super) fn describe_copies(poll: &Poll) -> String {
     match &poll.contact {
         _ if files::list(poll).is_empty() => String::new(),
@@ -26,15 +26,17 @@ fn describe_place(placed: &PlacedAnnex<'_>) -> String {
     }
 }
 
-/// Renders the list, or nothing if the poll has no annexes. `origin` is the service's origin URL.
+/// Renders the list, or nothing if the poll has no attachments. `origin` is the service's origin
+/// URL.
 pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup {
-    let all = files::list(poll);
-    if all.is_empty() {
+    let attachments = files::list(poll);
+    if attachments.is_empty() {
         return html! {};
     }
+
     let body = html! {
-        p { "共 " (all.len()) " 份，和表决事项一同公告，不再更改。" (describe_copies(poll)) }
-        @for (number, placed) in (1_u32..).zip(&all) {
+        p { "共 " (attachments.len()) " 份，和表决事项一同公告，不再更改。" (describe_copies(poll)) }
+        @for (number, placed) in (1_u32..).zip(&attachments) {
             @let digest = placed.annex.sha256.to_string();
             @let link = format!("{origin}/api/v1/public/polls/{}/annexes/{digest}", poll.row.id);
             div.decided.file {
@@ -52,10 +54,11 @@ pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup {
             }
         }
     };
+
     frame.render(&Sheet { class: "annex", title: "附件目录", body, ..Sheet::default() })
 }
 
-/// The list as a file of its own.
+/// Renders the list as a standalone document.
 pub fn to_document(frame: &Frame, poll: &Poll, origin: &str) -> Document {
     let qr =
         QrLink { link: format!("{origin}/p/{}#/items", poll.row.id), caption: "扫码看全文" };

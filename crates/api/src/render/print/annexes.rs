@@ -1,4 +1,4 @@
-//! The annexes that are posted next to a notice: the roll by building, the full texts, and the
+//! The attachments that are posted next to a notice: the roll by building, the full texts, and the
 //! candidates.
 
 use std::collections::BTreeMap;
@@ -36,9 +36,9 @@ pub(super) fn describe_digest(name: &str, digest: &str) -> String {
     format!("{name}校验码 {}", shorten_digest(digest))
 }
 
-/// Renders a candidate's photo. Beside others who have one, a candidate without it gets the first
-/// character of their name.
-pub(super) fn render_face(candidate: &Candidate, photos: &PhotoUrls) -> Markup {
+/// Renders a candidate's photo. If only other candidates have photos, the first character of the
+/// name is used as a placeholder.
+pub(super) fn render_portrait(candidate: &Candidate, photos: &PhotoUrls) -> Markup {
     html! {
         @if let Some(source) = candidate.photo.and_then(|digest| photos.get(&digest.to_string())) {
             img.face src=(source) alt="";
@@ -57,7 +57,7 @@ pub(super) fn render_label(label: &str) -> Markup {
     html! { (name) @if !suffix.is_empty() { small.addition { (suffix) } } }
 }
 
-/// A line of the roll: a home, and its owner's masked name.
+/// A row of the roll, with a home and its owner's masked name.
 type HomeRow<'r> = (&'r MaskedUnit, &'r str);
 
 fn list_homes(voters: &[MaskedVoter]) -> Vec<HomeRow<'_>> {
@@ -127,6 +127,7 @@ pub(super) fn render_participants(frame: &Frame, voters: &[MaskedVoter]) -> Mark
             class: "annex tables", title: "参加名单", body, ..Sheet::default()
         })
     };
+
     html! { @for (number, page) in (1_usize..).zip(pages) { (render_page(number, page)) } }
 }
 
@@ -179,7 +180,7 @@ fn render_building(
     html! { @for (number, page) in (1_usize..).zip(pages) { (render_page(number, page)) } }
 }
 
-/// What follows an address, if the unit is not a home.
+/// Returns the suffix that is printed after the address of a non-residential unit.
 pub(super) const fn unit_use_label(purpose: UnitUse) -> &'static str {
     match purpose {
         UnitUse::Residential => "",
@@ -217,6 +218,7 @@ pub(crate) fn render_texts(frame: &Frame, title: &str, texts: &[(String, String)
     if texts.is_empty() {
         return html! {};
     }
+
     let body = html! {
         @for (title, text) in texts {
             h2 { (title) }
@@ -236,6 +238,7 @@ pub(crate) fn render_candidates(
     let needs_wide_cards = election.candidates.iter().any(|candidate| {
         candidate.resume.chars().chain(candidate.plans.chars()).count() > MAX_NARROW_TEXT_LEN
     });
+
     let body = html! {
         div.candidates.wide[needs_wide_cards] {
             @for (number, (candidate, label)) in (1_u32..).zip(
@@ -243,7 +246,7 @@ pub(crate) fn render_candidates(
             ) {
                 article {
                     header {
-                        (render_face(candidate, photos))
+                        (render_portrait(candidate, photos))
                         div {
                             p { b { (number) " 号" } }
                             h2 { (render_label(&label)) }
@@ -263,6 +266,7 @@ pub(crate) fn render_candidates(
             }
         }
     };
+
     let counts =
         format!("共 {} 人，应选 {} 人，次序和选票相同", election.candidates.len(), election.seats);
     let imprint = vec![counts, describe_digest("名单", &digest.to_string())];
@@ -283,7 +287,7 @@ mod tests {
     use crate::render::print::{Document, PAGE_NUMBER_STYLE, snapshot};
 
     #[test]
-    fn each_building_has_its_pages_and_houses_share_one() {
+    fn each_building_starts_a_new_page_but_small_buildings_share_one() {
         let voter = |(building, room): (&str, usize)| {
             let address = UnitAddress {
                 building: building.into(),
@@ -304,12 +308,14 @@ mod tests {
                 units: vec![unit],
             }
         };
+
         let sizes = [("10", 6), ("2", 2 * ROWS_PER_TABLE + 1), ("别墅<甲>", 1), ("别墅乙", 1)];
         let voters: Vec<_> = sizes
             .into_iter()
             .flat_map(|(name, homes)| (0..homes).map(move |index| (name, 101 + index)))
             .map(voter)
             .collect();
+
         let frame = Frame::example("#/roll", "扫码查自己家");
         let roll = render_roll(&frame, &voters, Digest::of(b"roll"), &[]);
         let titles: Vec<&str> = roll
@@ -318,6 +324,7 @@ mod tests {
             .skip(1)
             .map(|rest| rest.split_once('<').unwrap().0)
             .collect();
+
         assert_eq!(titles, ["2栋", "2栋", "10栋", "其他楼栋"]);
         assert_eq!(
             (roll.0.matches("89.56").count(), roll.0.contains("<甲>")),

@@ -18,7 +18,7 @@ use crate::state::service::Service;
 
 const POSTER_STYLE: &str = include_str!("styles/stair.css");
 
-/// What the poster says that the code does.
+/// The uses of the QR code that the poster lists.
 const USES: [(&str, &str); 4] = [
     ("看公告", "小区的通知、合同、公共收益的账目"),
     ("看表决", "正在表决什么，结果怎样"),
@@ -92,7 +92,8 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
     Ok(remarks)
 }
 
-/// Renders an entry as a notice. A final sum is followed by its shares until the poll is erased.
+/// Renders an entry as a notice. A final settlement is followed by the table of cost shares, unless
+/// the poll has been erased.
 pub fn render_entry(
     ctx: &mut Context<'_>,
     service: &Service,
@@ -139,7 +140,8 @@ pub fn render_entry(
         Some(_) => "，已有更正",
         None => "",
     };
-    // In another body's title, the number would read as that body's.
+    // Label the number on a relayed notice, or readers would take it for the issuing body's own
+    // number.
     let series = if entry.row.relayed_by.is_some() { "小区公告栏" } else { "" };
     let page = NoticePage {
         text: &text,
@@ -155,14 +157,14 @@ pub fn render_entry(
     Ok(page.to_document(&table_pages))
 }
 
-/// Renders the poster. It has no date and names no poll, so it can hang for years.
+/// Renders the stairwell poster. It mentions no date or poll, so it can stay up for years.
 pub fn render_stair_poster(
     ctx: &Context<'_>,
     service: &Service,
     community: &Community,
 ) -> Result<Document, Error> {
     let link = page_url(service, community);
-    let estate_mark = describe_fingerprint(ctx, &community.id)?;
+    let fingerprint_label = describe_fingerprint(ctx, &community.id)?;
 
     let body = html! {
         @if let Some(code) = render_qr(&link) { (code) }
@@ -175,7 +177,7 @@ pub fn render_stair_poster(
         p.remark {
             "这个码长期有效，请不要撕掉。它不收钱，不要银行卡号和密码。" br; "不记名投票不用这个码，请看会议公告上的投票办法。"
         }
-        p.fingerprint { b { (estate_mark) } br; "公告和核验报告上的小区印记，应当和这里一样。" }
+        p.fingerprint { b { (fingerprint_label) } br; "公告和核验报告上的小区印记，应当和这里一样。" }
         p.address { "扫出来的网址应当是 " (link) }
     };
 

@@ -12,11 +12,11 @@ use crate::render::print::{Document, PAGE_NUMBER_STYLE, report};
 
 const TITLE: &str = "纸质选票计票单";
 
-/// A paper counts as issued once it is made out to a home.
+/// Explains that a paper ballot counts as issued as soon as it is printed for a home.
 pub const ISSUED_NOTE: &str = "“发出”和“未收回”包括已经印给某一户、但没有交到业主手里的票。";
 
-/// The sheet as HTML. `tellers` has the names of both tellers, and `totals` one entry for each
-/// question.
+/// Renders the sheet as HTML. `tellers` contains both tellers' names, and `totals` has one entry
+/// per question.
 pub fn html(
     frame: &Frame,
     tellers: &[String],
@@ -124,6 +124,7 @@ mod tests {
             void: 0,
             duplicate: 0,
         };
+
         let page = html(
             &Frame::example("", ""),
             &tellers,
@@ -131,6 +132,7 @@ mod tests {
             &[question(&["同意", "反对", "弃权"])],
             &[totals],
         );
+
         assert!(page.contains("<tr><td>同意</td><td>2</td><td>178.56</td></tr>"));
         assert!(page.contains("是否选聘&lt;绿园&gt;物业") && !page.contains("<绿园>"));
         assert!(

@@ -105,12 +105,14 @@ fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Markup {
             if visit.has_conflict { "（待核对）" } else { "" }
         )
     };
+
     let notes = [
         (row.household.summary.state == State::NotSent, "短信没有送到"),
         (visits.iter().any(|visit| visit.row.has_photo), "有照片"),
         (row.lacks_photo, "缺送达照片"),
     ];
     let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_owned());
+
     html! {
         @for remark in visits.iter().filter(is_notable).map(describe_visit).chain(notes) { div { (remark) } }
     }
@@ -194,7 +196,7 @@ pub fn render_register(frame: &Frame, poll: &Poll, now: i64, rows: &[RegisterRow
         }
         (render_table(
             &headings,
-            rows.iter().map(|line| render_register_row(&frame.calendar, line, has_slips))
+            rows.iter().map(|row| render_register_row(&frame.calendar, row, has_slips))
         ))
     };
 
@@ -230,7 +232,7 @@ fn render_list_row(calendar: &Calendar, household: &Household) -> Markup {
     }
 }
 
-/// Renders one list per stair, to be filled in by hand. Each list starts on a new page.
+/// Renders one list per stairwell, to be filled in by hand. Each list starts on a new page.
 pub fn render_visit_lists(frame: &Frame, households: &[Household]) -> Document {
     const HEADINGS: [&str; 6] = ["房号", "业主", "现在的情况", "这次上门", "日期", "签收人、关系"];
     let stair_label = |household: &Household| {

@@ -1,6 +1,8 @@
-//! The frame of every sheet. Its head has the issuer in red, the mark of a demo or a rehearsal, and
-//! the title. Its foot has a QR code or lines to sign on, the issuer and the date with a place for
-//! the seal, and the digests.
+//! The header and footer of every sheet.
+//!
+//! The header shows the issuer in red, any demo or rehearsal label, and the title. The footer
+//! contains a QR code or signature lines, the issuer and date with space for the seal, and the
+//! digests.
 
 use maud::{Markup, html};
 use serde::{Deserialize, Serialize};
@@ -27,9 +29,9 @@ const LARGE_FONT_MAX_ISSUER_LEN: usize = 17;
 /// folded.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Letterhead {
-    /// The issuing body, with its mark 代录.
+    /// The issuing body, including the "entered on behalf" note (代录) if there is one.
     pub(super) issuer: String,
-    /// Says that the sheet is from a demo or a rehearsal. Empty on a real sheet.
+    /// The label that marks a demo or rehearsal sheet. Empty on a real sheet.
     pub(super) trial_mark: String,
 }
 
@@ -45,8 +47,8 @@ impl Letterhead {
         }
     }
 
-    /// Repeats the mark in the margin of each page, since a long table has its head only on the
-    /// first.
+    /// Builds CSS that repeats the demo or rehearsal label in every page's margin, because only the
+    /// first page has a letterhead.
     pub(super) fn build_margin_style(&self) -> String {
         match self.trial_mark.as_str() {
             "" => String::new(),
@@ -55,16 +57,16 @@ impl Letterhead {
     }
 }
 
-/// How the issuer signs at the foot.
+/// The style of the issuer's signature block.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Closing {
     /// Name and date, with a place for the seal.
     Seal,
     /// A text that the staff entered for another body, whose seal they do not have.
     Copy,
-    /// A form that others fill in: name and the day of printing.
+    /// The issuer's name and the print date, for forms that other people fill in.
     Form,
-    /// No foot.
+    /// No signature block.
     Omitted,
 }
 
@@ -79,7 +81,7 @@ pub struct Frame {
     pub(super) qr: Option<QrLink>,
     /// Whether a reader's phone could open a link to the service.
     pub(super) has_links: bool,
-    /// Only its time zone is set.
+    /// Used only for its time zone. It contains no holidays.
     pub(super) calendar: Calendar,
 }
 
@@ -107,7 +109,7 @@ const fn build_calendar(utc_offset_minutes: i32) -> Calendar {
     }
 }
 
-/// A rehearsal has its mark in every name. The letterhead shows it once.
+/// Removes the rehearsal label from a name, because the letterhead already shows it.
 pub(super) fn strip_rehearsal_mark(text: &str) -> String {
     text.replace(REHEARSAL_MARK, "")
 }
@@ -121,6 +123,7 @@ impl Frame {
             ""
         });
         let calendar = build_calendar(communities::utc_offset(&community.time_zone));
+
         Self {
             letterhead: Letterhead { issuer: strip_rehearsal_mark(issuer), trial_mark },
             subject: String::new(),
@@ -151,6 +154,7 @@ impl Frame {
             poll.origin.convener.signature(&community.name),
             Enterer::remark(poll.relayed_by())
         );
+
         let calendar = build_calendar(poll.rules.rules().calendar.value.utc_offset_minutes);
         let frame = Self { calendar, ..Self::new(service, &community, &issuer, ctx.now) };
         Ok(frame.with_subject(&heading(&community.name, &poll.title_with_extent())))
@@ -160,7 +164,7 @@ impl Frame {
         Self { subject: strip_rehearsal_mark(subject), ..self }
     }
 
-    /// For a form that others fill in and nobody stamps.
+    /// Removes the space for the seal, for forms that other people fill in.
     pub(crate) fn without_seal(self) -> Self {
         Self { closing: Closing::Form, ..self }
     }
@@ -182,8 +186,9 @@ impl Frame {
                 div.sign { @for signer in sheet.signers { p { (signer) "\n　　年　　月　　日" } } }
             }
         };
-        // Two people have room to sign beside the seal, unless a QR code stands there.
+        // Two signature lines fit beside the seal, unless the QR code takes that space.
         let signs_beside_seal = self.qr.is_none() && sheet.signers.len() <= 2;
+
         html! {
             section class={ "page " (sheet.class) } {
                 header.head {
@@ -220,6 +225,7 @@ impl Frame {
             Closing::Form => ("signed", "印制", ""),
             Closing::Omitted => return None,
         };
+
         Some(html! {
             p class=(class) {
                 @if self.closing == Closing::Seal { span.seal { "盖章处" } }

@@ -1,4 +1,4 @@
-//! 交接单: the list of what changes hands when a committee takes office, for both sides to sign.
+//! Prints the handover checklist (交接单), which both sides sign when a new committee takes office.
 
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_flows::governance::terms::HandOverParties;
@@ -23,16 +23,19 @@ const BLANK: &str = "＿＿＿＿＿＿＿＿";
 pub fn render_hand_over(frame: &Frame, parties: &HandOverParties) -> Document {
     let HandOverParties { giving_body, givers, taking_body, taker, day } = parties;
     let givers = if givers.is_empty() { BLANK.to_owned() } else { givers.join("、") };
+
     let mut sheet = Report::new("交接单");
     sheet.add_text(format!(
         "移交方：{giving_body}（{givers}）\n接收方：{taking_body}（{}）",
         taker.as_deref().unwrap_or(BLANK)
     ));
+
     let to_row = |item| vec![Cell::text(item), Cell::text("□ 已交　□ 没有"), Cell::Empty];
     sheet.add_table(
         &["移交的东西", "当面核对", "数量、金额或说明（手填）"],
         ITEMS.into_iter().map(to_row).collect(),
     );
+
     sheet.add_text(match day {
         Some(day) => format!("移交方在工作台上的权限已于{}结束。", spoken(*day)),
         None => "移交方还能进工作台的：双方签字以后，在“业委会”里点“完成交接”，权限随即结束。"

@@ -12,10 +12,11 @@ use crate::render::print::report::Report;
 use crate::render::workbook::Cell;
 use crate::state::service::Service;
 
-/// Takes nothing from the term, so that a reprint says what the members signed.
+/// Renders the minutes. The committee's current membership is not used, so a reprint matches what
+/// was signed.
 pub fn render_minutes(
     service: &Service,
-    estate: &Community,
+    community: &Community,
     meeting: &Meeting,
     minutes: &Minutes,
 ) -> Document {
@@ -72,19 +73,24 @@ pub fn render_minutes(
         minutes.members.iter().map(to_row).collect(),
     );
 
-    let signing = "只由出席会议的委员本人签字，不能由别人代签。".to_owned();
+    let signing_note = "只由出席会议的委员本人签字，不能由别人代签。".to_owned();
     let agreed_in_absence = |member: &Attendee| {
-        !member.is_present && minutes.resolutions.iter().any(|one| one.agreed.contains(&member.id))
+        !member.is_present
+            && minutes.resolutions.iter().any(|resolution| resolution.agreed.contains(&member.id))
     };
-    let papers = minutes
+    let absentee_note = minutes
         .members
         .iter()
         .any(agreed_in_absence)
         .then(|| "没有到会的委员的书面意见或者委托书，附在本记录后面。".to_owned());
     sheet.add_notes(
-        [signing].into_iter().chain(papers).chain([words::LIMIT_OF_POWERS.to_owned()]).collect(),
+        [signing_note]
+            .into_iter()
+            .chain(absentee_note)
+            .chain([words::LIMIT_OF_POWERS.to_owned()])
+            .collect(),
     );
 
-    let frame = Frame::for_estate(service, estate, Convener::OwnersCommittee, 0);
+    let frame = Frame::for_estate(service, community, Convener::OwnersCommittee, 0);
     sheet.to_document(&Frame { date: spoken(meeting.day), ..frame })
 }

@@ -4,21 +4,21 @@
 //!
 //! | module | sheets |
 //! |---|---|
-//! | [`frame`] | the head and foot of every sheet |
+//! | [`frame`] | the header and footer of every sheet |
 //! | [`notice`] | a notice 公告 |
-//! | [`annexes`] | the annexes of a notice: the roll by building, full texts, candidates |
+//! | [`annexes`] | the attachments of a notice: the roll by building, full texts, candidates |
 //! | [`annex_list`] | 附件目录: the files that were announced with a poll |
 //! | [`offers`] | the offers of a choice, side by side |
 //! | [`poster`] | the result on one page |
-//! | [`notice_data`] | loads the data for a notice, its annexes and the poster |
-//! | [`board`] | an entry of the estate's board, and the poster for the stairs |
-//! | [`slips`] | 投票通知单 |
+//! | [`notice_data`] | loads the data for a notice, its attachments and the poster |
+//! | [`board`] | an entry of the community's board, and the stairwell poster |
+//! | [`slips`] | voting slips (投票通知单) |
 //! | [`shares`] | each unit's share of a cost |
 //! | [`ballots`], [`count_sheet`] | paper ballots, and the sheet on which tellers sign their count |
 //! | [`doors`] | lists for door-to-door visits, and the register of deliveries |
 //! | [`minutes`] | the minutes of a meeting of the committee |
-//! | [`hand_over`] | 交接单: what a committee takes over |
-//! | [`lists`] | of a named list: its notice, the form for one home, the table to hand in |
+//! | [`hand_over`] | the committee's handover checklist (交接单) |
+//! | [`lists`] | a consultation's notice, response form and summary table |
 //! | [`petitions`] | a petition to sign on paper, and its table of signatures |
 //! | [`pictures`] | scans and photos in the printable version of the filing bundle |
 //! | [`report`] | paragraphs and tables: blank forms, and the sheets that are filed |
@@ -90,12 +90,14 @@ impl Document {
     /// Returns the HTML file with a working print button, and its content security policy. The
     /// policy allows only the file's style, the button's script, and pictures from this service.
     pub fn to_html_with_policy(&self) -> (String, String) {
-        let [style, script] = [self.style.as_str(), PRINT_SCRIPT]
-            .map(|text| STANDARD.encode(digest(&SHA256, text.as_bytes())));
+        let hash = |text: &str| STANDARD.encode(digest(&SHA256, text.as_bytes()));
+        let style = hash(&self.style);
+        let script = hash(PRINT_SCRIPT);
         let policy = format!(
             "default-src 'none'; style-src 'sha256-{style}'; script-src 'sha256-{script}'; \
              img-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'"
         );
+
         let start = render_file_start(&self.title, &self.style);
         (format!("{start}{}<script>{PRINT_SCRIPT}</script>{FILE_END}", self.body.0), policy)
     }
@@ -182,6 +184,7 @@ mod tests {
         let document =
             Document::new(&Letterhead::default(), "</title><b>", &[PAGE_NUMBER_STYLE], html! {});
         assert!(document.to_html().contains("<title>&lt;/title&gt;&lt;b&gt;</title>"));
+
         let (_, policy) = document.to_html_with_policy();
         assert!(
             policy.starts_with("default-src 'none'; style-src 'sha256-")
@@ -191,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn half_of_a_digest_is_printed() {
+    fn a_digest_is_shortened_to_32_digits_in_groups_of_eight() {
         assert_eq!(
             shorten_digest(&"0123456789abcdef".repeat(4)),
             "01234567 89abcdef 01234567 89abcdef"

@@ -28,10 +28,10 @@ const WIDTH_UM: usize = 180_000;
 const HEIGHT_UM: usize = 275_000;
 /// Height of the signature block, the digest footer, and the space around issuer and title.
 const FIXED_HEIGHT_UM: usize = 56_000;
-/// By so much a QR code that holds a checkpoint is larger. At the usual size, its modules would not
-/// survive a photocopy.
+/// The extra height of a QR code that contains a checkpoint. At the normal size, it would be
+/// unreadable after photocopying.
 const CHECKPOINT_HEIGHT_UM: usize = 14_000;
-/// The height of a line of digests. It holds two.
+/// The height of one footer line, which fits two digests.
 const IMPRINT_LINE_UM: usize = 4_000;
 /// The number of lines at the end of the text that stay on the same page as the signature.
 const LINES_KEPT_WITH_SIGNATURE: usize = 3;
@@ -44,12 +44,12 @@ pub struct NoticePage<'n> {
     pub digest: Option<&'n str>,
     /// Digests of the notices that correct this notice.
     pub corrected_by: &'n [String],
-    /// The fingerprint of the estate's key, with its name.
+    /// The fingerprint of the community's key, with its label.
     pub fingerprint: &'n str,
     /// The link of the QR code, if it holds the board's checkpoint.
     pub(crate) check_link: Option<&'n str>,
-    /// Gives the QR code and the mark of a demo or a rehearsal. Issuer and date are those of the
-    /// text.
+    /// Provides the QR code and any demo or rehearsal label. The issuer and date come from `text`
+    /// instead.
     pub frame: &'n Frame,
     /// The service's origin URL.
     pub origin: &'n str,
@@ -158,6 +158,7 @@ pub(super) fn choose_font_size(lines: &[Line], used_height: usize) -> usize {
             .saturating_add(used_height)
             <= HEIGHT_UM
     };
+
     FONT_SIZES.into_iter().find(fits_on_page).unwrap_or(MULTI_PAGE_FONT_SIZE)
 }
 
@@ -187,7 +188,7 @@ pub(super) fn render_lines(lines: &[Line]) -> Markup {
 }
 
 impl NoticePage<'_> {
-    /// The notice, followed by its annexes.
+    /// The notice, followed by its attachments.
     pub fn to_document(&self, annex_pages: &Markup) -> Document {
         let body = html! {
             p.bar {
@@ -199,6 +200,7 @@ impl NoticePage<'_> {
             (self.render())
             (annex_pages)
         };
+
         Document::new(
             &self.frame.letterhead,
             &self.title,
@@ -257,6 +259,7 @@ impl NoticePage<'_> {
             }
             (render_lines(first))
         };
+
         frame.render(&Sheet {
             class: &format!(
                 "notice pt{}{}",
@@ -279,6 +282,7 @@ impl NoticePage<'_> {
             Kind::Result => "结果",
             _ => "文件",
         };
+
         // The frozen text of notices from earlier releases calls these digests 防改码, and that
         // text cannot be changed.
         let uses_old_term = self.text.parts.iter().any(|part| part.text.contains("下方的防改码"));
@@ -289,6 +293,7 @@ impl NoticePage<'_> {
             .iter()
             .map(|name| format!("{label}校验码 {}", shorten_digest(&name.to_string())));
         let old_term = uses_old_term.then(|| "（即正文所说的防改码）".to_owned());
+
         own.into_iter().chain(named).chain(old_term).chain([self.fingerprint.to_owned()]).collect()
     }
 }
@@ -325,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_has_the_lines_that_the_pages_show() {
+    fn every_kind_of_notice_has_the_same_lines_as_in_the_web_app() {
         let mut all: Vec<Notice> =
             Kind::ALL.map(|kind| notice(kind, "第一段。\n\n　　第二段。")).into();
         all.push(notice(Kind::Reminder, "请投票，特此通知。"));
@@ -337,15 +342,16 @@ mod tests {
             })
             .to_string()
         };
+
         snapshot::assert_snapshot(
             "notice_lines.json",
             &format!("[\n{}\n]\n", all.iter().map(write).collect::<Vec<_>>().join(",\n")),
         );
     }
 
-    /// From a text that fits in the largest font to one of several pages.
+    /// The texts range from one that fits in the largest font to one that needs several pages.
     #[test]
-    fn notices_of_every_length_are_printed() {
+    fn short_and_long_notices_match_the_snapshot() {
         let frame = &Frame::example("#/items", "扫码看全文");
         let digest = Digest::of(b"notice").to_string();
         let draw = |paragraphs: usize| {
@@ -368,6 +374,7 @@ mod tests {
             };
             page.render()
         };
+
         let body = html! { @for paragraphs in [1, 2, 3, 4, 5, 7, 9, 12] { (draw(paragraphs)) } };
         assert!(
             !body.0.contains("<中央>")

@@ -46,6 +46,7 @@ fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<P
     if polls::hides_candidate_details(ctx, poll)? {
         return Ok(photos);
     }
+
     for digest in poll
         .election()
         .into_iter()
@@ -67,8 +68,8 @@ fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<P
     Ok(photos)
 }
 
-/// Renders a notice for printing, with the annexes that `reader` may see. No annexes if `reader` is
-/// `None`.
+/// Renders a notice for printing, with the attachments that `reader` may see. No attachments if
+/// `reader` is `None`.
 pub fn render_notice(
     ctx: &mut Context<'_>,
     service: &Service,
@@ -128,7 +129,7 @@ fn render_annexes(
 
     let listed = notices::list_annexes(ctx, poll, notice, reader)?;
     let mut pages = Vec::new();
-    // The notice still names its annex, so an owner would look for it.
+    // Explain why the attachment is missing, because the notice still refers to it.
     if listed.is_empty()
         && reader == Audience::Public
         && matches!(notice.text.kind, Kind::Roll | Kind::Candidates)
@@ -213,6 +214,7 @@ pub fn render_poster(
             ),
             None => String::new(),
         };
+
     let poster = Poster {
         frame: &Frame::for_poll(ctx, service, poll)?
             .with_qr(qr_target(&public_page_url(service, poll), Kind::Result)),

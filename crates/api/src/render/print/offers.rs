@@ -1,5 +1,5 @@
-//! The offers of a choice on paper: side by side as an annex of the notice (方案对比表), and in a
-//! line each on the ballot.
+//! Prints offers, both as a comparison table attached to the notice (方案对比表) and as one-line
+//! summaries on the ballot.
 
 use maud::{Markup, html};
 use yepiao_assembly::fund::Yuan;
@@ -9,9 +9,9 @@ use crate::render::print::frame::{Frame, Sheet};
 
 /// More offers side by side would be too narrow to read.
 const MAX_OFFERS_PER_TABLE: usize = 3;
-/// The ballot repeats a column only if none of its cells has more characters.
+/// A column is included on the ballot only if all its cells have at most this many characters.
 const MAX_BRIEF_CELL_LEN: usize = 20;
-/// The ballot repeats at most so many columns.
+/// The maximum number of columns included on the ballot.
 const MAX_BRIEF_COLUMNS: usize = 3;
 
 /// Renders a sheet for each choice among the items.
@@ -34,6 +34,7 @@ pub(super) fn render_comparisons(frame: &Frame, items: &[AgendaItem]) -> Markup 
             ..Sheet::default()
         })
     };
+
     html! {
         @for (number, item) in (1_u32..).zip(items) {
             @if let AgendaItem::Choice(choice) = item { (render_sheet(number, choice)) }
@@ -41,7 +42,8 @@ pub(super) fn render_comparisons(frame: &Frame, items: &[AgendaItem]) -> Markup 
     }
 }
 
-/// Four offers stand two and two, not three and one.
+/// Distributes offers evenly across tables. For example, four offers are split 2 + 2 rather than 3
+/// + 1.
 fn count_per_table(offers: usize) -> usize {
     offers.div_ceil(offers.div_ceil(MAX_OFFERS_PER_TABLE).max(1)).max(1)
 }
@@ -84,8 +86,8 @@ fn read_cell(offer: &Offer, position: usize) -> &str {
     offer.cells.get(position).map(String::as_str).filter(|cell| !cell.is_empty()).unwrap_or("—")
 }
 
-/// What the ballot says below an offer's name. All offers get the same columns and no text is cut,
-/// so that none is favoured.
+/// Builds the summary printed below an offer's name on the ballot. For fairness, all offers show
+/// the same columns and no text is truncated.
 pub(super) fn summarize_offer(choice: &ChoiceItem, offer: &Offer) -> String {
     let is_brief = |cell: &str| cell.chars().count() <= MAX_BRIEF_CELL_LEN && !cell.contains('\n');
     let columns = choice.columns.iter().enumerate();
@@ -95,6 +97,7 @@ pub(super) fn summarize_offer(choice: &ChoiceItem, offer: &Offer) -> String {
     let cells = brief
         .take(MAX_BRIEF_COLUMNS)
         .map(|(position, column)| format!("{column}：{}", read_cell(offer, position)));
+
     format_amount(offer)
         .map(|amount| format!("金额：{amount}"))
         .into_iter()
@@ -110,7 +113,8 @@ pub(super) mod tests {
     use super::*;
     use crate::render::print::{Document, annexes, snapshot};
 
-    /// A choice among so many companies. Only the services of the first are long.
+    /// Builds a choice between `count` companies. Only the first has a long description of its
+    /// services.
     pub(in crate::render::print) fn build_choice(count: usize) -> ChoiceItem {
         let names =
             ["<绿园>", "万家", "安居", "恒信", "嘉和", "新城", "永泰", "长春市朝阳区德馨", "康乐"];
@@ -125,6 +129,7 @@ pub(super) mod tests {
                 "cells": [format!("1.{index}0 元/㎡·月"), services, "三年"]
             })
         });
+
         let columns = ["物业费", "服务内容", "期限"];
         let offers: Vec<_> = offers.collect();
         let fields = json!({
@@ -138,7 +143,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn the_ballot_repeats_only_what_is_brief_in_all_offers() {
+    fn the_ballot_includes_only_columns_that_are_short_for_every_offer() {
         let mut choice = build_choice(2);
         choice.offers[1].amount = Some(1_200_050);
         assert_eq!(
@@ -148,11 +153,12 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn two_to_nine_offers_are_compared_on_a_page() {
+    fn comparison_tables_for_two_to_nine_offers_match_the_snapshot() {
         let frame = &Frame::example("#/items", "扫码看全文");
         let mut priced = build_choice(4);
         priced.offers[0].amount = Some(8_650_000);
         let items = [build_choice(2), priced, build_choice(9)].map(AgendaItem::Choice);
+
         let body = render_comparisons(frame, &items);
         assert_eq!(
             ["<table>", "86,500.00 元", "9. 康乐", "<绿园>"]

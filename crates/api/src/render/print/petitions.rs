@@ -21,7 +21,7 @@ use crate::state::service::Service;
 
 const STYLE: &str = include_str!("styles/petitions.css");
 const CLASS: &str = "report petition";
-/// With a short text, so many fit on the first page.
+/// The number of blank rows, chosen to fit on the first page below a short text.
 const EMPTY_ROWS: usize = 12;
 
 fn describe_weight(weight: Weight) -> String {
@@ -39,6 +39,7 @@ fn describe_threshold(petition: &Petition) -> String {
         }
         (Some(area), _) => format!("{people} 人，并且面积达到 {} ㎡", SquareMetres(area)),
     };
+
     let origin = if petition.has_roll() {
         "按发起时的业主名册"
     } else {
@@ -51,10 +52,12 @@ fn describe_threshold(petition: &Petition) -> String {
     } else {
         format!("建议签名达到 {needed}，不够也可以递交")
     };
+
     format!("全体业主 {}（{origin}）。{demand}（{}）。", describe_weight(all), rule.source)
 }
 
-/// The end of a sentence about signatures. It has a verdict only if a statute asks for a number.
+/// Returns the end of the sentence about the signature count. It states whether the threshold was
+/// reached only if the law sets one.
 fn describe_verdict(petition: &Petition, signed: Weight, entitled: Weight) -> &'static str {
     if petition.needs_no_support() || !petition.rules.is_threshold_binding() {
         "。"
@@ -65,7 +68,8 @@ fn describe_verdict(petition: &Petition, signed: Weight, entitled: Weight) -> &'
     }
 }
 
-/// A petition comes from owners, who have no seal, and from none of the estate's bodies.
+/// Builds a frame without a seal, because petitions come from individual owners rather than an
+/// official body.
 fn build_frame(ctx: &Context<'_>, service: &Service, community: &Community) -> Frame {
     Frame::new(service, community, &format!("{}联名发起人", community.name), ctx.now).without_seal()
 }
@@ -77,7 +81,7 @@ fn render_demand(petition: &Petition) -> Markup {
     }
 }
 
-/// The form has no names, so whoever has the petition's link may print it.
+/// Renders the blank form. It contains no names, so anyone with the petition's link may print it.
 pub fn render_form(
     ctx: &mut Context<'_>,
     service: &Service,
@@ -118,8 +122,8 @@ pub fn render_form(
     Ok(Document::new(&frame.letterhead, "业主联名", &[report::STYLE, STYLE], pages))
 }
 
-/// The table with names. A supervisor also gets what the roll says of each signature, which the
-/// initiator may not always learn.
+/// Renders the table of signatures, with names. Supervisors also see how each signature compares
+/// with the roll, which the initiator is not always allowed to know.
 pub fn render_table(
     ctx: &mut Context<'_>,
     service: &Service,

@@ -27,6 +27,7 @@ pub fn render(
     if pictures.is_empty() {
         return html! {};
     }
+
     let body = html! {
         @for (path, caption) in pictures {
             figure {
@@ -34,6 +35,7 @@ pub fn render(
             }
         }
     };
+
     let class = if size == PictureSize::Scan { "pictures scans" } else { "pictures" };
     Frame { closing: Closing::Omitted, ..frame.clone() }.render(&Sheet {
         class,

@@ -11,7 +11,9 @@ use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::voting::notices::ResultFigures;
 use yepiao_flows::voting::polls::signed_result::{ItemKind, ItemTotals, OptionVotes, Verdict};
 
-use crate::render::print::annexes::{self, PhotoUrls, describe_digest, render_face, render_label};
+use crate::render::print::annexes::{
+    self, PhotoUrls, describe_digest, render_label, render_portrait,
+};
 use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, format_ordinal};
 
@@ -34,7 +36,7 @@ pub const fn verdict_label(item: &ItemTotals) -> &'static str {
     }
 }
 
-/// What follows the name of a choice's answer.
+/// Returns the suffix that marks an offer as the winner or as qualified for the run-off.
 pub fn offer_label(item: &ItemTotals, position: usize) -> &'static str {
     let outcome = &item.readings.by_rule;
     if outcome.winner == Some(position) {
@@ -199,7 +201,7 @@ impl Poster<'_> {
                 ) {
                     article {
                         @if let Some(candidate) = find_candidate(index).filter(|_| shows_faces) {
-                            (render_face(candidate, self.photos))
+                            (render_portrait(candidate, self.photos))
                         }
                         h3 { (render_label(&answer.name)) }
                         p {
@@ -247,6 +249,7 @@ fn render_choice_result(item: &ItemTotals) -> Markup {
         ("过半数", 5_000)
     };
     let took_part = item.readings.by_rule.took_part;
+
     html! {
         p { "一个方案的得票，在参与表决的人数和面积中都" (needed) "（竖线处）才算选定。" }
         @for (position, answer) in item.options.iter().enumerate() {
@@ -278,6 +281,7 @@ fn render_matter_result(item: &ItemTotals) -> Markup {
         item.options.iter().find(|answer| answer.name == key).map(|answer| answer.votes.both)
     };
     let votes_in_favour = votes_for("favour").unwrap_or(Weight::ZERO);
+
     html! {
         div.figures {
             @for (key, name) in [("favour", "同意"), ("against", "反对"), ("abstain", "弃权")] {
@@ -307,7 +311,7 @@ mod tests {
 
     /// Nine candidates, all but one with a photo, and three matters, in a single tower.
     #[test]
-    fn the_candidates_and_the_result_take_a_page_each() {
+    fn the_candidate_and_result_posters_match_the_snapshot() {
         let photo = Digest::of(b"photo");
         let names =
             ["王伟", "王伟", "丁一", "石勇", "卢德刚", "叶怡平", "汪桂梅", "罗雅", "欧阳小明"];
@@ -323,6 +327,7 @@ mod tests {
                 "photo": (index != 2).then_some(photo) });
             serde_json::from_value(fields).unwrap()
         });
+
         let title = "选举业主委员会委员".to_owned();
         let scope = Scope::Whole;
         let vote = CommitteeVote::UpToSeats;
@@ -335,6 +340,7 @@ mod tests {
             vote,
             candidates: candidates.collect(),
         };
+
         let weight = |people: u64| json!({ "people": people, "area": people * 8_956 });
         let item = |kind: &str, title: &str, answers: &[String], verdict: &str| {
             let options: Vec<_> =
@@ -350,6 +356,7 @@ mod tests {
                     }
                 } })
         };
+
         let matter = item(
             "matter",
             "是否选聘<绿园>物业",
@@ -371,6 +378,7 @@ mod tests {
                 matter
             ],
         });
+
         let figures = serde_json::from_value(figures).unwrap();
         let result =
             &ResultFigures { figures, elected_by_lot: Vec::new(), alternates_by_lot: Vec::new() };
@@ -386,6 +394,7 @@ mod tests {
         let body = html! {
             (annexes::render_candidates(frame, &election, photos, photo)) (poster.render())
         };
+
         assert_eq!(
             body.0.matches("aria-hidden=\"true\">丁</span>").count(),
             2,
@@ -406,7 +415,7 @@ mod tests {
     }
 
     #[test]
-    fn the_result_of_nine_offers_takes_a_page() {
+    fn the_result_poster_marks_the_offers_that_qualify_for_a_run_off() {
         let weight = |people: u64| json!({ "people": people, "area": people * 8_000 });
         let votes = build_choice(9)
             .answers()
@@ -432,6 +441,7 @@ mod tests {
                     }
                 } }],
         });
+
         let figures = serde_json::from_value(figures).unwrap();
         let result =
             &ResultFigures { figures, elected_by_lot: Vec::new(), alternates_by_lot: Vec::new() };
@@ -439,6 +449,7 @@ mod tests {
         let photos = &PhotoUrls::new();
         let remark = "提异议的期限和方式见《表决结果公示》。";
         let page = Poster { frame, result, election: None, photos, remark }.to_document().to_html();
+
         assert_eq!(
             ["（可进入第二轮）", "（选定）", "37.03%", "<绿园>"]
                 .map(|text| page.matches(text).count()),

@@ -38,7 +38,7 @@ enum Block {
     TwoColumns(Vec<(String, Table)>),
     /// A labelled empty box for handwriting.
     Blank(&'static str, BlankSize),
-    /// Ends a sheet with its foot, and starts another.
+    /// Ends the current sheet with its footer, and starts a new one.
     PageBreak,
 }
 
@@ -122,6 +122,7 @@ impl Report {
                 ..Sheet::default()
             })
         };
+
         let sheets = self.blocks.split(|block| matches!(block, Block::PageBreak));
         let pages =
             html! { @for (index, blocks) in sheets.enumerate() { (render_sheet(index, blocks)) } };
@@ -161,7 +162,9 @@ fn render_block(block: &Block, calendar: &Calendar) -> Markup {
     }
 }
 
-fn render_table((headings, rows): &Table, calendar: &Calendar) -> Markup {
+fn render_table(table: &Table, calendar: &Calendar) -> Markup {
+    let (headings, rows) = table;
+
     html! {
         table.short[rows.len() <= MAX_SHORT_TABLE_ROWS].dense[
             headings.len() > MAX_COLUMNS_IN_USUAL_FONT

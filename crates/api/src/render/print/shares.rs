@@ -1,5 +1,5 @@
-//! The table of shares (分摊表), on paper and as a spreadsheet. It names flats and no owners,
-//! because it hangs on the notice board.
+//! Renders the table of cost shares (分摊表), on paper or as a spreadsheet. It lists flats without
+//! owners' names, because it is posted publicly.
 
 use maud::{Markup, html};
 use rust_xlsxwriter::XlsxError;
@@ -14,7 +14,7 @@ use crate::render::print::frame::{Frame, Sheet};
 use crate::render::print::{Document, PAGE_NUMBER_STYLE};
 use crate::render::workbook::{Cell, build_table_xlsx};
 
-/// Rows that give way to the sentences above the tables, which are longer than those of the roll.
+/// The number of rows given up to make space for the introduction, which is longer than the roll's.
 const INTRODUCTION_ROWS: usize = 4;
 
 const fn title(table: &ShareTable) -> &'static str {
@@ -31,6 +31,7 @@ pub(crate) fn render_shares(frame: &Frame, table: &ShareTable) -> Markup {
         table.units.chunks(ROWS_PER_TABLE.saturating_sub(INTRODUCTION_ROWS).saturating_mul(2));
     let count = pages.len();
     let sum_name = if table.is_final_sum { "结算金额" } else { "金额" };
+
     let render_page = |column: usize, cost: &Cost, number: usize, page: &[UnitShares]| {
         let body = html! {
             p { b { (cost_label(cost)) } }
@@ -53,6 +54,7 @@ pub(crate) fn render_shares(frame: &Frame, table: &ShareTable) -> Markup {
             ..Sheet::default()
         })
     };
+
     html! {
         @for (column, cost) in table.costs.iter().enumerate() {
             @for (number, page) in (1_usize..).zip(pages.clone()) {
@@ -88,7 +90,7 @@ pub(super) fn build_document(frame: &Frame, table: &ShareTable) -> Document {
     )
 }
 
-/// A row for each unit and a column for each cost. The last row has the sums.
+/// Builds a spreadsheet with one row per unit, one column per cost, and a final row of totals.
 pub fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, XlsxError> {
     let cost_headings: Vec<String> =
         table.costs.iter().map(|cost| format!("{}（元）", cost_label(cost))).collect();
@@ -122,17 +124,19 @@ pub fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, XlsxError> {
     )
 }
 
-/// The line on a voter's slip. The slip is no ballot, so the line says nothing about a choice.
+/// Describes a voter's cost share for their slip. It mentions no choices, because the slip is not a
+/// ballot.
 pub fn describe_own_shares(shares: &[VoterShare]) -> Option<String> {
     let amounts = shares.iter().map(|share| share.amount);
     let item = shares.first()?.item;
-    let least = amounts.clone().min()?;
-    let most = amounts.max()?;
+    let lowest = amounts.clone().min()?;
+    let highest = amounts.max()?;
+
     Some(if shares.iter().any(|share| share.item != item) {
         "您家各项的预计分摊，见会议公告所附的分摊表。".to_owned()
-    } else if least == most {
-        format!("您家预计分摊 {} 元（估算）。", Yuan(least))
+    } else if lowest == highest {
+        format!("您家预计分摊 {} 元（估算）。", Yuan(lowest))
     } else {
-        format!("您家预计分摊 {} 至 {} 元（估算，各方案不同）。", Yuan(least), Yuan(most))
+        format!("您家预计分摊 {} 至 {} 元（估算，各方案不同）。", Yuan(lowest), Yuan(highest))
     })
 }

@@ -53,9 +53,9 @@ pub struct Header {
     /// Whether voters have to show an ID card, because no code can be sent.
     #[serde(default)]
     pub lacks_sms: bool,
-    /// When the voting begins, in local time.
+    /// When voting begins, in local time.
     pub from: Option<String>,
-    /// When the voting ends, in local time.
+    /// When voting ends, in local time.
     pub until: String,
     /// Locations of the ballot boxes for paper ballots.
     pub boxes: Vec<String>,
@@ -144,18 +144,22 @@ impl Header {
     fn render_slip(&self, slip: &SlipData) -> Option<Markup> {
         let link_qr = render_qr(&slip.link)?;
         let serial_qr = render_qr(&slip.serial)?;
+
         let heading = heading(&self.community, &self.title);
         let help = self.help_text();
-        // A reply that an older release stored has its mark only in the title.
+        // Replies stored by older releases have the rehearsal label only in the title, so keep it
+        // there.
         let heading = if self.letterhead.trial_mark.is_empty() {
             heading
         } else {
             strip_rehearsal_mark(&heading)
         };
+
         let is_long = [&heading, &help]
             .into_iter()
             .zip(LARGE_FONT_MAX_LENS)
             .any(|(text, max)| text.chars().count() > max);
+
         let needs_id_card = self.lacks_sms && !self.is_paper_only;
         let mut voting_steps = VOTING_STEPS;
         if needs_id_card {
@@ -170,6 +174,7 @@ impl Header {
         };
         let receipt_fields =
             html! { p.line { "签收人" } p.line { "与业主关系" } p.line { "日期" } };
+
         Some(match self.size {
             SlipSize::Quarter => html! {
                 article.slip.long[is_long || slip.share.is_some()] {
@@ -269,6 +274,7 @@ impl SlipDocument {
             &heading(&head.community, &head.title),
             &[STYLE, frame::STYLE].concat(),
         ) + "<section class=\"page\">";
+
         let mut slips = slips.into_iter();
         let chunks = std::iter::from_fn(move || {
             let batch: Vec<SlipData> = slips.by_ref().take(BATCH_SIZE).collect();
@@ -280,6 +286,7 @@ impl SlipDocument {
                 chunk.ok_or_else(|| io::Error::other("a link that is too long for a code"))
             })
         });
+
         std::iter::once(Ok(start))
             .chain(chunks)
             .chain(std::iter::once(Ok(format!("</section>{FILE_END}"))))
@@ -338,8 +345,10 @@ mod tests {
         assert!(page.contains(
             "请找 王书记 0431-88880000（每天9点到17点）。投票箱：社区服务站、3栋&lt;门厅&gt;。"
         ));
+
         let page = render(&Header { boxes: Vec::new(), contact: None, ..head.clone() }, 9);
         assert!(page.contains("请联系工作人员") && !page.contains("投票箱"));
+
         for size in [SlipSize::Quarter, SlipSize::Whole] {
             let page = render(
                 &Header {
@@ -357,6 +366,7 @@ mod tests {
                     && !page.contains("扫一扫")
             );
         }
+
         let count = BATCH_SIZE * 2 + 1;
         let page = render(&Header { title: "湖光小区首次业主大会".into(), ..head }, count);
         assert!(page.contains("<h1>湖光小区首次业主大会</h1>"), "the community is named once");
@@ -378,9 +388,9 @@ mod tests {
         );
     }
 
-    /// The longest texts that the service takes.
+    /// Uses the longest texts that the service accepts.
     #[test]
-    fn the_longest_slips_are_printed_whole() {
+    fn typical_and_maximum_length_slips_match_the_snapshots() {
         let slip = |room: String, name: &str| {
             SlipData {
             share: None,
@@ -399,6 +409,7 @@ mod tests {
                 .collect::<io::Result<String>>()
                 .unwrap()
         };
+
         let usual = Header {
             letterhead: Letterhead {
                 issuer: "湖光示范小区业主大会筹备组".into(),
@@ -421,13 +432,16 @@ mod tests {
             contact: Some("筹备组值班人员王书记 0431-88880000".into()),
             hours: Some("周一至周六9点到17点，周日请先打电话".into()),
         };
+
         let slips = (1..=5).map(|number| slip(format!("3栋2单元{number}01"), "王**")).collect();
         snapshot::assert_snapshot("slips.html", &html(usual.clone(), slips));
+
         let slips = (1..=2).map(|number| slip(format!("3栋2单元{number}01"), "王**")).collect();
         snapshot::assert_snapshot(
             "slips_whole.html",
             &html(Header { size: SlipSize::Whole, ..usual.clone() }, slips),
         );
+
         let longest = Header {
             title: "题".repeat(200),
             community: "小".repeat(60),

@@ -1,23 +1,22 @@
-//! What Chinese law asks a website to show: its filing numbers at the foot of its pages, and a
-//! notice on personal data ([`privacy`]).
+//! The information that Chinese law requires on a website: filing numbers in the footer, and a
+//! privacy notice ([`privacy`]).
 //!
-//! The service writes the footer into the pages that it serves. So it is there for the authorities'
-//! crawlers, which run no script, and the pages that work offline keep their digests whatever is
-//! set here.
+//! The footer is added on the server. This makes it visible to the authorities' crawlers, which do
+//! not run scripts, and keeps the offline pages' digests independent of these settings.
 
 pub mod privacy;
 
 use maud::{Markup, html};
 use yepiao_election::language::{Language, Text};
 
-/// 非经营性互联网信息服务备案管理办法 13: the ICP number stands in the middle of the home page's
-/// foot, with a link to the ministry's register.
+/// The ministry's ICP register. Article 13 of 非经营性互联网信息服务备案管理办法 requires the ICP number to be
+/// centred in the home page's footer, with a link to this register.
 const ICP_REGISTER: &str = "https://beian.miit.gov.cn/";
-/// The police's register of websites (公安联网备案). The number's digits follow.
+/// The police register of websites (公安联网备案). The filing number's digits are appended to this URL.
 const POLICE_REGISTER: &str = "https://beian.mps.gov.cn/#/query/webSearch?code=";
 const POLICE_NUMBER_DIGITS: usize = 14;
 
-/// The address of the notice on personal data.
+/// The URL path of the privacy notice.
 pub(crate) const fn privacy_path(language: Language) -> &'static str {
     language.pick("/privacy", "/privacy/en")
 }
@@ -29,15 +28,15 @@ pub struct Site {
     pub operator: Option<String>,
     /// How owners reach the operator about their data.
     pub contact: Option<String>,
-    /// Such as `吉ICP备2026000001号-1`.
+    /// The ICP filing number, such as `吉ICP备2026000001号-1`.
     pub icp: Option<String>,
-    /// Such as `吉公网安备22010402000001号`.
+    /// The police filing number, such as `吉公网安备22010402000001号`.
     pub police_number: Option<String>,
 }
 
 impl Site {
-    /// What is missing or looks wrong, with what to do, in Chinese and English. None of it keeps
-    /// the service from starting.
+    /// Lists missing or malformed settings with advice, in Chinese and English. These do not
+    /// prevent the service from starting.
     pub fn findings(&self) -> Vec<Text> {
         let mut findings = Vec::new();
         if self.operator.is_none() || self.contact.is_none() {
@@ -46,6 +45,7 @@ impl Site {
                 "the operator's name or contact is not set. The law requires you to tell owners who processes their data; run sudo yepiao setup (or set YEPIAO_OPERATOR and YEPIAO_OPERATOR_CONTACT)",
             ]);
         }
+
         match &self.icp {
             None => findings.push([
                 "没有填 ICP 备案号。在中国大陆开办的网站要把它写在首页底部；请用 sudo yepiao setup 填上（或者设置 YEPIAO_ICP）",
@@ -57,6 +57,7 @@ impl Site {
             ]),
             Some(_) => {}
         }
+
         if self.police_number.as_deref().is_some_and(|number| !is_police_number(number)) {
             findings.push([
                 "公安备案号的写法不对。请写全，中间是 14 位数字，例如 吉公网安备22010402000001号",
@@ -66,7 +67,7 @@ impl Site {
         findings
     }
 
-    /// The footer in both languages. A page's style shows the one that the page is in.
+    /// Renders the footer in both languages. CSS shows the one that matches the page's language.
     pub(crate) fn render_footers(&self, help_path: &str) -> String {
         [Language::Chinese, Language::English]
             .map(|language| self.render_footer(language, help_path).into_string())
@@ -81,6 +82,7 @@ impl Site {
                 .as_ref()
                 .map(|number| (number, format!("{POLICE_REGISTER}{}", digits(number)))),
         ];
+
         // Some pages have a `footer` of their own, and screen readers expect only one.
         html! {
             div.site-foot lang=(language.tag()) role="region" aria-label=(
@@ -104,11 +106,11 @@ fn digits(text: &str) -> String {
     text.chars().filter(char::is_ascii_digit).collect()
 }
 
-/// A province's sign, then `ICP备` and digits; licences of commercial sites have `ICP证` or `B2-`
-/// there.
+/// Checks for a province abbreviation followed by `ICP备` and digits. Commercial licences use `ICP证`
+/// or `B2-` instead.
 fn is_icp_number(text: &str) -> bool {
     let mut chars = text.chars();
-    let has_province = chars.next().is_some_and(|sign| !sign.is_ascii());
+    let has_province = chars.next().is_some_and(|c| !c.is_ascii());
     let serial =
         ["ICP备", "ICP证", "B2-"].iter().find_map(|kind| chars.as_str().strip_prefix(*kind));
     has_province && serial.is_some_and(|serial| digits(serial).len() >= 6)
@@ -134,6 +136,7 @@ mod tests {
         {
             assert!(!is_icp_number(number), "{number}");
         }
+
         assert!(is_police_number("吉公网安备 22010402000001号"));
         assert!(!is_police_number("22010402000001") && !is_police_number("吉公网安备2201040200号"));
     }

@@ -1,9 +1,9 @@
-//! The notice on personal data (个人信息处理规则), `/privacy`.
+//! The privacy notice (个人信息处理规则) at `/privacy`.
 //!
-//! 个人信息保护法 17 asks for the processor's name and contact; the purposes, ways, kinds and
-//! periods of the processing; and how people use their rights. The notice has to be public and easy
-//! to read and to save, so it is plain HTML. Kinds and periods come from the table that erasure
-//! follows.
+//! Article 17 of the Personal Information Protection Law (个人信息保护法) requires it to state who
+//! processes the data and how to contact them, which data is processed, why, how and for how long,
+//! and how people can exercise their rights. It must be public and easy to read and save, so it is
+//! plain HTML. The data categories and retention periods come from the table that controls erasure.
 
 use maud::{DOCTYPE, Markup, html};
 use yepiao_election::language::{Language, Text};
@@ -142,7 +142,7 @@ const RIGHTS: [[Text; 2]; 5] = [
     ],
 ];
 
-/// Where data outlast the periods of the table.
+/// Describes the cases in which data is retained for longer than the listed periods.
 fn describe_exceptions() -> Text<String> {
     [
         format!(
@@ -156,12 +156,13 @@ fn describe_exceptions() -> Text<String> {
 
 /// Renders the notice as a complete page.
 pub fn render(site: &Site, recipients: Recipients, language: Language) -> String {
-    let say = |words: Text| language.select(words);
+    let localise = |text: Text| language.select(text);
     let other_language = language.select([Language::English, Language::Chinese]);
     let setting = |value: Option<&str>| match value {
         Some(value) => html! { dd lang="zh-CN" { b { (value) } } },
-        None => html! { dd { (say(OPERATOR_UNKNOWN)) } },
+        None => html! { dd { (localise(OPERATOR_UNKNOWN)) } },
     };
+
     let page = html! {
         (DOCTYPE)
         html lang=(language.tag()) {
@@ -169,50 +170,50 @@ pub fn render(site: &Site, recipients: Recipients, language: Language) -> String
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="color-scheme" content="light";
-                title { (say(TITLE)) (say([" · 业票", " · Yepiao"])) }
+                title { (localise(TITLE)) (localise([" · 业票", " · Yepiao"])) }
                 link rel="stylesheet" href=(STYLE_PATH);
             }
             body {
                 header {
-                    a href="/" { (say(["业票首页", "Home"])) }
-                    a href=(privacy_path(other_language)) lang=(other_language.tag()) { (say(["English", "中文"])) }
+                    a href="/" { (localise(["业票首页", "Home"])) }
+                    a href=(privacy_path(other_language)) lang=(other_language.tag()) { (localise(["English", "中文"])) }
                 }
                 main {
-                    h1 { (say(TITLE)) }
-                    div.panel { ul { @for words in SUMMARY { li { (say(words)) } } } }
+                    h1 { (localise(TITLE)) }
+                    div.panel { ul { @for text in SUMMARY { li { (localise(text)) } } } }
 
-                    h2 { (say(["谁在处理您的信息", "Who handles your data"])) }
+                    h2 { (localise(["谁在处理您的信息", "Who handles your data"])) }
                     dl {
-                        dt { (say(["本网站的运营单位", "The operator of this site"])) }
+                        dt { (localise(["本网站的运营单位", "The operator of this site"])) }
                         (setting(site.operator.as_deref()))
-                        dt { (say(["联系方式", "Contact"])) }
+                        dt { (localise(["联系方式", "Contact"])) }
                         (setting(site.contact.as_deref()))
                     }
-                    p { (say(ORGANISERS)) }
+                    p { (localise(ORGANISERS)) }
 
-                    h2 { (say(["怎样处理", "How it is handled"])) }
-                    ul { @for words in PROCESSING { li { (say(words)) } } }
+                    h2 { (localise(["怎样处理", "How it is handled"])) }
+                    ul { @for text in PROCESSING { li { (localise(text)) } } }
 
-                    h2 { (say(["还有谁会得到", "Who else receives it"])) }
+                    h2 { (localise(["还有谁会得到", "Who else receives it"])) }
                     ul {
                         @if let Some(provider) = recipients.sms_provider {
-                            li { b { (say(provider)) } (say(SMS_RECIPIENT)) }
+                            li { b { (localise(provider)) } (localise(SMS_RECIPIENT)) }
                         }
-                        @if recipients.has_real_name_service { li { (say(REAL_NAME_RECIPIENT)) } }
-                        li { (say(AUTHORITIES)) }
-                        li { (say(PROPERTY_COMPANY)) }
+                        @if recipients.has_real_name_service { li { (localise(REAL_NAME_RECIPIENT)) } }
+                        li { (localise(AUTHORITIES)) }
+                        li { (localise(PROPERTY_COMPANY)) }
                     }
 
-                    h2 { (say(["您的权利，怎样办理", "Your rights, and how to use them"])) }
-                    @for [right, how] in RIGHTS { h3 { (say(right)) } p { (say(how)) } }
+                    h2 { (localise(["您的权利，怎样办理", "Your rights, and how to use them"])) }
+                    @for [right, how] in RIGHTS { h3 { (localise(right)) } p { (localise(how)) } }
 
-                    h2 { (say(["哪些信息公开，公开多久", "What is public, and for how long"])) }
+                    h2 { (localise(["哪些信息公开，公开多久", "What is public, and for how long"])) }
                     @for kind in DATA_KINDS.iter().filter(|kind| kind.is_public()) {
                         (render_kind(kind, language))
                     }
 
                     h2 {
-                        (say([
+                        (localise([
                             "哪些信息不公开，保存多久",
                             "What is not public, and how long it is kept"
                         ]))

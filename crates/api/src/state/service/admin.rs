@@ -32,11 +32,11 @@ impl Service {
         Ok(transaction::write(self, job)?)
     }
 
-    /// Sends a test message at once and returns the code in it. If the provider takes it, held
-    /// messages are tried again.
+    /// Sends a test message immediately and returns its code. If the provider accepts it, messages
+    /// on hold are retried.
     pub fn send_test_sms(&self, phone: &str) -> Result<String, SmsFault> {
         let code = self.sms.send_test(phone, self.now())?;
-        // The message is out in any case, and holds also end by themselves.
+        // A failure here is only logged, because the message was sent and holds expire anyway.
         if let Err(fault) = self.run_flow(flows::upkeep::alerts::record_good_test) {
             tracing::error!(%fault, "held messages cannot be released");
         }

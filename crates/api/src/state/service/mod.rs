@@ -158,7 +158,7 @@ impl Service {
         Self { budget_limits, ..self }
     }
 
-    /// The limits on SMS and files that the options set.
+    /// The configured limits on SMS messages and file storage.
     pub(crate) const fn budget_limits(&self) -> budgets::Limits {
         self.budget_limits
     }

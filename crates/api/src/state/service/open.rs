@@ -195,11 +195,10 @@ impl Service {
         if self.clock.is_movable() {
             return self.run_flow(flows::base::clock::disable);
         }
-        if let Some(jump) = self.run_flow(if is_starting {
-            flows::base::clock::start
-        } else {
-            flows::base::clock::resume
-        })? {
+
+        let check =
+            if is_starting { flows::base::clock::start } else { flows::base::clock::resume };
+        if let Some(jump) = self.run_flow(check)? {
             schedule::log_clock_jump(jump);
         }
         Ok(())
@@ -216,7 +215,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_release_with_the_real_clock_waits_one_second_for_the_database() {
+    fn the_database_timeout_is_one_second_in_production_and_ten_in_tests() {
         let expected = if cfg!(debug_assertions) { 10 } else { 1 };
 
         assert_eq!(database_timeout(&Time::Machine), Duration::from_secs(expected));

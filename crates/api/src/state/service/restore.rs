@@ -19,6 +19,7 @@ impl Service {
             Note::parse(bytes).map_err(|fault| StartFault::Refused(fault.to_string()))
         };
         let notes = checkpoints.iter().map(parse).collect::<Result<Vec<Note>, StartFault>>()?;
+
         self.record_proven_losses(&notes)?;
         for note in &notes {
             if let (_, RestoreVerdict::Lost { accepted: false, .. }) =
@@ -27,6 +28,7 @@ impl Service {
                 return Err(StartFault::Refused(problem::refusal_message(Refusal::CopyTooOld)));
             }
         }
+
         Ok(self.list_unconfirmed_logs()?.len())
     }
 

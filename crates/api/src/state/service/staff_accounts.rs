@@ -1,5 +1,5 @@
-//! What the service does for a staff account outside a request's transaction: the SMS about it, and
-//! the commands of `yepiao admin`.
+//! Staff account operations that run outside a request's transaction: SMS messages and the `yepiao
+//! admin` commands.
 
 use yepiao_assembly::message::set::StaffText;
 use yepiao_flows::accounts::second_factor::{self, CodeRecipient, Readiness};
@@ -14,13 +14,14 @@ use crate::state::start_fault::StartFault;
 use crate::state::transaction;
 
 impl Service {
-    /// Makes a code and sends it. It blocks until the provider has answered.
+    /// Generates a verification code and sends it. Blocks until the provider responds.
     pub(crate) fn send_staff_code(&self, recipient: &CodeRecipient) -> Result<IssuedCode, Error> {
         let refuse = |fault: SmsFault| {
             tracing::warn!(cause = %fault, "a code for a member of the staff was not sent");
             Error::Refused(Refusal::StaffCodeNotSent)
         };
         self.sms().check_can_send(StaffText::Code).map_err(refuse)?;
+
         let code = transaction::write(self, |ctx| staff::create(ctx, recipient))?;
         if let Err(fault) = self.sms().send_to_staff(
             StaffText::Code,
@@ -34,13 +35,16 @@ impl Service {
         Ok(code)
     }
 
-    /// Tells an account's phone that a reset link was made, where the templates have a text for it.
-    /// A failure is only logged: the link exists, and the account's log of sign-ins shows it. It
-    /// blocks until the provider has answered.
+    /// Notifies the account holder by SMS that a reset link was created, if there is a template for
+    /// it.
+    ///
+    /// Failures are only logged, because the link already exists and appears in the account's
+    /// sign-in history. Blocks until the provider responds.
     pub fn notify_of_reset_link(&self, account: &str) {
         if self.sms().check_can_send(StaffText::ResetLinkMade).is_err() {
             return;
         }
+
         let failure =
             match transaction::write(self, |ctx| staff::reserve_reset_notice(ctx, account)) {
                 Ok(Some(phone)) => self
@@ -62,11 +66,11 @@ impl Service {
         self.run_flow(|ctx| Ok(account::by_login(ctx.conn, &login)?.map(|account| account.id)))
     }
 
-    /// Turns the second factor on or off if `turns_on` is given, and returns its state.
-    pub fn switch_second_factor(&self, turns_on: Option<bool>) -> Result<Readiness, StartFault> {
+    /// Turns the second factor on or off if `enable` is given, and returns its state.
+    pub fn switch_second_factor(&self, enable: Option<bool>) -> Result<Readiness, StartFault> {
         self.run_flow(|ctx| {
-            if let Some(turns_on) = turns_on {
-                second_factor::save_switch(ctx, None, turns_on)?;
+            if let Some(enable) = enable {
+                second_factor::save_switch(ctx, None, enable)?;
             }
             second_factor::load_readiness(ctx)
         })

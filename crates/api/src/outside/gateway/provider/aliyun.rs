@@ -16,14 +16,14 @@ use crate::outside::gateway::provider::{
 
 const ALGORITHM: &str = "ACS3-HMAC-SHA256";
 const VERSION: &str = "2017-05-25";
-/// The most rows that a page of sent messages can have.
+/// The maximum page size when listing sent messages.
 const PAGE_SIZE: usize = 50;
-/// The minutes for which a code is valid, as the templates of 短信认证 state them.
+/// The code's lifetime in minutes, as shown in the SMS verification (短信认证) templates.
 const CODE_MINUTES: &str = "10";
 
 pub(super) struct Aliyun {
     pub(super) endpoint: Endpoint,
-    /// Whether this is 短信认证.
+    /// Whether this account uses the SMS verification product (短信认证).
     pub(super) is_codes_only: bool,
 }
 
@@ -37,7 +37,7 @@ fn encode(text: &str) -> String {
         .collect()
 }
 
-/// The query with its fields in order, as it is both signed and sent.
+/// Builds the sorted query string, which is used both for signing and in the request.
 fn canonical_query(fields: &[(&str, &str)]) -> Zeroizing<String> {
     let fields: BTreeMap<&str, &str> = fields.iter().copied().collect();
     Zeroizing::new(
@@ -56,6 +56,7 @@ fn authorize(key_id: &str, secret: &str, query: &str, headers: &[(&str, &str)]) 
     let names = headers.iter().map(|(name, _)| *name).collect::<Vec<_>>().join(";");
     let request =
         Zeroizing::new(format!("POST\n/\n{query}\n{lines}\n{names}\n{}", sha256_hex(b"")));
+
     let signature =
         hmac_sha256(secret.as_bytes(), &format!("{ALGORITHM}\n{}", sha256_hex(request.as_bytes())));
     format!(
@@ -103,8 +104,8 @@ fn classify(code: &str, explanation: &str, is_codes_only: bool) -> ErrorClass {
             HoldReason::PresetSignature
         }
         ("SMS_TEST_NUMBER_LIMIT", _) => HoldReason::TestSignature,
-        // A variable has the same form in every message of a template, so what is wrong with one is
-        // wrong with all.
+        // All messages of a template format their variables in the same way, so these errors affect
+        // the whole template.
         (
             "SMS_TEMPLATE_ILLEGAL"
             | "SMS_CONTENT_ILLEGAL"
@@ -117,8 +118,8 @@ fn classify(code: &str, explanation: &str, is_codes_only: bool) -> ErrorClass {
             | "SMS_TEST_TEMPLATE_PARAMS_ILLEGAL",
             _,
         ) => HoldReason::Template,
-        // The template does not go with a signature for codes or for tests, or it is one for
-        // numbers abroad.
+        // The template is incompatible with a codes-only or test signature, or is meant for
+        // international numbers.
         (
             "SMS_SIGNATURE_SCENE_ILLEGAL"
             | "SMS_TEST_SIGN_TEMPLATE_LIMIT"
@@ -148,8 +149,8 @@ fn classify(code: &str, explanation: &str, is_codes_only: bool) -> ErrorClass {
     })
 }
 
-/// Reads a row of `SignIspRegisterDetailList`. States 1 and 3 are filed, without and with a trial
-/// by Alibaba.
+/// Parses a row of `SignIspRegisterDetailList`. States 1 and 3 both mean registered, and 3 also
+/// means that Alibaba has tested it.
 fn find_carrier_fault(row: &Value) -> Option<CarrierFault> {
     let fault = match number_at(row, "/RegisterStatus")? {
         -2 => FilingFault::Missing,
@@ -215,6 +216,7 @@ impl ProviderApi for Aliyun {
         } else {
             ("SendSms", "PhoneNumbers", "/BizId")
         };
+
         let values_json = Zeroizing::new(serde_json::json!(values).to_string());
         let mut fields = vec![
             (phone_field, message.phone),
@@ -225,6 +227,7 @@ impl ProviderApi for Aliyun {
         if !values.is_empty() {
             fields.push(("TemplateParam", values_json.as_str()));
         }
+
         Ok(text_at(&self.call(action, &fields, message.now)?, reference_pointer).to_owned())
     }
 
@@ -276,7 +279,7 @@ impl ProviderApi for Aliyun {
         ) == Some(1))
     }
 
-    fn ask_about_signature(
+    fn query_signature_status(
         &self,
         signature: &str,
         now: i64,
@@ -314,6 +317,7 @@ mod tests {
             ("x-acs-signature-nonce", "1"),
             ("x-acs-version", VERSION),
         ];
+
         let header = authorize("id", "secret", &query, &headers);
         assert!(
             header.ends_with(

@@ -1,5 +1,5 @@
-//! What the operator can find out before the first owner needs a message: the settings and the
-//! account.
+//! Checks the SMS settings and the provider account, so that the operator can fix problems before
+//! they affect owners.
 
 use yepiao_assembly::message::set::template_title;
 use yepiao_election::language::Text;
@@ -11,7 +11,7 @@ use crate::outside::gateway::provider::{
 };
 use crate::outside::gateway::{GatewayMessage, SmsFault, SmsSender};
 
-/// How much a finding matters.
+/// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SmsLevel {
     Good,
@@ -28,7 +28,7 @@ pub struct SmsFinding {
 }
 
 impl SmsFinding {
-    /// A fault of the named templates.
+    /// Builds a finding for a problem with the given templates.
     fn about_templates(names: &[&str], reason: HoldReason) -> Self {
         let titles: Vec<&str> = names.iter().map(|name| template_title(name)).collect();
         let [zh, _] = sms_holds::explain(reason, &titles.join("、"));
@@ -36,7 +36,8 @@ impl SmsFinding {
         Self { level: SmsLevel::Bad, words: [zh, en] }
     }
 
-    /// The carriers with which the signature is not filed. `None` if there are none.
+    /// Reports the carriers with which the signature is not registered. Returns `None` if there are
+    /// none.
     pub(crate) fn about_carriers(faults: &[CarrierFault]) -> Option<Self> {
         let level = if faults.iter().any(CarrierFault::needs_action) {
             SmsLevel::Bad
@@ -101,19 +102,16 @@ impl ProviderGateway {
         self.submit(message).map(drop).map_err(|error| SmsFault(error.explain()))
     }
 
-    /// Whether the provider may not let the operator register this template at all.
+    /// Whether the provider might refuse to register this template.
     fn may_refuse(&self, template: &RegisteredTemplate) -> bool {
         self.provider == Provider::Tencent && template.variables.iter().any(|name| name != "code")
     }
 
-    /// Adds to `findings`, so that what was found before an error is kept.
-    fn ask_about_account(
-        &self,
-        findings: &mut Vec<SmsFinding>,
-        now: i64,
-    ) -> Result<(), ProviderError> {
+    /// Queries the account's status. Results are appended to `findings`, so that they survive a
+    /// later error.
+    fn query_account(&self, findings: &mut Vec<SmsFinding>, now: i64) -> Result<(), ProviderError> {
         let signature = tolerate_missing(
-            self.api.ask_about_signature(&self.signature, now),
+            self.api.query_signature_status(&self.signature, now),
             Some(SignatureStatus::default()),
         )?;
         findings.extend(signature.as_ref().and_then(|status| {
@@ -155,8 +153,8 @@ impl ProviderGateway {
             findings.push(SmsFinding { level: SmsLevel::Good, words });
         }
 
-        // A new account has no template ids yet, and silence would look like a check that has
-        // passed.
+        // A new account has no template ids yet. Always report something, because an empty result
+        // would look like a pass.
         if findings.is_empty() {
             let (level, words) = if signature.is_some() {
                 (
@@ -177,7 +175,7 @@ impl ProviderGateway {
 }
 
 impl SmsSender {
-    /// Describes the settings of a built-in provider. It uses no network.
+    /// Checks a built-in provider's settings without using the network.
     pub(crate) fn check_settings(&self) -> Vec<SmsFinding> {
         let Some(gateway) = self.provider_gateway.as_deref() else { return Vec::new() };
         let [zh, en] = gateway.provider.labels();
@@ -224,8 +222,8 @@ impl SmsSender {
         findings
     }
 
-    /// Asks a built-in provider about keys, signature and templates. It blocks until the provider
-    /// has answered.
+    /// Queries a built-in provider for the status of the keys, signature and templates. Blocks
+    /// until it responds.
     pub fn check_account(&self, now: i64) -> Vec<SmsFinding> {
         let Some(gateway) = self.provider_gateway.as_deref() else { return Vec::new() };
         if self.is_codes_only() {
@@ -237,7 +235,7 @@ impl SmsSender {
         }
 
         let mut findings = Vec::new();
-        match gateway.ask_about_account(&mut findings, now) {
+        match gateway.query_account(&mut findings, now) {
             Ok(()) => {}
             // A careful operator may restrict the keys to sending, so this is not an error.
             Err(ProviderError { class: ErrorClass::Hold(HoldReason::Permission), code }) => {
@@ -258,15 +256,17 @@ impl SmsSender {
         findings
     }
 
-    /// Whether a built-in provider says that the keys are wrong. It needs no template id, and
-    /// blocks until there is an answer.
+    /// Whether a built-in provider rejects the keys. This works without template ids, and blocks
+    /// until the provider responds.
     pub fn has_refused_keys(&self, now: i64) -> bool {
         let Some(gateway) = self.provider_gateway.as_deref().filter(|_| !self.is_codes_only())
         else {
             return false;
         };
-        // Where signatures cannot be asked about, a question about any template shows it.
-        let answer = match gateway.api.ask_about_signature(&gateway.signature, now) {
+
+        // If the provider cannot look up signatures, test the keys by querying an arbitrary
+        // template.
+        let answer = match gateway.api.query_signature_status(&gateway.signature, now) {
             Ok(None) => gateway.api.is_template_approved("0", now).map(drop),
             answer => answer.map(drop),
         };

@@ -1,8 +1,8 @@
-//! The built-in SMS providers. Each signs its requests and sorts its error codes into a few classes
-//! ([`ErrorClass`]); what follows from a class is the same for all.
+//! The built-in SMS providers. Each one signs its requests and maps its error codes to an
+//! [`ErrorClass`], so that errors are handled in the same way for all providers.
 //!
-//! Providers refuse inside HTTP 200, and their explanations can quote the phone number and the
-//! request. So only the body decides, and only its error code is kept or logged.
+//! Providers report errors in the body of an HTTP 200 response. Their error messages can contain
+//! the phone number and the request, so only the error code is stored or logged.
 
 mod aliyun;
 mod checks;
@@ -29,21 +29,21 @@ use crate::outside::gateway::{Gateway, GatewayMessage, http};
 /// The pause after an attempt without an answer. It gives the carrier time to report, so that the
 /// lookup finds the message.
 const LOOKUP_PAUSE_MS: i64 = 2 * MINUTE_MS;
-/// The longest reply that is read.
+/// The maximum size of a response.
 const MAX_REPLY_BYTES: u64 = 1 << 20;
 /// An error code with more digits than this could hold a one-time code or a phone number.
 const MAX_CODE_DIGITS: usize = 5;
 
-/// What an error of the provider means for the message.
+/// The kind of a provider error, which determines what happens to the message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ErrorClass {
     /// The message was permanently rejected, for an unrecognised reason.
     Refused,
     /// This phone number is wrong or blocked.
     Number,
-    /// This phone has had too many messages for now.
+    /// The rate limit for this phone number was reached.
     PhoneLimit(LimitPeriod),
-    /// The operator has to do something.
+    /// Sending is on hold until the operator fixes the problem.
     Hold(HoldReason),
     /// The message was not accepted, and another attempt may work.
     Temporary,
@@ -51,7 +51,7 @@ pub(super) enum ErrorClass {
     Unknown,
 }
 
-/// The period in which a phone has had too many messages.
+/// The period of a per-phone rate limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum LimitPeriod {
     Minute,
@@ -90,15 +90,16 @@ impl ProviderError {
     }
 }
 
-/// Keeps only what can be part of an error code, because the code is stored and shown.
+/// Removes anything that does not belong in an error code, because the code is stored and
+/// displayed.
 fn clean_code(code: &str) -> String {
-    let keeps_digits = code.chars().filter(char::is_ascii_digit).count() <= MAX_CODE_DIGITS;
-    let is_kept = |c: &char| {
+    let allows_digits = code.chars().filter(char::is_ascii_digit).count() <= MAX_CODE_DIGITS;
+    let is_allowed = |c: &char| {
         c.is_ascii_alphabetic()
             || matches!(c, '.' | '_' | ' ' | ':' | '-')
-            || (keeps_digits && c.is_ascii_digit())
+            || (allows_digits && c.is_ascii_digit())
     };
-    code.chars().filter(is_kept).take(80).collect()
+    code.chars().filter(is_allowed).take(80).collect()
 }
 
 /// A message with the provider's id of its template.
@@ -110,11 +111,11 @@ struct Submission<'s> {
     values: Vec<(&'s str, &'s str)>,
 }
 
-/// What the provider knows of a message to a phone.
+/// The provider's record of a sent message.
 pub(super) struct SentMessage {
-    /// Our id of the message; empty if the provider does not tell it.
+    /// Our message id, or empty if the provider does not return it.
     pub(super) id: String,
-    /// The provider's id of the message; empty if it does not tell it.
+    /// The provider's message id, or empty if it is not returned.
     pub(super) reference: String,
     /// `None` until the carrier has reported.
     pub(super) is_delivered: Option<bool>,
@@ -122,19 +123,19 @@ pub(super) struct SentMessage {
     pub(super) code: String,
 }
 
-/// What the provider knows of a signature.
+/// The approval and carrier registration status of an SMS signature.
 #[derive(Default)]
 struct SignatureStatus {
     is_approved: bool,
     carrier_faults: Vec<CarrierFault>,
 }
 
-/// The requests of one provider. Times are milliseconds UTC.
+/// The API of an SMS provider. Times are in milliseconds UTC.
 trait ProviderApi: Send + Sync {
-    /// Sends a message. Returns the provider's id of it.
+    /// Sends a message and returns the provider's message id.
     fn submit(&self, submission: &Submission<'_>) -> Result<String, ProviderError>;
 
-    /// Lists messages to a phone, among them those that were sent around `sent_at`.
+    /// Lists messages sent to a phone around `sent_at`. The result may include other messages too.
     fn list_sent(
         &self,
         phone: &str,
@@ -144,8 +145,8 @@ trait ProviderApi: Send + Sync {
 
     fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError>;
 
-    /// `None` if the provider cannot be asked by the signature's text.
-    fn ask_about_signature(
+    /// Returns a signature's status, or `None` if the provider cannot look up signatures by name.
+    fn query_signature_status(
         &self,
         signature: &str,
         now: i64,
@@ -165,8 +166,8 @@ impl Endpoint {
         super::host(&self.origin)
     }
 
-    /// Posts a request and returns the JSON of the reply, or null if it is none. Providers also
-    /// explain errors with other statuses than 200.
+    /// Posts a request and returns the parsed response, or null if it is not JSON. The body is
+    /// parsed whatever the status, because error responses can contain an error code too.
     fn post(
         &self,
         query: &str,
@@ -224,7 +225,7 @@ pub(super) struct ProviderGateway {
 }
 
 impl ProviderGateway {
-    /// Sends a message. Returns the provider's id of it.
+    /// Sends a message and returns the provider's message id.
     fn submit(&self, message: &GatewayMessage<'_>) -> Result<String, ProviderError> {
         let template = self
             .templates
@@ -234,6 +235,7 @@ impl ProviderGateway {
             .id
             .as_deref()
             .ok_or_else(|| ProviderError::new(ErrorClass::Hold(HoldReason::NoTemplateId), ""))?;
+
         let values = template
             .variables
             .iter()
@@ -246,7 +248,7 @@ impl ProviderGateway {
         })
     }
 
-    /// Lists messages to a phone, among them those that were sent around `sent_at`.
+    /// Lists messages sent to a phone around `sent_at`. The result may include other messages too.
     pub(super) fn list_sent(
         &self,
         phone: &str,
@@ -261,14 +263,14 @@ impl ProviderGateway {
         })
     }
 
-    /// Whether the provider tells if the signature is filed with the carriers.
-    pub(super) fn tells_filing(&self) -> bool {
+    /// Whether the provider reports the signature's registration status with the carriers.
+    pub(super) fn reports_carrier_registration(&self) -> bool {
         self.provider == Provider::Aliyun
     }
 
     /// The carriers with which the signature is not filed. `None` if the provider does not answer.
     pub(super) fn list_carrier_faults(&self, now: i64) -> Option<Vec<CarrierFault>> {
-        let answer = self.api.ask_about_signature(&self.signature, now).inspect_err(|error| {
+        let answer = self.api.query_signature_status(&self.signature, now).inspect_err(|error| {
             tracing::warn!(
                 code = error.code.as_str(),
                 "the SMS provider returned no filing status for the signature"
@@ -299,7 +301,8 @@ impl Gateway for ProviderGateway {
                 SendOutcome::Held(HoldCause { reason, template, code: code.clone() })
             }
             ErrorClass::Temporary => SendOutcome::Unreachable { pause: 0 },
-            // Somebody is waiting for a code, and the same code twice does no harm.
+            // Retry immediately, because someone is waiting for the code and a duplicate is
+            // harmless.
             ErrorClass::Unknown if message.values.contains_key("code") => {
                 SendOutcome::Unknown { pause: 0 }
             }

@@ -1,4 +1,4 @@
-//! The operator's choice of a provider, and the checks of its settings that need no network.
+//! Parses and validates the SMS provider settings, without using the network.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,10 +17,10 @@ use crate::outside::gateway::{DEFAULT_CALLS, MAX_CALLS, SmsFault, SmsSender, Way
 use crate::state::urls;
 
 const DEFAULT_REGION: &str = "ap-guangzhou";
-/// The name under which 短信认证 gets the one template that it uses for all codes.
+/// The name of the single template that SMS verification (短信认证) uses for all codes.
 const SHARED_CODE_TEMPLATE: &str = "code";
 
-/// Who carries the messages.
+/// An SMS provider.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Provider {
     /// The operator's own gateway, if there is one.
@@ -32,7 +32,7 @@ pub enum Provider {
 }
 
 impl Provider {
-    /// The word of `--sms-provider`.
+    /// The provider's name in `--sms-provider`.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Webhook => "webhook",
@@ -62,7 +62,8 @@ impl Provider {
         matches!(self, Self::AliyunVerify)
     }
 
-    /// The website on which the operator pays and sees signature, templates and sent messages.
+    /// The provider's web console, where the operator manages billing, signatures, templates and
+    /// sent messages.
     pub const fn console(self) -> Option<&'static str> {
         match self {
             Self::Webhook => None,
@@ -72,8 +73,7 @@ impl Provider {
         }
     }
 
-    /// What the operator has to know about this provider's treatment of a template's variables, in
-    /// Chinese and English.
+    /// Provider-specific advice on registering a template's variables, in Chinese and English.
     pub fn advise_on_variables(self, template: &set::Registration) -> Option<Text> {
         match (self, template.is_code) {
             _ if template.variables.is_empty() => None,
@@ -93,8 +93,8 @@ impl Provider {
         }
     }
 
-    /// Rewrites `【signature】…{name}…` as the provider's console wants it: without the signature,
-    /// and with its form of variables.
+    /// Converts `【signature】…{name}…` for the provider's console, by removing the signature and
+    /// using the provider's variable syntax.
     pub fn format_template(self, words: &str) -> String {
         let body = words.split_once('】').map_or(words, |(_, body)| body);
         match self {
@@ -110,7 +110,7 @@ impl Provider {
     }
 }
 
-/// The settings of a provider as the operator typed them. An empty text is not set.
+/// The unparsed provider settings. An empty string means that a setting is not set.
 #[derive(Debug, Clone, Default)]
 pub struct ProviderSettings {
     pub provider: String,
@@ -118,7 +118,7 @@ pub struct ProviderSettings {
     pub endpoint: String,
     /// The path of a PEM file with the only authorities that are trusted.
     pub ca_file: String,
-    /// `name=id,name=id`.
+    /// The provider's template ids, in the form `name=id,name=id`.
     pub template_ids: String,
     /// Tencent's `SmsSdkAppId`.
     pub app_id: String,
@@ -163,7 +163,7 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-fn is_word(text: &str) -> bool {
+fn is_identifier(text: &str) -> bool {
     !text.is_empty()
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'))
 }
@@ -199,7 +199,8 @@ fn parse_template_ids<'t>(
             ));
         }
 
-        let is_valid = if provider == Provider::Tencent { is_number(id) } else { is_word(id) };
+        let is_valid =
+            if provider == Provider::Tencent { is_number(id) } else { is_identifier(id) };
         if !id.is_empty() && !is_valid {
             let example = if provider == Provider::Aliyun { "SMS_123456789" } else { "100001" };
             return Err(fault(
@@ -260,7 +261,8 @@ impl SmsSender {
 
         self.provider_gateway = Some(Arc::clone(&gateway));
         self.gateway = Some(gateway);
-        (self.mode, self.outbox) = (Way::Webhook, None);
+        self.mode = Way::Webhook;
+        self.outbox = None;
         Ok(())
     }
 
@@ -288,6 +290,7 @@ impl SmsSender {
                  for localhost",
             ));
         }
+
         Ok(if endpoint.is_empty() { default_origin } else { endpoint }.to_owned())
     }
 
@@ -305,7 +308,7 @@ impl SmsSender {
             })
     }
 
-    /// Gives each template that the provider can send its id.
+    /// Assigns the configured ids to the templates that the provider can send.
     fn register_templates(
         &self,
         provider: Provider,
@@ -320,8 +323,10 @@ impl SmsSender {
         if self.templates.is_fourth() {
             names.push(set::PAPER_RECORDED.name);
         }
+
         let ids = parse_template_ids(ids, provider, &names)?;
         let shared_id = ids.get(SHARED_CODE_TEMPLATE).filter(|_| provider.is_codes_only());
+
         let templates =
             templates.into_iter().filter(|template| template.is_code || !provider.is_codes_only());
         let register = |set::Registration { name, variables, .. }| {
@@ -349,13 +354,15 @@ fn build_tencent(endpoint: Endpoint, settings: &ProviderSettings) -> Result<Tenc
              such as 1400006666",
         ));
     }
+
     let region = if settings.region.is_empty() { DEFAULT_REGION } else { settings.region.as_str() };
-    if !is_word(region) {
+    if !is_identifier(region) {
         return Err(SmsFault::new(
             "--sms-region 不对，应当像 ap-guangzhou",
             "--sms-region is invalid; a region looks like ap-guangzhou",
         ));
     }
+
     Ok(Tencent { endpoint, app_id: settings.app_id.clone(), region: region.to_owned() })
 }
 
@@ -364,7 +371,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_console_gets_its_own_form_of_a_template() {
+    fn templates_are_converted_to_the_syntax_of_each_provider() {
         let words = "【湖光社区】前四位 {first}，后四位 {second}。";
         assert_eq!(Provider::Aliyun.format_template(words), "前四位 ${first}，后四位 ${second}。");
         assert_eq!(Provider::Tencent.format_template(words), "前四位 {1}，后四位 {2}。");

@@ -28,6 +28,7 @@ fn authorize(key_id: &str, secret: &str, host: &str, body: &[u8], now: i64) -> S
         "POST\n/\n\ncontent-type:{CONTENT_TYPE}\nhost:{host}\n\n{SIGNED_HEADERS}\n{}",
         sha256_hex(body)
     );
+
     let day = format_time(now, "%Y-%m-%d");
     let scope = format!("{day}/sms/tc3_request");
     let text = format!(
@@ -35,10 +36,12 @@ fn authorize(key_id: &str, secret: &str, host: &str, body: &[u8], now: i64) -> S
         now.div_euclid(1000),
         sha256_hex(request.as_bytes())
     );
+
     let day_key = hmac_sha256(Zeroizing::new(format!("TC3{secret}")).as_bytes(), &day);
     let signature = ["sms", "tc3_request", text.as_str()]
         .into_iter()
         .fold(day_key, |key, part| hmac_sha256(key.as_ref(), part));
+
     format!(
         "{ALGORITHM} Credential={key_id}/{scope}, SignedHeaders={SIGNED_HEADERS}, Signature={}",
         hex::encode(signature)
@@ -54,7 +57,8 @@ fn classify(code: &str) -> ErrorClass {
             _,
             "SdkAppIdNotExist" | "SdkAppIdIsDisabled" | "SmsSdkAppIdVerifyFail" | "AppidAndBizId",
         ) => HoldReason::Account,
-        // Alone it means `--sms-region`; after a dot, the region of the phone.
+        // As a top-level code, this refers to `--sms-region`. As a subcode, it refers to the phone
+        // number's region.
         ("UnsupportedRegion", _) => HoldReason::Account,
         (
             _,
@@ -88,8 +92,8 @@ fn classify(code: &str) -> ErrorClass {
             | "MissingSignatureList"
             | "QualificationIdNotApproved",
         ) => HoldReason::Signature,
-        // A variable has the same form in every message of a template, so what is wrong with one is
-        // wrong with all.
+        // All messages of a template format their variables in the same way, so these errors affect
+        // the whole template.
         (
             _,
             "TemplateIncorrectOrUnapproved"
@@ -119,7 +123,7 @@ fn classify(code: &str) -> ErrorClass {
 }
 
 impl Tencent {
-    /// Makes a request. Returns its reply unless that has an error.
+    /// Sends a request, and returns the response or the error that it reports.
     fn call(&self, action: &str, fields: &Value, now: i64) -> Result<Value, ProviderError> {
         let body = Zeroizing::new(fields.to_string());
         let keys = &self.endpoint.keys;
@@ -135,6 +139,7 @@ impl Tencent {
             ("x-tc-timestamp", seconds.as_str()),
             ("x-tc-version", VERSION),
         ];
+
         let mut reply = self.endpoint.post("", &headers, body.as_bytes())?;
         let reply =
             reply.get_mut("Response").map(Value::take).ok_or_else(ProviderError::unreadable)?;
@@ -157,6 +162,7 @@ impl ProviderApi for Tencent {
             "TemplateParamSet": values,
             "SessionContext": submission.message.id,
         });
+
         let reply = self.call("SendSms", &fields, submission.message.now)?;
         match text_at(&reply, "/SendStatusSet/0/Code") {
             "Ok" => Ok(text_at(&reply, "/SendStatusSet/0/SerialNo").to_owned()),
@@ -165,8 +171,8 @@ impl ProviderApi for Tencent {
         }
     }
 
-    /// Tencent lists a message only after the carrier has reported, and tells our id only to
-    /// accounts that asked its support to.
+    /// Tencent lists a message only after the carrier has reported on it. Our message id is
+    /// included only if Tencent support has enabled that for the account.
     fn list_sent(
         &self,
         phone: &str,
@@ -180,6 +186,7 @@ impl ProviderApi for Tencent {
             "Offset": 0,
             "Limit": 100,
         });
+
         let reply = self.call("PullSmsSendStatusByPhoneNumber", &fields, now)?;
         let rows = list_at(&reply, "/PullSmsSendStatusSet").iter().map(|row| SentMessage {
             id: text_at(row, "/SessionContext").to_owned(),
@@ -204,7 +211,7 @@ impl ProviderApi for Tencent {
         Ok(number_at(&reply, "/DescribeTemplateStatusSet/0/StatusCode") == Some(0))
     }
 
-    fn ask_about_signature(
+    fn query_signature_status(
         &self,
         _: &str,
         _: i64,

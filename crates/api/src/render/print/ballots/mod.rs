@@ -31,9 +31,9 @@ pub struct Header<'h> {
     frame: &'h Frame,
     /// The poll's title.
     title: String,
-    /// When the voting ends, in local time.
+    /// When voting ends, in local time.
     until: String,
-    /// The sentence that says where printed copies of the annexes are; empty if there are none.
+    /// The sentence that says where printed copies of the attachments are; empty if there are none.
     copies: String,
     meaning: PollMeaning,
     is_paper_only: bool,
@@ -60,7 +60,8 @@ pub(super) fn style() -> String {
 /// Maximum height of a text between a question and its checkboxes, in the large font. For a taller
 /// text, the ballot refers to the posted notice and the poll's page.
 const MAX_TEXT_HEIGHT: Height = 500;
-/// The same for 议事规则 and 管理规约, if that saves a sheet.
+/// A lower height limit for the rules of procedure (议事规则) and management rules (管理规约), used only if
+/// it saves a sheet.
 const MAX_TIGHT_RULES_HEIGHT: Height = 120;
 /// Height of the envelope label, including the cut line.
 const LABEL_HEIGHT: Height = 550;
@@ -72,32 +73,33 @@ const INSTRUCTIONS: &str = "在您选的那一格里打“√”。票上不要�
     从合计也可能推算出您的选择。";
 
 /// The ballots as HTML; `None` if a serial is too long for a QR code.
-pub fn html(head: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {
-    let ballots = render_ballots(head, package, papers.iter().map(Some))?;
-    Some(Document::new(&head.frame.letterhead, "纸质选票", &[&style()], ballots).to_html())
+pub fn html(header: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {
+    let ballots = render_ballots(header, package, papers.iter().map(Some))?;
+    Some(Document::new(&header.frame.letterhead, "纸质选票", &[&style()], ballots).to_html())
 }
 
 /// A sample ballot that belongs to no voter.
-pub fn render_sample_ballot(head: &Header<'_>, package: &Agenda) -> Option<Document> {
-    let ballot = html! { div.page { (render_ballots(head, package, [None])?) } };
-    Some(Document::new(&head.frame.letterhead, "选票样张", &[&style()], ballot))
+pub fn render_sample_ballot(header: &Header<'_>, package: &Agenda) -> Option<Document> {
+    let ballot = html! { div.page { (render_ballots(header, package, [None])?) } };
+    Some(Document::new(&header.frame.letterhead, "选票样张", &[&style()], ballot))
 }
 
 /// Renders one ballot for each entry of `papers`. A `None` entry gives a sample ballot.
 fn render_ballots<'p>(
-    head: &Header<'_>,
+    header: &Header<'_>,
     package: &Agenda,
     papers: impl IntoIterator<Item = Option<&'p IssuedPaper>>,
 ) -> Option<Markup> {
-    let BallotLayout { title, sheets, class } = lay_out_ballot(head, package);
-    let poll_title = short_title(head);
+    let BallotLayout { title, sheets, class } = lay_out_ballot(header, package);
+    let poll_title = short_title(header);
     let sheet_count = sheets.len();
+
     Some(html! {
         @for paper in papers {
             @for (number, sheet) in (1_u32..).zip(&sheets) {
                 section class={ "paper brief " (class) } {
-                    @if number == 1 { (render_label(paper, &head.until)?) }
-                    (head.frame.letterhead.render())
+                    @if number == 1 { (render_label(paper, &header.until)?) }
+                    (header.frame.letterhead.render())
                     // The area is printed on every sheet, because votes are weighted by area and
                     // the sheets can get separated.
                     p.mark {
@@ -108,7 +110,7 @@ fn render_ballots<'p>(
                         }
                         small { (poll_title) "　第 " (number) " 页，共 " (sheet_count) " 页" }
                     }
-                    @if number == 1 { h1 { (title) } p.how { (instructions(head, sheet_count)) } }
+                    @if number == 1 { h1 { (title) } p.how { (instructions(header, sheet_count)) } }
                     (PreEscaped(sheet))
                 }
             }
@@ -127,6 +129,7 @@ fn render_label(paper: Option<&IssuedPaper>, until: &str) -> Option<Markup> {
         41..=75 => "to long",
         _ => "to longest",
     };
+
     Some(html! {
         div.label {
             @if let Some(paper) = paper { div.code { (render_qr(&paper.serial)?) } }
@@ -145,16 +148,16 @@ fn render_label(paper: Option<&IssuedPaper>, until: &str) -> Option<Markup> {
 }
 
 /// The poll's title, shortened to fit beside the voter's floor area.
-fn short_title(head: &Header<'_>) -> String {
-    let mut shortened: String = head.title.chars().take(14).collect();
-    if shortened.len() < head.title.len() {
+fn short_title(header: &Header<'_>) -> String {
+    let mut shortened: String = header.title.chars().take(14).collect();
+    if shortened.len() < header.title.len() {
         shortened.push('…');
     }
     shortened
 }
 
-fn instructions(head: &Header<'_>, sheet_count: usize) -> String {
-    let copies = &head.copies;
+fn instructions(header: &Header<'_>, sheet_count: usize) -> String {
+    let copies = &header.copies;
     if sheet_count > 1 {
         format!("{INSTRUCTIONS}{copies}这张票共 {sheet_count} 页，请一起装进信封。")
     } else {
@@ -171,46 +174,51 @@ struct BallotLayout {
     class: &'static str,
 }
 
-/// Lays the ballot out in the large font. Only to save a sheet does it take the small font, and
-/// then refer to short rules too.
-fn lay_out_ballot(head: &Header<'_>, package: &Agenda) -> BallotLayout {
+/// Chooses the layout with the fewest sheets. It tries the large font first, then the small font,
+/// and finally replaces even short rule texts with a reference to the notice.
+fn lay_out_ballot(header: &Header<'_>, package: &Agenda) -> BallotLayout {
     let [large, tighter @ ..] = [
         (LARGE_FONTS, MAX_TEXT_HEIGHT),
         (SMALL_FONTS, MAX_TEXT_HEIGHT),
         (SMALL_FONTS, MAX_TIGHT_RULES_HEIGHT),
     ]
-    .map(|(sizes, max_rules_height)| lay_out_with_sizes(head, package, &sizes, max_rules_height));
+    .map(|(sizes, max_rules_height)| lay_out_with_sizes(header, package, &sizes, max_rules_height));
+
     tighter.into_iter().fold(large, |best, layout| {
         if layout.sheets.len() < best.sheets.len() { layout } else { best }
     })
 }
 
 fn lay_out_with_sizes(
-    head: &Header<'_>,
+    header: &Header<'_>,
     package: &Agenda,
     sizes: &FontSizes,
     max_rules_height: Height,
 ) -> BallotLayout {
-    let title = format!("{}　表决票", head.frame.subject);
-    let header_height =
-        sizes.plain.height("", 0).saturating_add(measure_letterhead(&head.frame.letterhead.issuer));
+    let title = format!("{}　表决票", header.frame.subject);
+    let header_height = sizes
+        .plain
+        .height("", 0)
+        .saturating_add(measure_letterhead(&header.frame.letterhead.issuer));
     // Always reserve space for the note that is added to ballots with several sheets.
     let heights = [
         LABEL_HEIGHT,
         header_height,
         sizes.title.height(&title, 0),
         SPACING,
-        sizes.plain.height(&instructions(head, 10), 7_000),
+        sizes.plain.height(&instructions(header, 10), 7_000),
         FRAME_HEIGHT,
     ];
     let first_header_height = heights.into_iter().fold(0, Height::saturating_add);
+
     let questions: Vec<_> = (1..)
         .zip(package.items.iter().enumerate())
         .map(|(number, (position, item))| {
-            let meaning = head.meaning.of_item(position);
-            lay_out_question(head, number, item, meaning, sizes, max_rules_height)
+            let meaning = header.meaning.of_item(position);
+            lay_out_question(header, number, item, meaning, sizes, max_rules_height)
         })
         .collect();
+
     BallotLayout {
         title,
         sheets: paginate(&questions, first_header_height, header_height),
@@ -219,7 +227,7 @@ fn lay_out_with_sizes(
 }
 
 fn lay_out_question(
-    head: &Header<'_>,
+    header: &Header<'_>,
     number: u32,
     item: &AgendaItem,
     meaning: &ItemMeaning,
@@ -257,7 +265,7 @@ fn lay_out_question(
         .map(|block| block.height)
         .fold(0, Height::saturating_add)
         > max_height;
-    let web_page = if head.is_paper_only { "" } else { "和投票网页" };
+    let web_page = if header.is_paper_only { "" } else { "和投票网页" };
     let reference = is_long
         .then(|| format!("全文共 {} 字，见张贴的会议公告的附件{web_page}。", text.chars().count()));
 
@@ -391,6 +399,7 @@ fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTa
         };
         name_row(html, label, other_width, sizes)
     });
+
     (
         instruction_block("每人只选一格。", sizes),
         table_head("候选人", &FAVOUR_AGAINST_ABSTAIN, sizes),
@@ -401,16 +410,18 @@ fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTa
 /// A table for choosing among the candidates, with the blank vote at the end.
 fn multiple_choice_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTable {
     let max = usize::from(committee.seats).min(committee.candidates.len());
-    let line = |number: &str, label: &str| {
+    let render_row = |number: &str, label: &str| {
         let html = html! { tr { td { (number) } td { (label) } td class="box" { "□" } } };
         name_row(html, label, CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM), sizes)
     };
+
     let labels = committee.labels();
     let mut rows: Vec<Block> = (1..)
         .zip(&labels)
-        .map(|(number, label): (u32, _)| line(&number.to_string(), label))
+        .map(|(number, label): (u32, _)| render_row(&number.to_string(), label))
         .collect();
-    rows.push(line("", "一个也不选（空白票）"));
+    rows.push(render_row("", "一个也不选（空白票）"));
+
     (
         instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes),
         table_head("候选人", &["选"], sizes),
@@ -458,6 +469,7 @@ mod tests {
                 text: text.into(),
             })
         };
+
         Agenda::from(Package {
             version: 1,
             community: "湖光示范小区".into(),
@@ -487,7 +499,7 @@ mod tests {
 
     fn render_package(package: &Agenda) -> String {
         let frame = &Frame::example("", "").with_subject("湖光示范小区　第一次业主大会");
-        let head = Header {
+        let header = Header {
             frame,
             title: "第一次业主大会".into(),
             until: "3月27日24:00".into(),
@@ -502,19 +514,21 @@ mod tests {
             area: 8_956,
             serial: serial.into(),
         };
-        html(&head, package, &[paper("K7P4-92XD", 1), paper("AAAA-BBBB", 2)]).unwrap()
+        html(&header, package, &[paper("K7P4-92XD", 1), paper("AAAA-BBBB", 2)]).unwrap()
     }
 
     #[test]
     fn a_paper_ballot_has_every_question_and_only_its_label_identifies_the_voter() {
         let page = render(CommitteeVote::UpToSeats);
         assert_eq!((page.matches("<section").count(), page.matches("<svg").count()), (2, 2));
+
         let (_, first) = page.split_once("K7P4-92XD").unwrap();
         let (_, ballot) = first.split_once("class=\"mark\"").unwrap();
         let (ballot, _) = ballot.split_once("</section>").unwrap();
         for hidden in ["K7P4", "王**", "501", "svg"] {
             assert!(!ballot.contains(hidden), "{hidden}: {ballot}");
         }
+
         assert!(
             ballot.contains("89.56 平方米")
                 && ballot.contains("最多选 5 人")
@@ -534,7 +548,7 @@ mod tests {
     }
 
     #[test]
-    fn each_candidate_has_three_answers_where_the_rules_say_so() {
+    fn each_candidate_has_three_checkboxes_when_candidates_are_voted_on_separately() {
         let page = render(CommitteeVote::Each);
         assert_eq!(page.matches('□').count(), 2 * (7 + 2) * 3);
         assert!(page.contains("<td>2</td><td>王小明</td>") && !page.contains("空白票"));
@@ -557,6 +571,7 @@ mod tests {
                 .all(|ballot| ballot.contains("<small>第一次业主大会　第 1 页，共 1 页</small>"))
         );
         assert!(!single_page.contains("一起装进信封"));
+
         let mut package = package(CommitteeVote::UpToSeats);
         for number in 0..12 {
             let text = format!("第一段。\n{}", "关于事项的说明文字。".repeat(20));
@@ -569,6 +584,7 @@ mod tests {
                 .into(),
             );
         }
+
         let page = render_package(&package);
         let sheets = ballots(&page);
         let total = sheets.len() / 2;
@@ -586,13 +602,14 @@ mod tests {
                 assert!(!sheet.contains(hidden), "{hidden}: {sheet}");
             }
         }
+
         assert_eq!(page.matches(&format!("这张票共 {total} 页，请一起装进信封。")).count(), 2);
         assert_eq!(page.matches("<svg").count(), 2, "one label each");
         assert_eq!(page.matches("□").count(), 2 * (7 + 1 + 14 * 3));
     }
 
     #[test]
-    fn two_offers_and_nine_fit_one_sheet() {
+    fn a_ballot_with_two_or_nine_offers_fits_on_one_sheet() {
         for (count, name) in [(2, "ballots_two_offers.html"), (9, "ballots_nine_offers.html")] {
             let agenda = Agenda {
                 items: vec![AgendaItem::Choice(build_choice(count))],
@@ -617,15 +634,17 @@ mod tests {
             matter.text = text;
             render_package(&package)
         };
+
         let page = render_with("条".repeat(900));
         assert!(page.contains("全文共 900 字，见张贴的会议公告") && !page.contains("条条"));
         assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
+
         let page = render_with(format!("一\n\n{}", "条".repeat(200)));
         assert!(page.contains("条条") && page.contains("<p class=\"text\">&nbsp;</p>"));
     }
 
     #[test]
-    fn short_rules_are_referred_to_only_if_that_saves_a_sheet() {
+    fn short_rule_texts_are_replaced_by_a_reference_only_if_that_saves_a_sheet() {
         let matter = |subject, text: &str| {
             AgendaItem::from(Item::Matter(MatterItem {
                 subject,
@@ -634,11 +653,13 @@ mod tests {
             }))
         };
         let rules = || matter(Subject::RulesOfProcedure, &["遛狗要牵绳。"; 8].join("\n"));
+
         let mut agenda = package(CommitteeVote::UpToSeats);
         agenda.items.extend([rules(), matter(Subject::OtherMajor, "")]);
         let page = render_package(&agenda);
         assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
         assert!(page.contains("全文共") && !page.contains("遛狗") && page.contains("合同三年。"));
+
         agenda.items = vec![rules()];
         assert!(render_package(&agenda).contains("遛狗"));
     }
@@ -652,6 +673,7 @@ mod tests {
                 text: text.into(),
             }))
         };
+
         let mut usual = package(CommitteeVote::Each);
         usual
             .items
@@ -659,6 +681,7 @@ mod tests {
         let page = render_package(&usual);
         assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
         snapshot::assert_snapshot("ballots.html", &page);
+
         let mut long = package(CommitteeVote::UpToSeats);
         if let Some(AgendaItem::Committee(committee)) = long.items.first_mut() {
             committee.candidates =

@@ -146,6 +146,7 @@ pub(super) fn paginate(
         remaining_height: PAGE_HEIGHT.saturating_sub(first_header_height),
         full_height,
     };
+
     for question in questions {
         paginator.push_question(question);
     }
@@ -178,6 +179,7 @@ mod tests {
     #[test]
     fn a_question_that_fits_on_one_sheet_is_not_split() {
         assert_eq!(paginate(&[question("a", 0, 3), question("b", 0, 3)], 1_000, 200).len(), 1);
+
         // The second question does not fit on the first sheet, and is not split.
         let sheets = paginate(&[question("a", 0, 8), question("b", 0, 8)], 1_000, 200);
         assert_eq!(counts(&sheets, "<tr>"), [8, 8]);
@@ -192,10 +194,12 @@ mod tests {
         assert_eq!(counts(&sheets, "</table>"), vec![1; sheets.len()]);
         assert_eq!(counts(&sheets, "（续）"), [0, 1, 1]);
         assert_eq!(counts(&sheets, "how"), [1, 0, 0]);
+
         // A long text is split too, and no sheet ends with a title.
         let sheets = paginate(&[question("a", 12, 2), question("b", 3, 2)], 1_000, 200);
         assert_eq!(counts(&sheets, "<p>t</p>").iter().sum::<usize>(), 15);
         assert!(sheets.iter().all(|sheet| !sheet.ends_with("</h2>") && !sheet.is_empty()));
+
         // A row that is higher than a page gets its own sheet.
         let mut tall = question("a", 1, 1);
         tall.rows[0].height = 9_000;

@@ -113,6 +113,7 @@ impl FontSizes {
         } = self;
         let to_mm =
             |height: Height| format!("{}.{}mm", height.div_euclid(10), height.rem_euclid(10));
+
         format!(
             ".{class} h1{{{}}}.{class} h2{{{};padding-top:{}}}.{class} \
              .text{{{}}}.{class}{{{}}}.{class} td.box,.{class} td.one{{{}}}.{class} th,.{class} \
@@ -134,9 +135,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_as_high_as_its_lines() {
+    fn text_height_is_the_line_count_times_the_line_height() {
         let line = TextStyle { size_pt: 10, line_height: 50 };
-        // 180 mm hold 50 characters of 10 points, and two stay free.
+        // A 180 mm line fits 50 characters at 10 points, two of which are reserved for early
+        // wrapping.
         assert_eq!(
             [0, 48, 49, 96, 97].map(|count| line.height(&"字".repeat(count), 0)),
             [50, 50, 100, 100, 150]

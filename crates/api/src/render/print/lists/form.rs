@@ -1,4 +1,4 @@
-//! The paper on which one home answers. A sheet for many would show each signer the neighbours'
+//! Prints the response form for one home. A shared form would let people see their neighbours'
 //! answers.
 
 use yepiao_assembly::list::Purpose;
@@ -17,7 +17,7 @@ impl ListSheets<'_> {
 
         let content = &self.list.content;
         let mut report = Report::new_form("签名表（一户一张）");
-        report.add_heading(self.describe_nature());
+        report.add_heading(self.describe_terms());
         report.add_text(if self.has_short_text() {
             content.text.as_str()
         } else {
@@ -25,8 +25,8 @@ impl ListSheets<'_> {
         });
 
         for question in &content.questions {
-            let how = if question.allows_several { "可多选" } else { "选一个" };
-            report.add_heading(format!("{}（{how}，打 √）", question.text));
+            let instruction = if question.allows_several { "可多选" } else { "选一个" };
+            report.add_heading(format!("{}（{instruction}，打 √）", question.text));
             report.add_text(
                 question
                     .options

@@ -1,4 +1,5 @@
-//! The sheets of a named list 签名册. Each says that the list is not secret, and who reads it.
+//! Prints the sheets of a consultation (签名册). Each sheet states that responses are not secret, and
+//! who can read them.
 
 mod form;
 mod notice;
@@ -24,19 +25,19 @@ use crate::render::print::frame::Frame;
 use crate::render::print::{QrLink, heading};
 use crate::state::service::Service;
 
-/// A longer text is not repeated on each sheet, but printed once behind the notice.
+/// Texts longer than this are printed once after the notice, instead of on every sheet.
 const MAX_SHORT_TEXT_LEN: usize = 400;
 const NO_PERMIT: &str =
     "表决结果和异议是两件事。通过不等于可以开工，还要按本地的规定处理异议、办理手续。";
 
-/// A list that is published and not cancelled, with what its sheets say around it.
+/// A published consultation that has not been cancelled, with the data needed to print it.
 pub struct ListSheets<'l> {
     list: &'l NamedList,
-    /// Has today's date and no QR code.
+    /// The default frame, with today's date and no QR code.
     frame: Frame,
     /// The title, including the scope.
     title: String,
-    /// The link to the list on the community's page.
+    /// The link to the consultation on the community's page.
     link: String,
     /// The community's fingerprint, with its label.
     fingerprint: String,
@@ -57,6 +58,7 @@ impl<'l> ListSheets<'l> {
             State::Cancelled => return Err(Refusal::ListEnded.into()),
             State::Published | State::Open | State::Closed => {}
         }
+
         let community =
             community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
         let title = add_to_title(&list.content.title, &list.content.extent);
@@ -65,6 +67,7 @@ impl<'l> ListSheets<'l> {
             list.content.convener.signature(&community.name),
             Enterer::remark(list.relayed_by())
         );
+
         Ok(Self {
             list,
             frame: Frame::new(service, &community, &issuer, ctx.now)
@@ -79,7 +82,7 @@ impl<'l> ListSheets<'l> {
         })
     }
 
-    /// The frame with a QR code that opens the list.
+    /// The frame with a QR code that opens the consultation.
     fn frame_with_qr(&self, caption: &'static str) -> Frame {
         self.frame.clone().with_qr(QrLink { link: self.link.clone(), caption })
     }
@@ -108,21 +111,22 @@ impl<'l> ListSheets<'l> {
             .opens_at
             .and_then(|at| beginning(&self.frame.calendar, at))
             .unwrap_or_default();
-        // A list can be closed before its time is up.
+        // A consultation can be closed before its time is up.
         let end = self.list.row.closes_at.into_iter().chain(self.list.row.ended_at).min();
         let [until, _] =
             end.and_then(|at| self.frame.calendar.end_in_words(at).ok()).unwrap_or_default();
         format!("{from} 至 {until}")
     }
 
-    /// What a signer has to know first: who reads the answer, and whether it decides anything.
-    fn describe_nature(&self) -> String {
+    /// Tells respondents who can read their answers, and whether the result is binding.
+    fn describe_terms(&self) -> String {
         let convener = self.list.content.convener;
-        // The community's own staff read a list whoever convenes it.
+        // The community's own staff can read the responses regardless of who the convener is.
         let is_own_body =
             matches!(convener, Convener::OwnersCommittee | Convener::PreparatoryGroup);
         let own_staff = if is_own_body { "" } else { "业委会或筹备组、" };
         let readers = format!("{own_staff}{}的工作人员和街道、社区的监督人", convener.name());
+
         match self.list.row.purpose {
             Purpose::Opinion => {
                 format!(
@@ -156,7 +160,7 @@ impl<'l> ListSheets<'l> {
         ))
     }
 
-    /// The verdict of a signed vote, and apart from it the objections as they stand today.
+    /// Describes a recorded vote's verdict and the current status of any objections.
     fn describe_verdict(&self) -> Option<String> {
         let [verdict, _] = name_verdict(self.list.figures.totals.as_ref()?.verdict?);
         let objections = match (self.objections.open, self.objections.closed) {
@@ -170,25 +174,28 @@ impl<'l> ListSheets<'l> {
                 format!("异议 {} 件，其中 {open} 件未解决", open.saturating_add(closed))
             }
         };
+
         Some(format!("{verdict}；{objections}（截至{}）。", self.describe_day(self.now)))
     }
 
-    /// How the electorate changed and how responses were submitted. Empty until the list is closed.
+    /// How the electorate changed and how responses were submitted. Empty until the consultation is
+    /// closed.
     fn describe_circumstances(&self) -> Vec<String> {
         self.list.figures.disclosure.as_ref().map(write_disclosure).unwrap_or_default()
     }
 
-    /// The verdict, the rule behind it, and for building work what it does not mean. Empty unless
-    /// this is a closed vote.
+    /// Returns the verdict, the majority rule and, for construction work, a note that permits are
+    /// still needed. Empty unless this is a closed vote.
     fn explain_verdict(&self) -> Vec<String> {
         let Some(verdict) = self.describe_verdict() else { return Vec::new() };
         let is_carried = self.list.figures.totals.as_ref().and_then(|totals| totals.verdict)
             == Some(MatterVerdict::Carried);
-        let is_building = self.list.content.subject == Some(Subject::Rebuilding);
+        let is_construction = self.list.content.subject == Some(Subject::Rebuilding);
+
         [
             Some(verdict),
             self.describe_majority(),
-            (is_carried && is_building).then(|| NO_PERMIT.to_owned()),
+            (is_carried && is_construction).then(|| NO_PERMIT.to_owned()),
         ]
         .into_iter()
         .flatten()

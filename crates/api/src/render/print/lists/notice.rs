@@ -1,4 +1,5 @@
-//! The notice of a list: while it runs, how to answer; once it is closed, the totals.
+//! Prints a consultation's notice. It explains how to respond, or shows the totals once the
+//! consultation is closed.
 
 use maud::{Markup, html};
 use yepiao_assembly::list::result::write_result;
@@ -11,7 +12,8 @@ use crate::render::print::lists::ListSheets;
 use crate::render::print::notice::{self, Line, choose_font_size, render_lines};
 use crate::render::print::{Document, PAGE_NUMBER_STYLE};
 
-/// In micrometres: issuer, a title of two lines, the box on secrecy and the signature block.
+/// The combined height of the issuer, a two-line title, the privacy box and the signature block, in
+/// micrometres.
 const FIXED_HEIGHT_UM: usize = 120_000;
 
 impl ListSheets<'_> {
@@ -21,7 +23,7 @@ impl ListSheets<'_> {
         let (paragraphs, caption, dated_at) = match totals {
             Some(totals) => (self.describe_result(totals), "微信扫码\n看结果", self.now),
             None => (
-                self.describe_call(),
+                self.describe_invitation(),
                 self.caption_for_answering(),
                 self.list.row.published_at.unwrap_or(self.now),
             ),
@@ -42,7 +44,7 @@ impl ListSheets<'_> {
             class: &format!("notice pt{}", choose_font_size(&lines, FIXED_HEIGHT_UM)),
             title: &format!("{}{}", self.title, if totals.is_some() { "：结果" } else { "" }),
             body: render_lines(&lines),
-            ending: html! { p.marked { (self.describe_nature()) } },
+            ending: html! { p.marked { (self.describe_terms()) } },
             signers: &[],
             imprint: table_digest.into_iter().chain([self.fingerprint.clone()]).collect(),
         };
@@ -59,7 +61,7 @@ impl ListSheets<'_> {
         )
     }
 
-    fn describe_call(&self) -> Vec<String> {
+    fn describe_invitation(&self) -> Vec<String> {
         let content = &self.list.content;
         let purpose = self.list.row.purpose;
         let mut lines: Vec<String> = if self.has_short_text() {
@@ -69,6 +71,7 @@ impl ListSheets<'_> {
         } else {
             vec!["全文附后。".to_owned()]
         };
+
         if purpose == Purpose::Opinion {
             let questions = (1_usize..).zip(&content.questions);
             lines.extend(questions.map(|(number, question)| {
@@ -93,19 +96,21 @@ impl ListSheets<'_> {
         lines.extend(self.phone_votes.explain().map(|[zh, _]| zh));
 
         if purpose == Purpose::SignedVote {
-            let way = if self.frame.has_links { "扫码" } else { "书面" };
-            lines.push(format!("认为自己受影响的，不论是否在表决范围内，都可以{way}提出异议。"));
+            let method = if self.frame.has_links { "扫码" } else { "书面" };
+            lines.push(format!("认为自己受影响的，不论是否在表决范围内，都可以{method}提出异议。"));
         }
         if !content.annexes.is_empty() {
             let titles: Vec<&str> =
                 content.annexes.iter().map(|annex| annex.title.as_str()).collect();
-            let way = if self.frame.has_links { "扫码查看" } else { "向工作人员查阅" };
-            lines.push(format!("附件（{way}）：{}", titles.join("；")));
+            let method =
+                if self.frame.has_links { "扫码查看" } else { "向工作人员查阅" };
+            lines.push(format!("附件（{method}）：{}", titles.join("；")));
         }
         lines
     }
 
-    /// The words of the estate's board, below the verdict with the objections as they stand today.
+    /// Returns the verdict and current objections, followed by the result text from the notice
+    /// board.
     fn describe_result(&self, totals: &Totals) -> Vec<String> {
         let (_, text) = write_result(
             self.list.row.purpose,
@@ -113,6 +118,7 @@ impl ListSheets<'_> {
             totals,
             self.list.figures.disclosure.as_ref(),
         );
+
         let mut lines: Vec<String> = self.describe_verdict().into_iter().collect();
         // The result is posted on its own, so it repeats what was decided.
         if self.list.row.purpose == Purpose::SignedVote && self.has_short_text() {
@@ -121,12 +127,14 @@ impl ListSheets<'_> {
                 self.list.content.paragraphs().collect::<Vec<_>>().join(" ")
             ));
         }
+
         lines.push(format!("填写时间：{}。", self.describe_period()));
         lines.extend(text.lines().map(str::to_owned));
         lines
     }
 
-    /// The paragraphs of a draft have the numbers by which owners comment.
+    /// Renders the full text. A draft's paragraphs are numbered, so that comments can refer to
+    /// them.
     fn render_full_text(&self, frame: &Frame) -> Markup {
         let is_numbered = self.list.row.purpose == Purpose::Comments;
         let body = html! {

@@ -1,4 +1,4 @@
-//! The table of a closed list that is handed in, on paper and as a spreadsheet.
+//! Renders a closed consultation's summary table for the authorities, on paper or as a spreadsheet.
 
 use std::collections::{HashMap, HashSet};
 
@@ -26,12 +26,12 @@ use crate::render::workbook::{Cell, build_table_xlsx};
 const TITLE: &str = "汇总表";
 const SHARE_HEADINGS: &[&str] = &["房号", "姓名", "份数", "分摊（元）", "出资人签字"];
 
-/// What the table says beside the list itself.
+/// The responses, objections, cost shares and comments shown in the summary table.
 pub struct TableData {
     rows: Vec<TableRow>,
-    /// The flats of the voters who have no row. Only a signed vote names them.
+    /// The flats of voters who did not respond. They are listed only for a recorded vote.
     silent: Vec<String>,
-    /// Those that are taken up, newest first.
+    /// The accepted objections, newest first.
     objections: Vec<Issue>,
     shares: Vec<AgreedShare>,
     received_comments: usize,
@@ -39,7 +39,7 @@ pub struct TableData {
 }
 
 impl TableData {
-    /// The caller has checked who may see `rows`.
+    /// Loads the table's data. The caller must already have checked access to `rows`.
     pub fn load(
         ctx: &mut Context<'_>,
         list: &NamedList,
@@ -47,7 +47,7 @@ impl TableData {
     ) -> Result<Self, Error> {
         let (received_comments, answered_comments) = comments::list_published(ctx, list)?;
         let silent = if list.row.purpose == Purpose::SignedVote {
-            list_silent(ctx, list, &rows)?
+            list_non_respondents(ctx, list, &rows)?
         } else {
             Vec::new()
         };
@@ -58,6 +58,7 @@ impl TableData {
             i64::MAX,
             i64::MAX,
         )?;
+
         Ok(Self {
             rows,
             silent,
@@ -69,7 +70,7 @@ impl TableData {
     }
 }
 
-fn list_silent(
+fn list_non_respondents(
     ctx: &mut Context<'_>,
     list: &NamedList,
     rows: &[TableRow],
@@ -109,8 +110,8 @@ fn to_totals_row(name: &str, weight: Weight, entitled: Weight) -> Vec<Cell> {
     ]
 }
 
-/// The majority of a signed vote is one of those who took part, which the table's shares of all
-/// owners do not show.
+/// Describes the votes in favour as a percentage of participants. This determines the majority,
+/// while the table only shows percentages of all owners.
 fn describe_favour(totals: &Totals) -> Option<String> {
     let favour = totals.verdict.and(totals.questions.first())?.options.first()?;
     let people = format_percentage(favour.people, totals.answered.people)?;
@@ -121,7 +122,7 @@ fn describe_favour(totals: &Totals) -> Option<String> {
 }
 
 fn to_share_row(AgreedShare { payer, name, amount }: &AgreedShare) -> Vec<Cell> {
-    // A weight has two decimals, as an area has.
+    // `Cell::Area` is used for the weight, because both have two decimal places.
     vec![
         Cell::Text(label_unit(&payer.unit)),
         Cell::text(name),
@@ -152,7 +153,7 @@ impl ListSheets<'_> {
             report.add_heading(sentence);
         }
         for sentence in verdict
-            .chain([self.describe_nature(), format!("填写时间：{}。", self.describe_period())])
+            .chain([self.describe_terms(), format!("填写时间：{}。", self.describe_period())])
         {
             report.add_text(sentence);
         }
@@ -236,8 +237,8 @@ impl ListSheets<'_> {
         report.to_document(&self.frame)
     }
 
-    /// A row for each home and a column for each question, and one for remarks if there are any.
-    /// The sentences and the shares stand below.
+    /// Builds a spreadsheet with one row per home and one column per question, plus a column for
+    /// any remarks. The notes and cost shares follow below.
     pub fn build_workbook(
         &self,
         data: &TableData,
@@ -261,7 +262,7 @@ impl ListSheets<'_> {
 
         rows.push(Vec::new());
         let heading = format!("{}{}", self.frame.letterhead.trial_mark, self.frame.subject);
-        let sentences = [heading, self.describe_nature()].into_iter().chain(self.explain_verdict());
+        let sentences = [heading, self.describe_terms()].into_iter().chain(self.explain_verdict());
         let sentences = sentences.chain(self.describe_circumstances());
         rows.extend(
             sentences.chain([self.describe_digest()]).map(|sentence| vec![Cell::Text(sentence)]),
@@ -287,6 +288,7 @@ impl ListSheets<'_> {
             to_row("已填写", totals.answered),
             to_row("没有填写", totals.silent),
         ];
+
         for (question, counted) in self.list.content.questions.iter().zip(&totals.questions) {
             let about = if self.list.row.purpose == Purpose::Opinion {
                 format!("{}　", question.label())
