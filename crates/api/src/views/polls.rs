@@ -721,7 +721,8 @@ impl PublicPoll {
         community: &yepiao_store::accounts::community::Community,
         losses: &[(Loss, Option<i64>)],
         lost_receipts: u64,
-        (audience, public_until): (Audience, Option<i64>),
+        audience: Audience,
+        public_until: Option<i64>,
     ) -> Self {
         let to_lost_entries = |(loss, since): &(Loss, Option<i64>)| LostEntries {
             index: loss.index,

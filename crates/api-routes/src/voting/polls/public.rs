@@ -134,16 +134,16 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
             poll.strip_candidate_details()?;
         }
 
-        let record_access = (
-            retention::record::audience(ctx, &poll)?,
-            polls::retention_deadlines(ctx, &poll)?.map(|deadlines| deadlines.record_until),
-        );
+        let audience = retention::record::audience(ctx, &poll)?;
+        let public_until =
+            polls::retention_deadlines(ctx, &poll)?.map(|deadlines| deadlines.record_until);
         let losses = log::losses(ctx, &poll.row.id)?;
         let lost_receipt_count = log::lost_receipts::count(ctx, &poll.row.id)?;
         let restorations = log::list_restores(ctx, &poll.row.id)?;
 
-        let view = PublicPoll::new(&poll, &community, &losses, lost_receipt_count, record_access)
-            .with_restorations(&restorations);
+        let view =
+            PublicPoll::new(&poll, &community, &losses, lost_receipt_count, audience, public_until)
+                .with_restorations(&restorations);
         let view = view.with_nomination_end(polls::find_nomination_end(ctx, &poll)?);
         let view = view.with_offer(requests::find_offer(ctx, &poll)?);
         let view =
