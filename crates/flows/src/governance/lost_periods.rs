@@ -10,7 +10,7 @@ use crate::{Context, Result};
 /// How long the community's page mentions a restore.
 const RECENT_MS: Millis = 30 * DAY_MS;
 /// How long affected lists and petitions can mention a restore. None of them runs for longer.
-const KEPT_MS: Millis = 366 * DAY_MS;
+const RETENTION_MS: Millis = 366 * DAY_MS;
 
 /// The time between a backup and its restore.
 pub struct LostPeriod {
@@ -19,17 +19,18 @@ pub struct LostPeriod {
     pub is_recent: bool,
 }
 
-/// The periods that concern an estate which was created at this time, oldest first.
+/// Lists the lost periods that affect a community created at `created_at`, oldest first.
 pub fn list(ctx: &mut Context<'_>, created_at: Millis) -> Result<Vec<LostPeriod>> {
     let mut periods: Vec<LostPeriod> = Vec::new();
     for (kept_until, restored_at) in restoration::list_times(ctx.conn)? {
         let Some(from) = kept_until.filter(|from| created_at <= *from) else { continue };
-        // `yepiao restore` goes by its machine's clock, which may differ from the service's.
+        // `yepiao restore` uses its machine's clock, which may differ from the service's.
         let until = restored_at.min(ctx.now).max(from);
         let age = ctx.now.saturating_sub(until);
+
         // The service and `yepiao restore` may both have noted the same restore.
         periods.retain(|earlier| earlier.from != from);
-        if age < KEPT_MS {
+        if age < RETENTION_MS {
             periods.push(LostPeriod { from, until, is_recent: age < RECENT_MS });
         }
     }

@@ -11,8 +11,8 @@ use crate::governance::board::{self, NewEntry};
 use crate::owners::rolls;
 use crate::{CommunityAccess, Context, Result};
 
-/// Posts a notice on the board. An estate without a roll and a committee is still being set up, and
-/// gets none.
+/// Posts a notice on the board, unless the community is still being set up and has neither a roll
+/// nor a committee.
 pub(crate) fn announce_change(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -26,6 +26,7 @@ pub(crate) fn announce_change(
     {
         return Ok(());
     }
+
     let text = format!(
         "本小区适用的规定，由“{}”改为“{}”。\n\
          这关系到能不能用手机表决、联名要多少人、业委会开会要多少人同意。已经公示名册的表决、已经发布的记名表决和已经发起的联名，仍按原来的规定。\n\

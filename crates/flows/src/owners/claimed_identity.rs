@@ -1,5 +1,5 @@
-//! The name and unit by which a visitor says that they are an owner, and the phone that gets their
-//! code.
+//! Matches the name and unit that a visitor entered to an owner on the roll, and finds the phone
+//! number to send their code to.
 
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::{flat, name};
@@ -15,8 +15,8 @@ use crate::owners::rolls::{Unit, version};
 use crate::owners::{claims, rolls};
 use crate::{Context, Refusal, Result};
 
-/// Codes for one owner of one flat, under all spellings together. It is as many as one spelling
-/// gets. The interval is negative, so that an instance whose clock is behind still sends.
+/// Limits the codes for one owner of one flat across all spellings, to the same number as for a
+/// single spelling. The interval is negative to tolerate clock skew between instances.
 const CODES_PER_OWNER: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: -DAY_MS };
 
 /// The name and unit that a visitor entered, not verified yet.
@@ -31,7 +31,7 @@ pub struct ClaimedIdentity {
 /// An owner on the roll, with the number that gets their code.
 pub type OwnerContact = (Owner, Option<Zeroizing<String>>);
 
-/// Whose phone may get the code of an owner who has no number.
+/// Who receives the code if the owner has no phone number.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Fallback {
     Nobody,
@@ -55,7 +55,7 @@ impl ClaimedIdentity {
         )
     }
 
-    /// The right holders of a unit who were named, in the order of the typed names.
+    /// Returns the unit's right holders that match the entered names, in the order entered.
     pub(crate) fn list_named_owners(
         &self,
         ctx: &Context<'_>,
@@ -77,6 +77,7 @@ impl ClaimedIdentity {
             check: None,
             is_remembered: false,
         };
+
         positions
             .into_iter()
             .filter_map(|position| unit.content.owners.get(position))
@@ -86,8 +87,8 @@ impl ClaimedIdentity {
             .collect()
     }
 
-    /// Finds the person in a unit. Of several who were named, it is the first who has a number.
-    /// `find_phone` takes a holder's key.
+    /// Finds the person in a unit. If several names were entered, prefers the first owner who has a
+    /// phone number. `find_phone` looks up a number by holder key.
     pub(crate) fn find_in_unit(
         &self,
         ctx: &mut Context<'_>,
@@ -119,9 +120,9 @@ impl ClaimedIdentity {
         Ok(Some((owner, None)))
     }
 
-    /// Finds the person on the newest roll. For an owner's pass that may be somebody who has sold
-    /// or was left out, because they must still see their line in a list. Each list decides by its
-    /// own electorate what a pass may do.
+    /// Finds the person on the newest roll. Sign-in also accepts former owners, because they must
+    /// still be able to see their responses to consultations. Each consultation checks eligibility
+    /// against its own electorate.
     pub(crate) fn find_on_roll(
         &self,
         ctx: &mut Context<'_>,
@@ -152,8 +153,8 @@ impl ClaimedIdentity {
         Ok(None)
     }
 
-    /// Returns the number for a new code, and counts the code. Beyond the owner's limit there is
-    /// none, so a new spelling gives no new guesses, and the visitor cannot tell.
+    /// Counts a new code against the owner's limit and returns the number to send it to. Over the
+    /// limit, this silently returns `None`, so trying another spelling gives no extra guesses.
     pub(crate) fn reserve_phone(
         &self,
         ctx: &mut Context<'_>,
@@ -163,6 +164,7 @@ impl ClaimedIdentity {
         else {
             return Ok(None);
         };
+
         let key = ctx.vault.keyed_digest(
             "code_owner",
             &[scope.community, scope.purpose.as_str(), &owner.code_subject()],
@@ -192,7 +194,8 @@ impl ClaimedIdentity {
             challenge,
             code,
         )?;
-        // Without a phone no code was sent, so a right one was guessed.
+
+        // If there is no phone number, no code was sent, so a correct code must be a guess.
         Ok(checked.and(found.ok_or(Refusal::CodeWorthless)))
     }
 }

@@ -17,10 +17,9 @@ use yepiao_election::weight::Weight;
 use crate::base::cache::{Cache, Cached, LoadSlots};
 use crate::{Context, Result};
 
-/// One roll is read at a time, because it takes many times the memory of the list that is made of
-/// it.
+/// Only one roll is loaded at a time, because a roll needs far more memory than its masked list.
 pub(crate) static ROLL_LOADS: LoadSlots = LoadSlots::new(1);
-/// About what a short text occupies, with its allocation.
+/// Approximate memory used by a short string, including its heap allocation.
 pub(crate) const SHORT_TEXT_BYTES: usize = 40;
 
 /// A list of voters as published.
@@ -198,6 +197,7 @@ impl MaskedList {
         else {
             return Vec::new();
         };
+
         let address = [building, stair, room];
         let first = self.by_address.partition_point(|index| {
             self.units.get(*index).is_some_and(|unit| unit.address < address)
@@ -215,6 +215,7 @@ impl MaskedList {
             let [building, stair, room] = address.map(string_at);
             MaskedUnit { address: UnitAddress { building, stair, room }, purpose, area, counts }
         };
+
         let first = self.units.partition_point(|unit| unit.voter < number);
         let units = self
             .units
@@ -283,7 +284,7 @@ mod tests {
             area: 1,
             counts: true,
         };
-        // Everybody has a flat, and a share of the one that the next voter has.
+        // Each voter owns one flat and co-owns the next voter's flat.
         let voter = |number| MaskedVoter {
             number,
             name: "王**".into(),
@@ -303,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_begins_after_a_number_and_a_unit_is_found_in_any_spelling() {
+    fn paging_starts_after_the_cursor_and_accepts_any_address_spelling() {
         let list = MaskedList::new(&roll(9));
         assert_eq!(numbers(list.page(None, 0, 3)), [1, 2, 3]);
         assert_eq!(numbers(list.page(None, 7, 3)), [8, 9]);
@@ -319,9 +320,9 @@ mod tests {
     }
 
     #[test]
-    fn voters_come_back_as_they_were_given() {
+    fn voters_are_unchanged_after_packing_and_unpacking() {
         let mut roll = roll(9);
-        // The list of those who took part has gaps.
+        // A participation list has gaps in its voter numbers.
         roll.voters.retain(|voter| voter.number % 3 != 0);
         roll.voters[2].name = "欧阳*".into();
         roll.voters[2].area = 8956;
@@ -336,6 +337,7 @@ mod tests {
                 counts: false,
             },
         );
+
         let list = MaskedList::new(&roll);
         assert_eq!(list.page(None, 0, 99), roll.voters);
         assert_eq!(list.find(&address, 0, 99), roll.voters[2..3]);

@@ -1,12 +1,12 @@
-//! Keeps equal notices to one phone apart.
+//! Spaces out identical notices to the same phone.
 //!
-//! A family often shares a phone, and providers drop a text that a number has just had: Tencent
-//! Cloud within 30 seconds, Huawei Cloud after two in a minute or five in an hour. So an equal
-//! notice waits for its turn, as a code does. It is not merged with the one before, because each
-//! stands for a ballot, and an owner notices a ballot too many by counting them.
+//! Families often share a phone, and providers drop repeated messages: Tencent Cloud within 30
+//! seconds, Huawei Cloud after two in a minute or five in an hour. Identical notices are therefore
+//! throttled like codes. They are not merged, because each one confirms a ballot, and owners count
+//! them to detect an extra ballot.
 //!
-//! The turn is taken when a message is about to be sent, not when it is queued. Otherwise a queue
-//! that had to wait, for the morning or for the provider, would release them together.
+//! The slot is reserved just before sending, not when the message is queued. Otherwise messages
+//! held overnight or during an outage would all be released at once.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::message::kind::Kind;
@@ -20,23 +20,23 @@ use crate::owners::sending::OutgoingMessage;
 use crate::{Context, Result};
 
 const TURNS_COLUMN: &str = "code_limits.turns";
-/// The number of equal notices in an hour. No more are remembered, because the daily limit of codes
-/// does not apply to notices.
-const KEPT_TURNS: usize = 5;
+/// Maximum number of identical notices per hour. Older send times are not stored, because the daily
+/// limit applies only to codes.
+const MAX_STORED_SEND_TIMES: usize = 5;
 
-/// When a text was last sent to a phone.
+/// The recent times at which one text was sent to one phone.
 #[derive(Default, Serialize, Deserialize)]
-struct Turns {
+struct SendHistory {
     times: Vec<Millis>,
-    /// The id of the message that took the last turn. Another attempt to send it needs no new turn.
+    /// The id of the message that reserved the last slot. A retry of that message reuses the slot.
     last_message: String,
 }
 
-/// Takes the turn of a message that is due. Returns `None` if it may be sent now, otherwise when to
-/// try again.
+/// Reserves a send slot for a due message. Returns `None` if it may be sent now, or else the time
+/// at which to try again.
 ///
-/// The unlisted messages of petitions take turns among themselves, because staff would see that a
-/// listed one had to wait.
+/// Petition messages are throttled separately, because staff could otherwise detect them from
+/// delays to other messages.
 pub(crate) fn take_turn(
     ctx: &mut Context<'_>,
     message: &OutgoingMessage,
@@ -54,9 +54,9 @@ pub(crate) fn take_turn(
         .vault
         .keyed_digest(if is_unlisted { "unlisted_notice_phone" } else { "notice_phone" }, &parts);
     let previous = code::find_phone_counter(ctx.conn, &key)?;
-    let mut turns: Turns = match previous.as_ref().and_then(|row| row.turns.as_ref()) {
+    let mut turns: SendHistory = match previous.as_ref().and_then(|row| row.turns.as_ref()) {
         Some(stored) => column::from_json(TURNS_COLUMN, stored)?,
-        None => Turns::default(),
+        None => SendHistory::default(),
     };
 
     if turns.last_message == message.id {
@@ -68,7 +68,7 @@ pub(crate) fn take_turn(
     }
 
     turns.times.push(turn);
-    turns.times.drain(..turns.times.len().saturating_sub(KEPT_TURNS));
+    turns.times.drain(..turns.times.len().saturating_sub(MAX_STORED_SEND_TIMES));
     turns.last_message.clone_from(&message.id);
     let stored = column::to_json(TURNS_COLUMN, &turns)?;
     code::reserve_slot(ctx.conn, &key, previous.as_ref(), turn, &stored)?;

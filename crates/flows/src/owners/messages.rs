@@ -1,7 +1,7 @@
-//! The SMS queue: stores messages, each with the share of the budget ([`sms_budget`]) from which it
-//! is paid. [`sending`](super::sending) takes them out.
+//! The SMS queue. Each message is stored with the allocation ([`sms_budget`]) that it is charged
+//! to, and is later dequeued by [`sending`](super::sending).
 //!
-//! The phone number and template values are sealed in the row. They are deleted once the gateway
+//! The phone number and template values are encrypted in the row. They are deleted once the gateway
 //! accepts the message or no more attempts will be made. The row then keeps only the time and the
 //! recipient's id. For a built-in provider, `sms_reports` keeps the number until the delivery
 //! report has come.
@@ -38,20 +38,19 @@ use crate::owners::sms_budget::{self, Share};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation};
 
 pub(crate) const PHONE_COLUMN: &str = "messages.phone";
-/// The column that stores a message's sealed template values.
+/// The column that stores a message's encrypted template values.
 pub(crate) const PARAMETERS_COLUMN: &str = "messages.parameters";
 
 /// How long messages other than one-time codes may wait to be sent, in milliseconds: three days.
 const MESSAGE_TTL_MS: Millis = 3 * DAY_MS;
-/// An estate's test messages. Each costs money, and goes to whatever number the caller has put into
-/// their account. The interval is negative, so that an instance whose clock is behind still sends.
+/// Limits a community's test messages, which cost money and can go to any number that the caller
+/// saves in their account. The interval is negative to tolerate clock skew between instances.
 const TEST_MESSAGE_LIMIT: RateLimit = RateLimit { max: 5, period: HOUR_MS, min_interval: -HOUR_MS };
 /// A sample sender name (SMS signature) and host. They are used to check that a message's values
 /// are valid for its template.
 const SAMPLE_SIGNATURE_AND_HOST: [&str; 2] = ["业主大会", "localhost"];
 
-/// The share of the budget from which such a message is paid. Codes and petitions name theirs
-/// themselves.
+/// The default SMS allocation for a topic. Codes and petition messages specify their own.
 const fn budget_share(topic: Topic) -> Share {
     match topic {
         Topic::Standard(Kind::BallotReceived | Kind::BallotVoided | Kind::PaperReceived)
@@ -60,16 +59,16 @@ const fn budget_share(topic: Topic) -> Share {
     }
 }
 
-/// Which messages the operator's provider and templates can carry. The others are not queued.
+/// The kinds of message that the configured provider and templates support. Others are not queued.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Coverage {
     /// No provider is configured.
     Nothing,
     /// The provider sends nothing but one-time codes.
     CodesOnly,
-    /// Codes and notices, but no decisions: nobody has registered texts for them.
+    /// Codes and notices are supported, but no templates are registered for decisions.
     Notices,
-    /// The decisions of the third set too, but no alerts.
+    /// The decisions in template set 3 are also supported, but alerts are not.
     Decisions,
     Everything,
 }
@@ -94,7 +93,7 @@ impl Coverage {
         }
     }
 
-    /// Refuses an act that is of no use without a notice.
+    /// Fails if the provider only sends codes. Call this before an action that depends on a notice.
     pub(crate) fn check_sends_notices(self) -> Result<(), Refusal> {
         if self == Self::CodesOnly { Err(Refusal::SmsCodesOnly) } else { Ok(()) }
     }
@@ -154,8 +153,8 @@ pub fn queue(ctx: &mut Context<'_>, community_id: &str, new: &NewMessage<'_>) ->
         .ok_or_else(|| Refusal::SmsCodesOnly.into())
 }
 
-/// Tells somebody the decision on what they handed in. `contact` is free text. Without a mobile
-/// number in it nothing is queued, because the person has chosen another way to be reached.
+/// Notifies someone of the decision on their submission. `contact` is free text. If it contains no
+/// mobile number, nothing is queued, because the person prefers to be contacted another way.
 pub(crate) fn notify_of_decision(
     ctx: &mut Context<'_>,
     community_id: &str,
@@ -199,6 +198,7 @@ fn queue_covered(
     let covered = new.iter().filter(|new| coverage.includes(new.kind));
     let rows: Vec<_> = covered.map(|new| build_row(ctx, &community, new)).collect();
     message::add(ctx.conn, &rows)?;
+
     for batch in rows.chunk_by(|a, b| budget_share(a.kind) == budget_share(b.kind)) {
         sms_budget::assign(
             ctx,
@@ -210,8 +210,8 @@ fn queue_covered(
     Ok(rows.into_iter().map(|row| row.id).collect())
 }
 
-/// Queues a message of a petition. Staff see it in no list, count or task, because its time alone
-/// could tell them who signed.
+/// Queues a petition message. It is hidden from all staff lists, counts and tasks, because its
+/// timestamp alone could reveal who signed.
 pub(crate) fn queue_unlisted(
     ctx: &mut Context<'_>,
     community_id: &str,
@@ -221,8 +221,7 @@ pub(crate) fn queue_unlisted(
     queue_from_share(ctx, &community, new, Share::Petitions)
 }
 
-/// Queues a message that is paid from this share of the budget, if the provider and the templates
-/// cover it.
+/// Queues a message charged to the given allocation, if the provider and templates support it.
 pub(super) fn queue_from_share(
     ctx: &mut Context<'_>,
     community: &community::Community,
@@ -301,7 +300,7 @@ fn build_row(
     }
 }
 
-/// Seals a new message's phone number and values, or returns why it cannot be sent.
+/// Encrypts a new message's phone number and values, or returns why it cannot be sent.
 fn seal_message(
     ctx: &mut Context<'_>,
     id: &str,
@@ -367,8 +366,8 @@ pub fn send_test_message(
         .ok_or(Refusal::NoPhone)?;
     let phone = ctx.vault.open_text(StorageLocation(ACCOUNT_PHONE, account_id), &sealed)?;
 
-    let estate = stored_bytes::find_payer(ctx.conn, access.community())?;
-    let key = ctx.vault.keyed_digest("test_messages", &[estate.as_str()]);
+    let payer = stored_bytes::find_payer(ctx.conn, access.community())?;
+    let key = ctx.vault.keyed_digest("test_messages", &[payer.as_str()]);
     if let Some(until) = code::consume_rate_limit(ctx.conn, &key, ctx.now, TEST_MESSAGE_LIMIT)? {
         return Err(Refusal::TestMessagesSpent { until }.into());
     }

@@ -1,7 +1,9 @@
-//! How an owner without an account proves who they are on the estate's page: flat, name and a code
-//! to the phone on the roll give a pass. Until the code is entered, no reply reveals whether
-//! somebody is on the roll. A change of the owner's number ends the pass. A browser can also
-//! remember the owner ([`super::remembered`]), which gives passes of less power.
+//! Owner tokens (passes), which let owners sign in without an account.
+//!
+//! An owner enters their flat, their name and a code sent to their number on the roll. No response
+//! reveals whether someone is on the roll until the code is entered. Changing the owner's number
+//! invalidates the token. A browser that remembers the owner ([`super::remembered`]) gets tokens
+//! with fewer permissions.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -29,17 +31,17 @@ pub struct Owner {
     pub(crate) holder: String,
     /// The flat that the owner named, as the roll spells it.
     pub unit: UnitAddress,
-    /// The name as the roll has it.
+    /// The name as it appears on the roll.
     pub name: Zeroizing<String>,
-    /// The key of the co-owner whose phone got the code, because this owner has no number. That
-    /// proves the one flat only.
+    /// The key of the co-owner who received the code, if this owner has no phone number. Such a
+    /// sign-in is valid only for the shared flat.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) phone_lender: Option<String>,
     /// The id of the in-person check that identified the owner instead of a code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) check: Option<String>,
-    /// Whether the pass came from the cookie. That follows from its scope, so that no earlier
-    /// release takes it for a code's.
+    /// Whether the token was issued from the cookie. This is derived from the token's scope, so
+    /// that older releases cannot mistake it for a token issued for a code.
     #[serde(skip)]
     pub(crate) is_remembered: bool,
 }
@@ -50,20 +52,20 @@ impl Owner {
         self.phone_lender.as_deref().unwrap_or(&self.holder)
     }
 
-    /// Names the owner and the flat, however they were typed.
+    /// Identifies the owner and the flat, regardless of how the visitor spelled them.
     pub(crate) fn code_subject(&self) -> String {
         format!("{}|{}", self.unit.sort_key(), self.holder)
     }
 
-    /// A count that grows when the owner's number changes, or the one that was lent.
+    /// Returns a counter that increases when the owner's or the lending co-owner's number changes.
     fn find_number_version(&self, ctx: &mut Context<'_>, community: &str) -> Result<i64> {
         let own = phone_changes::find_number_version(ctx, community, &self.holder)?;
         let Some(lender) = &self.phone_lender else { return Ok(own) };
         Ok(own.saturating_add(phone_changes::find_number_version(ctx, community, lender)?))
     }
 
-    /// Whether the newest roll has this owner for the flat that they named, and the co-owner who
-    /// lent the number.
+    /// Whether the newest roll lists this owner for the flat, along with any co-owner whose phone
+    /// they used.
     pub fn is_on_roll(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
         let Some(unit) = rolls::version::find_typed_unit(ctx, community, &self.unit)? else {
             return Ok(false);
@@ -74,13 +76,13 @@ impl Owner {
     }
 }
 
-/// What an owner's pass says.
+/// The payload of an owner token.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Claims {
     #[serde(flatten)]
     pub(super) owner: Owner,
-    /// How often the owner's number had been changed, or they had signed out everywhere. Passes of
-    /// earlier releases lack it; those releases counted no change.
+    /// Counts the owner's phone number changes and global sign-outs. It defaults to 0 for tokens
+    /// from older releases, which had no such counter.
     #[serde(default)]
     number_version: i64,
 }
@@ -95,7 +97,7 @@ impl Claims {
         Ok(self.owner.find_number_version(ctx, community)? == self.number_version)
     }
 
-    /// Writes a pass for an hour.
+    /// Issues a token that is valid for an hour.
     pub(super) fn into_pass(self, ctx: &Context<'_>, scope: &str) -> Result<IssuedPass> {
         let until = ctx.now.saturating_add(PASS_TTL_MS);
         Ok(IssuedPass { secret: write_pass(ctx, scope, &self, until)?, until, claims: self })
@@ -118,8 +120,8 @@ pub(super) fn remembered_scope(community: &str) -> String {
     format!("remembered|{community}")
 }
 
-/// A rehearsal has no page of its own, but its owners sign in on the page of its poll.
-pub(super) fn check_estate(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+/// Checks that the community exists. Rehearsals count, because owners sign in on their poll page.
+pub(super) fn check_community_exists(ctx: &mut Context<'_>, id: &str) -> Result<()> {
     community::by_id(ctx.conn, id)?.map(drop).ok_or(Error::NotFound)
 }
 
@@ -139,7 +141,7 @@ pub fn send_code(
     challenge: Option<&str>,
     cookie: &str,
 ) -> Result<RequestedCode> {
-    check_estate(ctx, community)?;
+    check_community_exists(ctx, community)?;
     let identity = identity.validate()?;
     let scope =
         CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
@@ -172,7 +174,7 @@ pub fn issue_pass(
     challenge: &str,
     code: &str,
 ) -> Result<Result<IssuedPass, Refusal>> {
-    check_estate(ctx, community)?;
+    check_community_exists(ctx, community)?;
     let identity = identity.validate()?;
     let scope =
         CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
@@ -180,12 +182,14 @@ pub fn issue_pass(
         Ok(found) => found,
         Err(refusal) => return Ok(Err(refusal)),
     };
+
     let number_version = owner.find_number_version(ctx, community)?;
-    // On PostgreSQL a change can commit between two statements, and the version would then be the
-    // new number's.
+    // On PostgreSQL, a number change can commit between two statements. Check the number again to
+    // make sure that the version belongs to it.
     if rolls::find_sms_number(ctx, community, owner.phone_holder())? != Some(phone) {
         return Ok(Err(Refusal::CodeWorthless));
     }
+
     Ok(Ok(Claims { owner, number_version }.into_pass(ctx, community)?))
 }
 
@@ -204,7 +208,7 @@ pub fn issue_demo_pass(
     community: &str,
     identity: &ClaimedIdentity,
 ) -> Result<IssuedPass> {
-    check_estate(ctx, community)?;
+    check_community_exists(ctx, community)?;
     let found = identity.validate()?.find_on_roll(ctx, community, Purpose::Owner)?;
     let (owner, _) = found.ok_or(Error::NotFound)?;
     let number_version = owner.find_number_version(ctx, community)?;
@@ -218,8 +222,8 @@ pub fn authenticate(ctx: &mut Context<'_>, community: &str, pass: &str) -> Resul
     if owner.is_remembered { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(owner) }
 }
 
-/// Like [`authenticate`], but also takes the pass of a remembered owner. A code's pass may be that
-/// of a former owner.
+/// Like [`authenticate`], but also accepts a remembered owner's token. A token issued for a code
+/// may belong to a former owner.
 pub fn authenticate_remembered(
     ctx: &mut Context<'_>,
     community: &str,
@@ -229,6 +233,7 @@ pub fn authenticate_remembered(
         Ok(claims) => (claims, false),
         Err(_) => (read_pass(ctx, &remembered_scope(community), pass)?, true),
     };
+
     if !claims.is_current(ctx, community)?
         || (is_remembered && !claims.owner.is_on_roll(ctx, community)?)
     {
@@ -237,7 +242,7 @@ pub fn authenticate_remembered(
     Ok(Owner { is_remembered, ..claims.owner })
 }
 
-/// Refuses a former owner, whose pass only shows their old lines in lists.
+/// Rejects former owners, who may only view their earlier responses to consultations.
 pub(crate) fn check_on_roll(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
     if owner.is_remembered || owner.is_on_roll(ctx, community)? {
         Ok(())
@@ -246,8 +251,7 @@ pub(crate) fn check_on_roll(ctx: &mut Context<'_>, community: &str, owner: &Owne
     }
 }
 
-/// Writes a pass that names `holder` until a time. It is good only where it is read with the same
-/// `scope`.
+/// Signs a token that identifies `holder`. It is valid only in `scope`, and expires at `until`.
 pub fn write_pass<T: Serialize>(
     ctx: &Context<'_>,
     scope: &str,
@@ -258,7 +262,7 @@ pub fn write_pass<T: Serialize>(
     Ok(Zeroizing::new(format!("{claims}.{}", sign(ctx, scope, &claims))))
 }
 
-/// Returns whom a pass names, unless it is forged, of another scope, or too old.
+/// Returns a token's payload. Fails if the token is forged, expired or from another scope.
 pub(crate) fn read_pass<T: DeserializeOwned>(
     ctx: &Context<'_>,
     scope: &str,
@@ -271,6 +275,7 @@ pub(crate) fn read_pass<T: DeserializeOwned>(
         .split_once('.')
         .filter(is_signed)
         .and_then(|(claims, _)| URL_SAFE_NO_PAD.decode(claims).ok());
+
     match claims.and_then(|claims| serde_json::from_slice::<(T, Millis)>(&claims).ok()) {
         Some((holder, until)) if ctx.now < until => Ok(holder),
         _ => Err(Refusal::OwnerPassEnded.into()),

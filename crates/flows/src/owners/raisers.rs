@@ -1,10 +1,10 @@
 //! Links an issue or an objection to the owner who raised it, so that they can read it again, add
 //! to it and hear of its answer.
 //!
-//! The link is a keyed digest. If the owner was signed in, it is made of their key on the roll.
-//! Otherwise it is made of the name and the mobile number that were typed, and whoever signs in
-//! with both finds it. So nothing is looked up on the roll when a stranger writes, and the buyer of
-//! a flat inherits nothing.
+//! The link is a keyed digest of the owner's key on the roll, if they were signed in. Otherwise it
+//! is a digest of the entered name and mobile number, and matches anyone who later signs in with
+//! both. This way, anonymous submissions never query the roll, and a flat's buyer cannot see the
+//! seller's submissions.
 
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
@@ -20,22 +20,21 @@ use crate::owners::pass::{self, Owner};
 use crate::owners::{messages, rolls};
 use crate::{Context, Error, Refusal, Result};
 
-/// How many of the newest statements are shown for each digest. Anybody can type a name and a
-/// number, so those have a limit of their own and cannot crowd out the others.
+/// Maximum number of statements listed per digest. Anyone can enter a name and a number, so those
+/// statements are limited separately and cannot crowd out the signed-in ones.
 const MAX_LISTED: i64 = 20;
 /// Maximum length of a text with all its additions, in characters.
 const MAX_TOTAL_LEN: usize = 8_000;
 
-/// What the raiser of an issue or an objection says later.
+/// A follow-up from the person who raised an issue or objection.
 pub struct Addition {
-    /// A withdrawal needs none.
+    /// The text to add. It may be empty for a withdrawal.
     pub text: Zeroizing<String>,
     pub withdraws: bool,
 }
 
 impl Addition {
-    /// Returns the owner who makes it. A withdrawal cannot be undone, so a remembered browser is
-    /// not enough for it.
+    /// Authenticates the author. A withdrawal cannot be undone, so it requires a fresh code.
     pub fn authenticate(
         &self,
         ctx: &mut Context<'_>,
@@ -49,8 +48,8 @@ impl Addition {
         }
     }
 
-    /// Appends it to the statement's text, under today's date. So it is shown, hidden from the
-    /// property company and erased like the rest.
+    /// Appends the follow-up to the statement's text under today's date, so that the same
+    /// visibility and erasure rules apply to it.
     pub(crate) fn append_to(
         &self,
         ctx: &mut Context<'_>,
@@ -58,7 +57,7 @@ impl Addition {
         owner: &Owner,
         statement: &mut Statement,
     ) -> Result<()> {
-        // The chair can give an owner another number and get the code.
+        // Require the original number, because the chair could change it and receive the code.
         if self.withdraws
             && find_number(ctx, community, owner)?
                 != find_mobile(&statement.person.contact).map(Zeroizing::new)
@@ -70,8 +69,8 @@ impl Addition {
         }
 
         let text = Zeroizing::new(fields::text("text", &self.text, MAX_TEXT_LEN)?);
-        let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-        let today = communities::local_date(&estate, ctx.now)?;
+        let community_row = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
+        let today = communities::local_date(&community_row, ctx.now)?;
         let year = today.year();
         let month = today.month();
         let day = today.day();
@@ -96,8 +95,8 @@ fn find_number(
     rolls::find_sms_number(ctx, community, owner.phone_holder())
 }
 
-/// Replaces the sender's details by those of the owner whose pass this is. An empty pass changes
-/// nothing.
+/// Replaces the sender's details with those of the signed-in owner. Does nothing if `pass` is
+/// empty.
 pub fn sign_statement(
     ctx: &mut Context<'_>,
     community: &str,
@@ -128,8 +127,8 @@ pub fn sign_statement(
     Ok(())
 }
 
-/// It names whose phone got the code, so that a co-owner's phone opens nothing that the owner wrote
-/// with their own.
+/// The digest includes the holder whose phone received the code, so that a co-owner's phone gives
+/// no access to statements that the owner made with their own.
 fn digest_holder(ctx: &Context<'_>, community: &str, holder: &str, phone_holder: &str) -> String {
     ctx.vault.keyed_digest("raiser", &[community, holder, phone_holder])
 }
@@ -139,8 +138,7 @@ fn digest_typed(ctx: &Context<'_>, community: &str, name: &str, number: &str) ->
     ctx.vault.keyed_digest("typed_raiser", &[community, name.as_str(), number])
 }
 
-/// Stores whose a new statement is. It is nobody's if its sender was not signed in and gave no
-/// mobile number.
+/// Links a new statement to its sender, unless they were not signed in and gave no mobile number.
 pub(crate) fn link_statement(
     ctx: &mut Context<'_>,
     community: &str,
@@ -194,8 +192,8 @@ pub(crate) fn check_is_own(
     }
 }
 
-/// Tells the sender that there is an answer. An owner who was signed in is told at the number that
-/// the roll has now, if any.
+/// Notifies the sender of an answer. If they were signed in, their current number on the roll is
+/// used.
 pub(crate) fn notify_sender(
     ctx: &mut Context<'_>,
     community: &str,

@@ -1,6 +1,6 @@
-//! The owners whom a browser remembers. There is no table of sessions: a cookie holds a signed
-//! entry for each, and every use compares it with the newest roll. An entry opens nothing by
-//! itself; it is exchanged for a pass.
+//! Keeps owners signed in on a browser. Instead of a session table, a cookie holds one signed entry
+//! per owner, which is checked against the newest roll on every use. An entry grants no access
+//! until it is exchanged for a token.
 
 use std::cmp::Reverse;
 
@@ -20,11 +20,11 @@ use crate::{Context, Result, reactions};
 
 /// How long a browser remembers an owner after the code. Using the cookie does not prolong that.
 const REMEMBERED_FOR_MS: Millis = 180 * DAY_MS;
-/// A family. The owner who was added first makes room for a fifth.
+/// Maximum number of owners per cookie, enough for a family. Adding another evicts the oldest.
 pub(crate) const MAX_OWNERS: usize = 4;
 /// Browsers drop a cookie whose name and value exceed 4,096 bytes (RFC 6265, 6.1).
 const MAX_COOKIE_LEN: usize = 4000;
-/// Stands between the entries of a cookie. It occurs in no pass.
+/// Separates the entries of a cookie. Tokens never contain this character.
 pub const SEPARATOR: &str = "~";
 
 /// One owner in the cookie.
@@ -43,17 +43,17 @@ pub enum End {
     SignedOut,
 }
 
-/// The owners in a cookie, the one who was added last first.
+/// The owners in a cookie, most recently added first.
 #[derive(Default)]
 pub struct Resumed {
     pub passes: Vec<IssuedPass>,
     pub ended: Vec<(Owner, End)>,
 }
 
-/// The cookie that a browser is to keep. It has expired if nobody is left in it.
+/// The cookie to set in the browser. It is already expired if it contains no owners.
 #[derive(Default)]
 pub struct NewCookie {
-    /// Tells apart several cookies of one kind.
+    /// A name suffix that distinguishes cookies of the same kind.
     pub name_end: String,
     pub value: Zeroizing<String>,
     pub until: Millis,
@@ -63,7 +63,7 @@ fn cookie_scope(community: &str) -> String {
     format!("cookie|{community}")
 }
 
-/// Names an owner of a flat to their own browser. It is no secret, and is stored nowhere.
+/// Derives the id by which a browser refers to a remembered owner. It is not secret or stored.
 pub fn derive_id(ctx: &Context<'_>, community: &str, owner: &Owner) -> String {
     ctx.vault
         .keyed_digest("remembered_owner", &[community, &owner.code_subject()])
@@ -72,7 +72,7 @@ pub fn derive_id(ctx: &Context<'_>, community: &str, owner: &Owner) -> String {
         .collect()
 }
 
-/// Skips what is forged, too old or of another estate.
+/// Parses a cookie, skipping entries that are forged, expired or from another community.
 fn read_cookie(ctx: &Context<'_>, community: &str, cookie: &str) -> Vec<SignIn> {
     let scope = cookie_scope(community);
     cookie
@@ -88,6 +88,7 @@ fn write_cookie(
     mut sign_ins: Vec<SignIn>,
 ) -> Result<NewCookie> {
     sign_ins.sort_by_key(|sign_in| Reverse(sign_in.at));
+
     let mut cookie = NewCookie::default();
     for sign_in in sign_ins.iter().take(MAX_OWNERS) {
         let until = sign_in.at.saturating_add(REMEMBERED_FOR_MS);
@@ -104,7 +105,7 @@ fn write_cookie(
     Ok(cookie)
 }
 
-fn find_end(
+fn find_end_reason(
     ctx: &mut Context<'_>,
     community: &str,
     SignIn { claims, at }: &SignIn,
@@ -118,6 +119,7 @@ fn find_end(
     if claims.owner.check.is_some() {
         return Ok(Some(End::SignedOut));
     }
+
     let own_change = phone_changes::find_last_change(ctx, community, &claims.owner.holder)?;
     let change = own_change.max(phone_changes::find_last_change(
         ctx,
@@ -137,27 +139,27 @@ pub fn remember(
 ) -> Result<NewCookie> {
     let mut sign_ins = read_cookie(ctx, community, cookie);
     sign_ins.insert(0, SignIn { claims: issued.claims.clone(), at: ctx.now });
-    // Only a check opens the ballot, so it is preferred to a newer code of the same owner.
+    // Prefer an in-person check to a newer SMS sign-in, because only a check unlocks the ballot.
     sign_ins.sort_by_key(|sign_in| sign_in.claims.owner.check.is_none());
 
-    let mut lasting: Vec<SignIn> = Vec::new();
+    let mut active: Vec<SignIn> = Vec::new();
     for sign_in in sign_ins {
         let subject = sign_in.claims.owner.code_subject();
-        let is_duplicate = lasting.iter().any(|kept| kept.claims.owner.code_subject() == subject);
-        if !is_duplicate && find_end(ctx, community, &sign_in)?.is_none() {
-            lasting.push(sign_in);
+        let is_duplicate = active.iter().any(|kept| kept.claims.owner.code_subject() == subject);
+        if !is_duplicate && find_end_reason(ctx, community, &sign_in)?.is_none() {
+            active.push(sign_in);
         }
     }
-    write_cookie(ctx, community, lasting)
+    write_cookie(ctx, community, active)
 }
 
-/// Exchanges a cookie for passes. Writes nothing, so nobody can tell later when an owner has
-/// looked.
+/// Exchanges a cookie for tokens. This writes nothing, so an owner's visits leave no trace.
 pub fn resume(ctx: &mut Context<'_>, community: &str, cookie: &str) -> Result<Resumed> {
-    pass::check_estate(ctx, community)?;
+    pass::check_community_exists(ctx, community)?;
+
     let mut resumed = Resumed::default();
     for sign_in in read_cookie(ctx, community, cookie) {
-        match find_end(ctx, community, &sign_in)? {
+        match find_end_reason(ctx, community, &sign_in)? {
             None => resumed
                 .passes
                 .push(sign_in.claims.into_pass(ctx, &pass::remembered_scope(community))?),
@@ -187,7 +189,7 @@ pub(super) fn find_phone(
         let is_same = known.check.is_none()
             && known.code_subject() == owner.code_subject()
             && known.phone_holder() == owner.phone_holder();
-        if is_same && find_end(ctx, community, sign_in)?.is_none() {
+        if is_same && find_end_reason(ctx, community, sign_in)?.is_none() {
             return Ok(phone);
         }
     }
@@ -195,14 +197,14 @@ pub(super) fn find_phone(
     Ok(None)
 }
 
-/// Takes the owner with this id out of a cookie; without an id, everybody.
+/// Removes the owner with this id from a cookie, or all owners if `id` is `None`.
 pub fn forget(
     ctx: &mut Context<'_>,
     community: &str,
     cookie: &str,
     id: Option<&str>,
 ) -> Result<NewCookie> {
-    pass::check_estate(ctx, community)?;
+    pass::check_community_exists(ctx, community)?;
     let mut sign_ins = read_cookie(ctx, community, cookie);
     sign_ins.retain(|sign_in| {
         id.is_some_and(|id| derive_id(ctx, community, &sign_in.claims.owner) != id)
@@ -210,11 +212,11 @@ pub fn forget(
     write_cookie(ctx, community, sign_ins)
 }
 
-/// Ends the owner's check, and every sign-in for which a code went to their number. It takes a
-/// code's pass, so that whoever finds a remembered phone cannot lock the owner out.
+/// Ends the owner's in-person check and all sign-ins made with their number. This requires a fresh
+/// code, so that someone who finds a signed-in phone cannot lock the owner out.
 pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<()> {
     let owner = pass::authenticate(ctx, community, pass)?;
-    // A change of the roll writes the contact anew, with the count that it has read.
+    // Without the lock, a concurrent roll change could overwrite the incremented version.
     community::lock(ctx.conn, community)?;
     // Staff may have replaced the number with an initiator's before the lock was taken.
     pass::authenticate(ctx, community, pass)?;

@@ -30,7 +30,7 @@ pub(crate) const LEASE_MS: Millis = 60_000;
 /// How long the record of a sent code is kept, in milliseconds. A week lets staff investigate codes
 /// that did not arrive.
 const CODE_RETENTION_MS: Millis = 7 * DAY_MS;
-/// Maximum number of messages that one transaction puts back or recovers.
+/// Maximum number of messages that one transaction postpones or recovers.
 const BATCH_SIZE: i64 = 50;
 
 /// A message that is reserved for one send attempt.
@@ -45,18 +45,18 @@ pub struct OutgoingMessage {
     pub phone: Zeroizing<String>,
     /// The values to insert into the message's template.
     pub values: Values,
-    /// When the latest attempt began that may have been accepted, although no answer came.
+    /// The start of the last attempt that got no response and so may have been accepted.
     pub unsure_since: Option<Millis>,
 }
 
-/// What follows from a send attempt.
+/// The outcome of a send attempt, which determines the message's next state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum SendOutcome {
     /// The gateway accepted the message.
     Accepted,
     /// The gateway rejected the message permanently.
     Refused,
-    /// Like `Refused`, for a reason that lies in the phone number.
+    /// Like `Refused`, but the phone number caused the rejection.
     NumberRefused,
     /// The gateway is still processing an earlier attempt.
     InProgress,
@@ -64,8 +64,8 @@ pub enum SendOutcome {
     Unreachable { pause: Millis },
     /// Like `Unreachable`, but the message may have been accepted.
     Unknown { pause: Millis },
-    /// A built-in provider accepted the message. `reference` is its id of the message, or `None` if
-    /// it has no reports.
+    /// A built-in provider accepted the message. `reference` is the provider's message id, or
+    /// `None` if it does not offer delivery reports.
     Submitted { template: &'static str, reference: Option<String>, sent_at: Millis },
     /// The message has to wait for `pause` milliseconds. This does not count as an attempt.
     Postponed { pause: Millis },
@@ -76,7 +76,7 @@ pub enum SendOutcome {
 /// The result of a send attempt.
 pub struct SendResult {
     pub outcome: SendOutcome,
-    /// The provider's error code, or what went wrong on the way. Empty if nothing did.
+    /// The provider's error code or a description of the network error. Empty on success.
     pub code: String,
 }
 
@@ -90,7 +90,7 @@ impl From<SendOutcome> for SendResult {
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Room {
     pub total: usize,
-    /// How many of them may be other messages than codes.
+    /// How many of the total may be notices rather than codes.
     pub notices: usize,
 }
 
@@ -100,8 +100,8 @@ impl Room {
     }
 }
 
-/// Whether a message is due for which there is room. This only reads, so that an idle queue causes
-/// no writes.
+/// Whether any due message fits the available capacity. This only reads, so that an idle queue
+/// causes no writes.
 pub fn has_due(conn: &mut Connection, now: Millis, room: Room) -> Result<bool, StoreError> {
     let topics = sms_holds::sendable_topics(conn, now)?;
     for is_urgent in [true, false] {
@@ -114,12 +114,12 @@ pub fn has_due(conn: &mut Connection, now: Millis, room: Room) -> Result<bool, S
     Ok(false)
 }
 
-/// Claims due messages, codes first. With `keeps_quiet`, notices that are due at night are put back
-/// until the morning: a provider's hold can end at any hour.
+/// Claims due messages, codes first. With `observes_quiet_hours`, notices due at night are
+/// postponed until morning, because a provider's hold can end at any hour.
 pub fn claim_due(
     ctx: &mut Context<'_>,
     room: Room,
-    keeps_quiet: bool,
+    observes_quiet_hours: bool,
 ) -> Result<Vec<OutgoingMessage>> {
     let topics = sms_holds::sendable_topics(ctx.conn, ctx.now)?;
     let mut claimed = Vec::new();
@@ -129,8 +129,9 @@ pub fn claim_due(
         if wanted == 0 {
             continue;
         }
+
         let goal = claimed.len().saturating_add(wanted);
-        // Some may be put back, or go to another instance.
+        // Fetch extra ids, because some may be postponed or claimed by another instance.
         for id in message::due_ids(
             ctx.conn,
             &topics,
@@ -138,7 +139,7 @@ pub fn claim_due(
             ctx.now,
             i64::try_from(wanted)?.saturating_add(BATCH_SIZE),
         )? {
-            claimed.extend(claim(ctx, &id, keeps_quiet)?);
+            claimed.extend(claim(ctx, &id, observes_quiet_hours)?);
             if claimed.len() == goal {
                 break;
             }
@@ -149,12 +150,16 @@ pub fn claim_due(
 
 /// Returns the message unless it has to wait. One that cannot be decrypted because its key is
 /// missing is retried later.
-fn claim(ctx: &mut Context<'_>, id: &str, keeps_quiet: bool) -> Result<Option<OutgoingMessage>> {
+fn claim(
+    ctx: &mut Context<'_>,
+    id: &str,
+    observes_quiet_hours: bool,
+) -> Result<Option<OutgoingMessage>> {
     let attempt = token::generate(ctx.rng);
     let Some(row) = message::claim(ctx.conn, id, ctx.now, &attempt)? else { return Ok(None) };
 
     let pause = sms_budget::find_pause(ctx, &row)?;
-    if pause.is_some() || (keeps_quiet && !row.urgent) {
+    if pause.is_some() || (observes_quiet_hours && !row.urgent) {
         let next = postpone(ctx, &row, pause.unwrap_or(0))?;
         if pause.is_some() || !next.is_due(ctx.now) {
             transition(ctx, &row, next)?;
@@ -208,6 +213,7 @@ fn decrypt_message(
         sealed.ok_or(Fault::Impossible("a message that waits without a phone"))?;
     let phone = ctx.vault.open_text(StorageLocation(PHONE_COLUMN, &row.id), phone)?;
     let values = ctx.vault.open_json(StorageLocation(PARAMETERS_COLUMN, &row.id), parameters)?;
+
     Ok(OutgoingMessage {
         id: row.id.clone(),
         attempt: attempt.to_owned(),
@@ -242,6 +248,7 @@ pub fn record_result(
             return Ok(());
         }
     };
+
     let stored = SmsResult {
         id,
         leg: Leg::Sending,
@@ -315,13 +322,13 @@ pub fn record_delivery_report(
     let stored = SmsResult {
         id: ctx.new_id(),
         leg: Leg::Delivery,
-        // The time of sending. Failures are reported hours after deliveries, so by the time of the
-        // report they would always be last.
+        // Use the send time. Failures are reported hours later than deliveries, so ordering by
+        // report time would always make them look the most recent.
         at: row.at.min(ctx.now),
         outcome,
         code: code.to_owned(),
         phone_tag: sms_result::find_phone_tag(ctx.conn, id)?.unwrap_or_default(),
-        // A petitioner can type a number that nobody has.
+        // A petitioner may have entered a number that does not exist.
         concerns_number: row.unlisted && !is_delivered,
     };
     Ok(sms_result::add(ctx.conn, &stored)?)
@@ -342,17 +349,18 @@ pub fn clean_up_queue(ctx: &mut Context<'_>) -> Result<()> {
             apply_outcome(ctx, &row, &SendOutcome::Unknown { pause: 0 })?;
         }
     }
+
     let expired = message::mark_expired_as_failed(ctx.conn, ctx.now)?;
     if expired > 0 {
         tracing::warn!(expired, "messages to phones were not sent in time");
     }
+
     sms_health::delete_old(ctx)?;
     Ok(message::delete_old_urgent(ctx.conn, ctx.now.saturating_sub(CODE_RETENTION_MS))?)
 }
 
-/// Returns the number of messages that are queued or being sent, and how long the oldest one is
-/// overdue, in milliseconds. A message is also overdue while it waits for a provider that takes
-/// none.
+/// Returns the number of pending messages, and how long the oldest is overdue in milliseconds. Time
+/// spent waiting during a provider outage counts as overdue.
 pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Millis), StoreError> {
     let (count, due_since) = message::backlog(conn, now)?;
     let standstill = if count > 0 { sms_health::find_standstill(conn, now)? } else { None };
@@ -360,6 +368,7 @@ pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Millis), Stor
         Some(since) => message::oldest_waiting(conn)?.map(|queued_at| queued_at.max(since)),
         None => None,
     };
+
     Ok((
         count,
         due_since
@@ -379,6 +388,7 @@ fn transition(ctx: &mut Context<'_>, row: &Message, next: Delivery) -> Result<()
     if !message::update_state(ctx.conn, row, &to_stored_state(next))? {
         return Err(StoreError::Conflict.into());
     }
+
     sms_budget::count_if_sent(ctx, row, next)?;
     log_failure(&row.id, row.kind, next);
     Ok(())

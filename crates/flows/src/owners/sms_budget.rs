@@ -1,10 +1,10 @@
-//! The daily budget of SMS, for the service and for each estate. It is divided into [`Share`]s, so
-//! that no use can crowd out another.
+//! Daily SMS quotas for the service and for each community. Each quota is divided into [`Share`]s,
+//! so that one kind of message cannot crowd out another.
 //!
-//! Every queued message passes [`find_pause`] before it is sent, and is counted only when the
-//! provider has taken it. So requests read the counts and never lock them. A notice whose share is
-//! spent waits; a code is not queued at all ([`has_room`]). Messages of no estate go past the
-//! queue, and their senders call [`spend`].
+//! Every queued message is checked by [`find_pause`] before sending, and is counted only once the
+//! provider accepts it, so requests never lock the counters. When a share is used up, notices wait
+//! and codes are not queued ([`has_room`]). Messages that belong to no community bypass the queue,
+//! and their senders call [`spend`].
 
 use std::net::IpAddr;
 
@@ -20,17 +20,17 @@ use yepiao_store::owners::{message_payer, sms_count};
 
 use crate::{Context, Refusal, Result};
 
-/// How long a notice waits before its share is looked at again.
+/// How long a notice waits before its quota is checked again.
 pub(crate) const NOTICE_PAUSE_MS: Millis = HOUR_MS;
-/// The same for a code.
+/// How long a code waits before its quota is checked again.
 const CODE_PAUSE_MS: Millis = 30_000;
-/// Unsent messages are counted only if a share has at most so many left.
+/// Unsent messages are only counted once the remaining quota falls to this level.
 const NEAR_LIMIT: i64 = 1_000;
 /// Even a tiny budget lets the operator sign in to raise it.
 const MIN_SIGN_IN_CODES: i64 = 200;
 
-/// How many messages of a daily `limit` belong to this share. The operator's alerts have no limit,
-/// because they have to say that one is reached.
+/// Returns this share's portion of a daily `limit`. Operator alerts are unlimited, because they
+/// must be able to report that a limit was reached.
 pub(crate) fn allowance(share: Share, limit: i64) -> Option<i64> {
     let (per_mille, min) = match share {
         Share::VotingCodes => (300, 1),
@@ -45,16 +45,16 @@ pub(crate) fn allowance(share: Share, limit: i64) -> Option<i64> {
     Some(limit.saturating_mul(per_mille).div_euclid(1000).max(min))
 }
 
-/// The estate and the share from which a community's message is paid. A rehearsal uses only its
-/// estate's notices, because staff can make up its voters.
-fn choose_account(community: &Community, share: Share) -> (&str, Share) {
+/// Returns the community and share to charge for a message. A rehearsal is always charged to its
+/// real community's notice share, because staff can invent its voters.
+fn choose_payer(community: &Community, share: Share) -> (&str, Share) {
     community
         .rehearsal_of
         .as_deref()
-        .map_or((community.id.as_str(), share), |estate| (estate, Share::Notices))
+        .map_or((community.id.as_str(), share), |community_id| (community_id, Share::Notices))
 }
 
-/// Records from which budget these messages are paid. Call it when they have been queued.
+/// Records which quota these messages are charged to. Call this after queuing them.
 pub(super) fn assign(
     ctx: &mut Context<'_>,
     community: &Community,
@@ -62,12 +62,11 @@ pub(super) fn assign(
     share: Share,
 ) -> Result<()> {
     let ids: Vec<&str> = messages.iter().map(|message| message.id.as_str()).collect();
-    let (payer, share) = choose_account(community, share);
+    let (payer, share) = choose_payer(community, share);
     Ok(message_payer::set(ctx.conn, &ids, payer, share)?)
 }
 
-/// The budget's day at this time, counted from 1970. It is the day in China, as on the providers'
-/// bills.
+/// Converts a time to days since 1970 in Beijing time, which providers use for billing.
 pub(crate) const fn to_day(time: Millis) -> i64 {
     time.saturating_add(BEIJING_OFFSET_MS).div_euclid(DAY_MS)
 }
@@ -82,16 +81,18 @@ fn load_sent_today(ctx: &mut Context<'_>, scope: &str, share: Share) -> Result<i
     Ok(counts.iter().find(|count| count.share == share).map_or(0, |count| count.sent))
 }
 
-/// How many messages of a share an estate has left today, after the unsent ones in these states.
-/// The service may have fewer.
-fn count_left(
+/// Returns today's remaining quota for a share, after subtracting messages in the `unsent` states.
+/// The result is the lower of the community's and the service's remaining quota.
+fn count_remaining(
     ctx: &mut Context<'_>,
-    (estate, share): (&str, Share),
+    community_id: &str,
+    share: Share,
     unsent: &[MessageStatus],
 ) -> Result<i64> {
-    let limits = ctx.budgets.load_for(ctx.conn, estate)?;
+    let limits = ctx.budgets.load_for(ctx.conn, community_id)?;
     let mut fewest = i64::MAX;
-    for (payer, limit) in [(Some(estate), limits.sms_per_estate), (None, limits.sms_per_day)] {
+    for (payer, limit) in [(Some(community_id), limits.sms_per_estate), (None, limits.sms_per_day)]
+    {
         let sent = load_sent_today(ctx, payer.unwrap_or(SERVICE_SCOPE), share)?;
         let mut left = allowance(share, limit).unwrap_or(i64::MAX).saturating_sub(sent);
         if left <= NEAR_LIMIT {
@@ -104,45 +105,42 @@ fn count_left(
     Ok(fewest)
 }
 
-/// Whether one more message of this share could be sent today, after all that wait.
+/// Whether today's quota allows one more message in addition to those already queued.
 pub(crate) fn has_room(ctx: &mut Context<'_>, community: &Community, share: Share) -> Result<bool> {
-    Ok(count_left(
-        ctx,
-        choose_account(community, share),
-        &[MessageStatus::Waiting, MessageStatus::Sending],
-    )? > 0)
+    let (payer, share) = choose_payer(community, share);
+    Ok(count_remaining(ctx, payer, share, &[MessageStatus::Waiting, MessageStatus::Sending])? > 0)
 }
 
 /// How long a message that was just claimed has to wait because its share is spent; `None` if it
 /// may be sent.
 pub(crate) fn find_pause(ctx: &mut Context<'_>, claimed: &Message) -> Result<Option<Millis>> {
-    let (estate, share) = message_payer::find(ctx.conn, &claimed.id)?;
+    let (community_id, share) = message_payer::find(ctx.conn, &claimed.id)?;
     // The message itself is among those that are being sent.
-    let is_spent = count_left(ctx, (estate.as_str(), share), &[MessageStatus::Sending])? < 0;
+    let is_spent = count_remaining(ctx, &community_id, share, &[MessageStatus::Sending])? < 0;
     Ok(is_spent.then_some(if claimed.urgent { CODE_PAUSE_MS } else { NOTICE_PAUSE_MS }))
 }
 
-/// Counts a message if its next state is the first to show that the provider has taken it. A
-/// delivery report can overtake the provider's answer.
+/// Counts a message the first time that its state shows the provider accepted it. A delivery report
+/// can arrive before the provider's response.
 pub(crate) fn count_if_sent(ctx: &mut Context<'_>, row: &Message, next: Delivery) -> Result<()> {
-    let is_taken = matches!(
+    let is_accepted = matches!(
         next,
         Delivery::Accepted { .. }
             | Delivery::Delivered { .. }
             | Delivery::Failed { because: Failure::Undeliverable, .. }
     );
-    if is_taken && matches!(row.state, MessageStatus::Waiting | MessageStatus::Sending) {
-        let (estate, share) = message_payer::find(ctx.conn, &row.id)?;
+    if is_accepted && matches!(row.state, MessageStatus::Waiting | MessageStatus::Sending) {
+        let (community_id, share) = message_payer::find(ctx.conn, &row.id)?;
         lock_counts(ctx)?;
-        for scope in [SERVICE_SCOPE, estate.as_str()] {
+        for scope in [SERVICE_SCOPE, community_id.as_str()] {
             sms_count::add(ctx.conn, to_day(ctx.now), scope, share, 1)?;
         }
     }
     Ok(())
 }
 
-/// Counts a message of no estate, or refuses it if its share is spent. Call it last in a
-/// transaction, because it locks the counts.
+/// Counts a message that belongs to no community, or fails if its share is used up. Call this last
+/// in a transaction, because it locks the counters.
 pub fn spend(ctx: &mut Context<'_>, share: Share) -> Result<()> {
     lock_counts(ctx)?;
     let limit = ctx.budgets.load_for(ctx.conn, SERVICE_SCOPE)?.sms_per_day;
@@ -153,17 +151,16 @@ pub fn spend(ctx: &mut Context<'_>, share: Share) -> Result<()> {
     Ok(())
 }
 
-/// Takes back what [`spend`] counted at `spent_at`, because the message was not sent. Call it last
-/// in a transaction, too.
+/// Reverses a [`spend`] made at `spent_at` for a message that was not sent. Call this last in a
+/// transaction.
 pub(crate) fn refund(ctx: &mut Context<'_>, share: Share, spent_at: Millis) -> Result<()> {
     lock_counts(ctx)?;
     sms_count::add(ctx.conn, to_day(spent_at), SERVICE_SCOPE, share, -1)?;
     Ok(())
 }
 
-/// Locks one row that all senders take first, so that two of them cannot wait for each other's
-/// counts. The first sender of a day also deletes what would show in which estates petitions were
-/// signed.
+/// Locks a row that every sender acquires first, to prevent deadlocks. The first sender of each day
+/// also deletes old counters that would reveal which communities had petition activity.
 fn lock_counts(ctx: &mut Context<'_>) -> Result<()> {
     let today = to_day(ctx.now);
     if sms_count::add(ctx.conn, today, SERVICE_SCOPE, Share::Operator, 0)? {
@@ -172,15 +169,15 @@ fn lock_counts(ctx: &mut Context<'_>) -> Result<()> {
     Ok(())
 }
 
-/// The key and the size of a network address's limit on codes to typed numbers.
+/// Returns the key and rate limit for codes that one IP address sends to manually entered numbers.
 fn build_address_limit(ctx: &Context<'_>, address: IpAddr) -> (String, RateLimit) {
-    // The interval is negative, so that an instance whose clock is behind still sends.
+    // The interval is negative to tolerate clock skew between instances.
     let limit =
         RateLimit { max: ctx.budgets.sms_per_address, period: HOUR_MS, min_interval: -HOUR_MS };
     (ctx.vault.keyed_digest("typed_code_address", &[address.to_string().as_str()]), limit)
 }
 
-/// Refuses a network address that has had its codes to typed numbers for this hour.
+/// Fails if an IP address has reached its hourly limit of codes to manually entered numbers.
 pub(crate) fn check_address(ctx: &mut Context<'_>, address: Option<IpAddr>) -> Result<()> {
     let Some((key, limit)) = address.map(|address| build_address_limit(ctx, address)) else {
         return Ok(());
@@ -189,7 +186,7 @@ pub(crate) fn check_address(ctx: &mut Context<'_>, address: Option<IpAddr>) -> R
     until.map_or(Ok(()), |until| Err(Refusal::AddressCodesSpent { until }.into()))
 }
 
-/// Counts a code to a typed number for the network address that asked for it.
+/// Counts a code to a manually entered number against the requesting IP address.
 pub(crate) fn count_address(ctx: &mut Context<'_>, address: Option<IpAddr>) -> Result<()> {
     let Some((key, limit)) = address.map(|address| build_address_limit(ctx, address)) else {
         return Ok(());

@@ -1,9 +1,9 @@
-//! Tells from the latest results, across all estates, whether messages get through.
+//! Assesses SMS delivery from the latest results across all communities.
 //!
-//! The operator sees every trouble with its error code. Owners and staff only learn that SMS are
-//! out. That must say nothing about a person, and no visitor may bring it about. So it leaves out
-//! what may be due to one number, and once it is said it stays until a message gets through: asking
-//! for somebody's code cannot switch it on and off.
+//! The operator sees every problem with its error code. Owners and staff only see whether there is
+//! an outage. That status must not reveal anything about a person, and visitors must not be able to
+//! trigger it. It therefore ignores failures specific to one number and persists until a message
+//! gets through, so requesting someone's code cannot toggle it.
 
 use std::collections::BTreeSet;
 
@@ -16,16 +16,17 @@ use crate::owners::sms_holds::{self, Hold, HoldReason};
 use crate::owners::sms_signature;
 use crate::{Context, Result};
 
-/// How many of the latest results are judged.
+/// Number of recent results to evaluate.
 const WINDOW: i64 = 20;
-/// How long a result counts. No message waits longer.
+/// How long a result is retained. This matches the longest time that a message can be queued.
 const RETENTION_MS: Millis = 3 * DAY_MS;
-/// Fewer failures than this are chance.
+/// Minimum number of failures needed to report a problem.
 const MIN_FAILURES: usize = 5;
-/// Failures with fewer phones than this may be the fault of those phones.
+/// Minimum number of affected phones for an outage. With fewer, the phones may be at fault.
 const MIN_PHONES: usize = 3;
-/// So many unanswered attempts in a row are an outage at once. Fewer are one after a minute.
-const LONG_SILENCE: usize = 10;
+/// Number of consecutive unanswered attempts that counts as an outage immediately. A shorter run
+/// counts after a minute.
+const UNANSWERED_OUTAGE_THRESHOLD: usize = 10;
 
 /// The way in which messages fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -35,7 +36,7 @@ enum TroubleKind {
     Undelivered,
 }
 
-/// Most of the latest messages failed in one way.
+/// A problem that caused most of the recent messages to fail.
 #[derive(Debug)]
 pub struct Trouble {
     kind: TroubleKind,
@@ -43,7 +44,7 @@ pub struct Trouble {
     judged: usize,
     /// The most frequent error code. It can be empty.
     code: String,
-    /// False if the newest message got through, or only a few phones are concerned.
+    /// False if the newest message got through, or only a few phones are affected.
     pub is_outage: bool,
 }
 
@@ -99,8 +100,8 @@ impl Trouble {
     }
 }
 
-/// `attempts` are the newest first.
-fn find_silence(attempts: &[&SmsResult], now: Millis) -> Option<Trouble> {
+/// Detects a run of unanswered attempts. `attempts` must be sorted newest first.
+fn detect_unanswered_run(attempts: &[&SmsResult], now: Millis) -> Option<Trouble> {
     let run: Vec<&SmsResult> = attempts
         .iter()
         .copied()
@@ -108,12 +109,12 @@ fn find_silence(attempts: &[&SmsResult], now: Millis) -> Option<Trouble> {
         .collect();
     let is_lasting =
         run.len() > 1 && run.last().is_some_and(|first| now.saturating_sub(first.at) >= MINUTE_MS);
-    (is_lasting || run.len() >= LONG_SILENCE)
+    (is_lasting || run.len() >= UNANSWERED_OUTAGE_THRESHOLD)
         .then(|| Trouble::new(TroubleKind::Unanswered, &run, run.len(), true))
 }
 
-/// `results` are the newest first.
-fn find_majority(kind: TroubleKind, results: &[&SmsResult]) -> Option<Trouble> {
+/// Detects whether most answered attempts failed. `results` must be sorted newest first.
+fn detect_majority_failure(kind: TroubleKind, results: &[&SmsResult]) -> Option<Trouble> {
     let answered: Vec<&SmsResult> =
         results.iter().copied().filter(|result| result.outcome != LegOutcome::Unanswered).collect();
     let failures: Vec<&SmsResult> =
@@ -121,6 +122,7 @@ fn find_majority(kind: TroubleKind, results: &[&SmsResult]) -> Option<Trouble> {
     if failures.len() < MIN_FAILURES || failures.len().saturating_mul(2) <= answered.len() {
         return None;
     }
+
     let phones: BTreeSet<&str> = failures.iter().map(|result| result.phone_tag.as_str()).collect();
     let is_outage = phones.len() >= MIN_PHONES
         && answered.first().is_some_and(|newest| newest.outcome == LegOutcome::Failed);
@@ -136,20 +138,20 @@ pub struct SmsHealth {
 }
 
 impl SmsHealth {
-    fn judge(&self, counts: fn(&&SmsResult) -> bool) -> Vec<Trouble> {
-        let attempts: Vec<&SmsResult> = self.attempts.iter().filter(counts).collect();
-        let reports: Vec<&SmsResult> = self.reports.iter().filter(counts).collect();
+    fn detect_troubles(&self, is_relevant: fn(&&SmsResult) -> bool) -> Vec<Trouble> {
+        let attempts: Vec<&SmsResult> = self.attempts.iter().filter(is_relevant).collect();
+        let reports: Vec<&SmsResult> = self.reports.iter().filter(is_relevant).collect();
         let troubles = [
-            find_silence(&attempts, self.now),
-            find_majority(TroubleKind::Refused, &attempts),
-            find_majority(TroubleKind::Undelivered, &reports),
+            detect_unanswered_run(&attempts, self.now),
+            detect_majority_failure(TroubleKind::Refused, &attempts),
+            detect_majority_failure(TroubleKind::Undelivered, &reports),
         ];
         troubles.into_iter().flatten().collect()
     }
 
-    /// What the operator should know, besides the holds.
+    /// Lists the problems to report to the operator, excluding holds.
     pub fn list_troubles(&self) -> Vec<Trouble> {
-        self.judge(|_| true)
+        self.detect_troubles(|_| true)
     }
 
     /// Whether most of the latest messages failed. Held messages do not count as failed.
@@ -166,7 +168,7 @@ impl SmsHealth {
     }
 }
 
-/// Reads the state with three small queries, whatever the number of estates and messages.
+/// Reads the state with three small queries, regardless of the number of communities and messages.
 pub fn read(conn: &mut Connection, now: Millis) -> Result<SmsHealth, StoreError> {
     let cutoff = now.saturating_sub(RETENTION_MS);
     Ok(SmsHealth {
@@ -177,12 +179,12 @@ pub fn read(conn: &mut Connection, now: Millis) -> Result<SmsHealth, StoreError>
     })
 }
 
-/// What everybody may know about codes that cannot come.
+/// The public status of one-time code delivery.
 pub struct Outage {
     is_general: bool,
     /// The templates of codes that the provider refuses.
     held_codes: Vec<String>,
-    /// Whether the signature is not filed with some carrier.
+    /// Whether the SMS signature is unregistered with at least one carrier.
     pub is_signature_unfiled: bool,
 }
 
@@ -208,12 +210,16 @@ pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
 
     let health = read(ctx.conn, ctx.now)?;
     let faults = sms_signature::list_faults(ctx.conn)?;
-    // With one carrier of the three, most owners still get their codes.
+    // If only one of the three carriers is affected, most owners still get their codes.
     let is_general = faults.iter().filter(|fault| fault.needs_action()).count() > 1
         || health.holds.iter().any(Hold::covers_all)
-        || health.judge(|result| !result.concerns_number).iter().any(|trouble| trouble.is_outage);
-    // The settings show a missing id without anybody asking for a code, so that hold would only
-    // tell that somebody has.
+        || health
+            .detect_troubles(|result| !result.concerns_number)
+            .iter()
+            .any(|trouble| trouble.is_outage);
+
+    // Ignore holds for missing template ids. The settings already show those, and the hold would
+    // reveal that someone requested a code.
     let held = health
         .holds
         .into_iter()
@@ -225,7 +231,7 @@ pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
     })
 }
 
-/// Since when no message at all has got past the provider.
+/// Returns when the provider stopped accepting all messages, if it has.
 pub(crate) fn find_standstill(
     conn: &mut Connection,
     now: Millis,
@@ -234,6 +240,7 @@ pub(crate) fn find_standstill(
     if let Some(hold) = health.holds.iter().find(|hold| hold.covers_all()) {
         return Ok(Some(hold.since));
     }
+
     let is_silent =
         health.list_troubles().iter().any(|trouble| trouble.kind == TroubleKind::Unanswered);
     if is_silent { sms_result::find_silence_start(conn) } else { Ok(None) }
@@ -247,8 +254,10 @@ pub(crate) fn delete_old(ctx: &mut Context<'_>) -> Result<()> {
     Ok(sms_result::delete_old(ctx.conn, ctx.now.saturating_sub(RETENTION_MS))?)
 }
 
-/// Forgets what a test message that the provider accepted has disproved. A cause that remains shows
-/// again with the next messages. It proves nothing about delivery, so those results stay.
+/// Clears holds and failed attempts after the provider accepts a test message.
+///
+/// Any remaining problem will reappear with the next messages. Delivery results are kept, because
+/// acceptance does not prove delivery.
 pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
     sms_holds::lift_all(ctx)?;
     sms_result::delete_failed_attempts(ctx.conn)?;

@@ -1,10 +1,10 @@
 //! Holds messages back while the SMS provider refuses them for a reason that only the operator can
 //! remove.
 //!
-//! A fault of the account holds all messages. A fault of a template holds the messages of that
-//! template, so that an unapproved reminder does not keep voters from their codes. Holds are
-//! stored, so that all instances obey them and can say why. Twice a minute messages are tried, and
-//! the hold ends when the provider takes one.
+//! An account problem holds all messages. A template problem holds only that template's messages,
+//! so an unapproved reminder does not block voting codes. Holds are stored in the database so that
+//! all instances respect and report them. Sending is retried every 30 seconds, and the hold ends
+//! when the provider accepts a message.
 
 use yepiao_assembly::message::set::template_title;
 use yepiao_election::language::Text;
@@ -18,11 +18,11 @@ use crate::{Context, Result};
 
 /// The pause before a held message is tried again.
 pub const RETRY_MS: Millis = 30_000;
-/// A hold that no message has confirmed for three days is no longer reported, because no message
-/// waits longer.
+/// A hold is no longer reported after three days without renewal, because its messages have expired
+/// by then.
 const STALE_MS: Millis = 3 * DAY_MS;
 
-/// Why the provider does not take a message now.
+/// The reason why the provider is currently rejecting a message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HoldCause {
     pub reason: HoldReason,
@@ -136,7 +136,7 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
 pub fn describe(hold: &Hold) -> Text<String> {
     let [zh, en] = explain(hold.reason, &hold.code);
     let template = &hold.template;
-    // If the waiting messages have expired, nothing else shows that the cause is gone.
+    // Suggest a test message, because nothing else lifts the hold if the queue has expired.
     let zh = format!(
         "{zh}。办好以后，在“系统”页点“发送测试短信”，可以马上解除暂停；等着的短信会在半分钟内自动接着发"
     );
@@ -187,12 +187,13 @@ pub(crate) fn place(ctx: &mut Context<'_>, cause: &HoldCause, topic: Option<Topi
         retry_at: ctx.now.saturating_add(RETRY_MS),
     };
     sms_hold::save(ctx.conn, &hold)?;
+
     let [_, description] = describe(&hold);
     tracing::error!("{description}");
     Ok(())
 }
 
-/// Ends the holds that an accepted message of this template disproves.
+/// Lifts the holds on a template after the provider accepts one of its messages.
 pub(crate) fn lift(ctx: &mut Context<'_>, template: &str) -> Result<()> {
     if sms_hold::delete(ctx.conn, template)? > 0 {
         tracing::info!(template, "the SMS provider is accepting messages again");
@@ -200,8 +201,8 @@ pub(crate) fn lift(ctx: &mut Context<'_>, template: &str) -> Result<()> {
     Ok(())
 }
 
-/// Ends all holds, after a good test message. One whose cause remains begins again with the next
-/// message.
+/// Lifts all holds after a successful test message. If a problem remains, the next message places
+/// its hold again.
 pub(crate) fn lift_all(ctx: &mut Context<'_>) -> Result<()> {
     Ok(sms_hold::delete_all(ctx.conn)?)
 }

@@ -1,8 +1,8 @@
-//! Schedules the questions to the SMS provider about what became of messages.
+//! Polls the SMS provider for delivery reports.
 //!
-//! Providers answer only by phone number, so the number stays sealed until the report has come, and
-//! for a day at most. The provider's id of the message stays for the whole day: it tells known
-//! messages from one whose answer was lost.
+//! Providers look up reports by phone number, so the number is stored encrypted until the report
+//! arrives, for at most a day. The provider's message id is stored for the whole day, to
+//! distinguish known messages from one whose response was lost.
 
 use yepiao_election::time::DAY_MS;
 use yepiao_store::owners::message::Message;
@@ -13,14 +13,14 @@ use zeroize::Zeroizing;
 use crate::owners::sending;
 use crate::{Context, Result, StorageLocation};
 
-/// Column in which the phone number is sealed.
+/// Column in which the phone number is encrypted.
 const REPORT_PHONE_COLUMN: &str = "sms_reports.phone";
-/// The pause before the first question. Each further pause is as long as the message is old.
+/// The delay before the first query. Each later delay equals the message's age.
 const FIRST_PAUSE_MS: Millis = 60_000;
-/// How long a report is waited for.
+/// How long to keep polling for a report.
 const RETENTION_MS: Millis = DAY_MS;
 
-/// A message about which the provider is to be asked now.
+/// A message whose delivery report is due to be fetched.
 pub struct ReportQuery {
     pub id: String,
     pub phone: Zeroizing<String>,
@@ -29,7 +29,7 @@ pub struct ReportQuery {
     pub sent_at: Millis,
 }
 
-/// Notes that the report on an accepted message is to be fetched.
+/// Schedules fetching the delivery report for an accepted message.
 pub(crate) fn schedule(
     ctx: &mut Context<'_>,
     message: &Message,
@@ -53,13 +53,13 @@ pub(crate) fn schedule(
     Ok(sms_report::add(ctx.conn, &report)?)
 }
 
-/// Whether a question or a deletion is due. This check only reads, so that an idle service causes
+/// Whether a query or a deletion is due. This check only reads, so that an idle service causes
 /// no writes.
 pub fn has_due(conn: &mut Connection, now: Millis) -> Result<bool, StoreError> {
     Ok(sms_report::first_due(conn, now)?.is_some())
 }
 
-/// Deletes what is a day old, and claims the next question that is due.
+/// Deletes entries older than a day, and claims the next query that is due.
 pub fn claim_next(ctx: &mut Context<'_>) -> Result<Option<ReportQuery>> {
     sms_report::delete_old(ctx.conn, ctx.now, ctx.now.saturating_sub(RETENTION_MS))?;
     let Some(row) = sms_report::first_due(ctx.conn, ctx.now)? else { return Ok(None) };

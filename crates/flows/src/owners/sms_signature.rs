@@ -1,8 +1,8 @@
-//! Remembers whether the signature is filed with the carriers (实名制报备).
+//! Tracks whether the SMS signature is registered with the carriers (实名制报备).
 //!
-//! A filing lapses after six months without messages, and a new one takes 5 to 10 working days. An
-//! estate that votes once a year meets this each time. So the provider is asked every day and
-//! whenever a poll is announced, while there is still time.
+//! Registration lapses after six months without messages, and renewal takes 5 to 10 working days.
+//! This affects any community that votes only once a year. The status is therefore checked daily
+//! and whenever a poll is announced, while there is still time to renew.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::language::Text;
@@ -15,7 +15,7 @@ use crate::{Context, Result};
 
 const FAULTS_COLUMN: &str = "sms_signatures.faults";
 
-/// The state of a filing that does not let messages through.
+/// A registration status that blocks messages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FilingFault {
@@ -28,13 +28,13 @@ pub enum FilingFault {
 /// A carrier with which the signature is not filed.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct CarrierFault {
-    /// The provider's word for the carrier.
+    /// The provider's identifier for the carrier.
     pub carrier: String,
     pub fault: FilingFault,
 }
 
 impl CarrierFault {
-    /// Whether somebody has to act. A filing that is under way only takes time.
+    /// Whether the operator has to act. A pending registration needs no action.
     pub fn needs_action(&self) -> bool {
         self.fault != FilingFault::Pending
     }
@@ -56,7 +56,7 @@ impl CarrierFault {
     }
 }
 
-/// Says what is wrong and what to do, in Chinese and English. `None` if nothing is.
+/// Explains the faults and how to fix them, in Chinese and English. `None` if there are none.
 pub fn explain(faults: &[CarrierFault]) -> Option<Text<String>> {
     let (zh, en): (Vec<String>, Vec<String>) =
         faults.iter().map(CarrierFault::describe).map(|[zh, en]| (zh, en)).unzip();
@@ -86,14 +86,14 @@ pub fn explain(faults: &[CarrierFault]) -> Option<Text<String>> {
     })
 }
 
-/// The faults that the provider last named.
+/// Returns the faults that the provider last reported.
 pub fn list_faults(conn: &mut Connection) -> Result<Vec<CarrierFault>> {
     let Some(state) = sms_signature::find(conn)? else { return Ok(Vec::new()) };
     Ok(column::from_json(FAULTS_COLUMN, &state.faults)?)
 }
 
-/// Whether what is stored has to be renewed. `signature` is `None` if the provider cannot be asked
-/// about one.
+/// Whether the stored status needs refreshing. `signature` is `None` if the provider does not
+/// support status queries.
 pub fn is_check_due(conn: &mut Connection, signature: Option<&str>, now: Millis) -> Result<bool> {
     Ok(match sms_signature::find(conn)? {
         Some(state) => Some(state.signature.as_str()) != signature || state.due_at <= now,
@@ -101,12 +101,12 @@ pub fn is_check_due(conn: &mut Connection, signature: Option<&str>, now: Millis)
     })
 }
 
-/// Has the provider asked again at once, outside this transaction.
+/// Schedules an immediate status check, which runs outside this transaction.
 pub(crate) fn request_check(ctx: &mut Context<'_>) -> Result<()> {
     Ok(sms_signature::make_due(ctx.conn)?)
 }
 
-/// Stores the provider's answer. Without one, what it said of this signature before still stands.
+/// Stores the provider's answer. If there is none, the signature's previous status is retained.
 pub fn record(
     ctx: &mut Context<'_>,
     signature: Option<&str>,
@@ -116,6 +116,7 @@ pub fn record(
         sms_signature::find(ctx.conn)?.filter(|state| Some(state.signature.as_str()) == signature);
     sms_signature::delete(ctx.conn)?;
     let Some(signature) = signature else { return Ok(()) };
+
     let faults = match (answer, earlier) {
         (None, Some(earlier)) => earlier.faults,
         _ => column::to_json(FAULTS_COLUMN, answer.unwrap_or_default())?,

@@ -9,15 +9,17 @@ use crate::governance::board::log::{derive_signer, load_log};
 use crate::voting::time_stamps;
 use crate::{Context, Error, Result, ResultExt as _};
 
-/// The log, an entry's exact JSON, and the earliest time stamp that covers the entry. All of it is
-/// public.
+/// Loads the public evidence for an entry: the board's log, the entry's exact JSON, and the
+/// earliest timestamp that covers it.
 pub fn load_board_files(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<BoardFiles> {
     let number = board::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?.number;
     let leaves = load_log(ctx, community)?.leaves;
+
     let leaves_before =
         leaves.iter().take_while(|leaf| leaf.entry_number() != Some(number)).count();
     let sizes = u64::try_from(leaves_before)?.saturating_add(1)..=u64::try_from(leaves.len())?;
     let stamps = time_stamps::find_board_reply(ctx, community, sizes)?.into_iter().collect();
+
     Ok(BoardFiles {
         leaves,
         number,
@@ -27,7 +29,7 @@ pub fn load_board_files(ctx: &mut Context<'_>, community: &str, id: &str) -> Res
     })
 }
 
-/// The id of the list whose result this entry is.
+/// Returns the list's id if this entry announces a list's result.
 pub fn find_list(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<String>> {
     let entry = load_entry(ctx, community, id)?;
     let link = entry
@@ -37,7 +39,7 @@ pub fn find_list(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Opt
     Ok(link.and_then(|link| link.strip_prefix("lists/").map(str::to_owned)))
 }
 
-/// Packs a file and signs it with the estate's key.
+/// Packs a file and signs it with the community's key.
 pub fn pack(ctx: &Context<'_>, community: &str, contents: Contents) -> Result<Vec<u8>> {
     Ok(file::pack(contents, &derive_signer(ctx.vault, community)?, ctx.now)
         .or_fault("evidence that cannot be packed")?)

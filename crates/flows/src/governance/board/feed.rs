@@ -1,5 +1,5 @@
-//! Lists an estate's notice board, newest first: the board's own entries and the notices of the
-//! estate's polls.
+//! Lists a community's notice board, newest first: the board's own entries and the notices of the
+//! community's polls.
 
 use std::collections::{HashMap, HashSet};
 
@@ -27,14 +27,14 @@ pub struct FeedItem {
     /// The title of a notice's poll, once the poll is public. The notices of different polls often
     /// have the same title.
     pub poll_title: Option<String>,
-    /// Whether it is a poll's result, or a correction of one.
+    /// Whether the item is a poll's result or a correction to one.
     pub is_poll_result: bool,
     pub is_corrected: bool,
-    /// Whether it reports a final cost above the sum that the owners voted for.
+    /// Whether the item reports a final cost above the amount that the owners approved.
     pub is_above_vote: bool,
-    /// The role that entered it in the name of another body (代录).
+    /// The role that posted the item on behalf of another body (代录).
     pub relayed_by: Option<Enterer>,
-    /// The body for which a typed entry was entered.
+    /// The body on whose behalf a manual entry was posted.
     pub signer: Option<String>,
     pub source: FeedSource,
 }
@@ -49,7 +49,7 @@ pub enum FeedSource {
 }
 
 impl FeedItem {
-    fn of_entry(row: BoardEntryRow) -> Self {
+    fn from_entry(row: BoardEntryRow) -> Self {
         Self {
             key: (row.posted_at, format!("{:010}", row.number)),
             kind: row.kind,
@@ -64,7 +64,7 @@ impl FeedItem {
         }
     }
 
-    fn of_notice(notice: FrozenNotice, is_poll_result: bool) -> Self {
+    fn from_notice(notice: FrozenNotice, is_poll_result: bool) -> Self {
         let (poll, poll_title) =
             notice.public_since.map(|_| (notice.poll_id, notice.poll_title)).unzip();
         Self {
@@ -103,11 +103,11 @@ pub fn list_feed_page(
     before: &(Millis, String),
     limit: usize,
 ) -> Result<Vec<FeedItem>> {
-    // A notice's id sorts behind every entry's number.
+    // A notice's id sorts after every entry's number.
     let before_number = before.1.parse().unwrap_or(if before.1.is_empty() { 0 } else { i64::MAX });
     let rows =
         board::page(ctx.conn, community, kind, (before.0, before_number), i64::try_from(limit)?)?;
-    let mut items: Vec<FeedItem> = rows.into_iter().map(FeedItem::of_entry).collect();
+    let mut items: Vec<FeedItem> = rows.into_iter().map(FeedItem::from_entry).collect();
     if matches!(kind, None | Some(EntryKind::Notice | EntryKind::Decision)) {
         items.extend(list_notices(ctx, community)?);
     }
@@ -138,12 +138,12 @@ fn list_notices(ctx: &mut Context<'_>, community: &str) -> Result<Vec<FeedItem>>
         if is_result {
             result_digests.insert(notice.digest.clone());
         }
-        items.push(FeedItem::of_notice(notice, is_result));
+        items.push(FeedItem::from_notice(notice, is_result));
     }
     Ok(items)
 }
 
-fn names_signer(row: &BoardEntryRow) -> bool {
+fn shows_signer(row: &BoardEntryRow) -> bool {
     row.origin == Origin::Typed && row.relayed_by.is_some()
 }
 
@@ -154,7 +154,7 @@ fn add_entry_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()
         board::list_corrected(ctx.conn, &ids)?.into_iter().collect();
 
     let wanted_ids: Vec<&str> = rows()
-        .filter(|row| names_signer(row) || row.kind == EntryKind::Fund)
+        .filter(|row| shows_signer(row) || row.kind == EntryKind::Fund)
         .map(|row| row.id.as_str())
         .collect();
     let contents: HashMap<String, String> =
@@ -167,7 +167,7 @@ fn add_entry_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()
             let Content { signature, settlement, .. } = column::from_json(CONTENT_COLUMN, text)?;
             let body =
                 Enterer::split_remark(&signature).map_or(signature.as_str(), |(body, _)| body);
-            item.signer = names_signer(row).then(|| body.to_owned());
+            item.signer = shows_signer(row).then(|| body.to_owned());
             settlement
         } else {
             parse_remainder(row)?.and_then(|figures| figures.settlement)
@@ -204,11 +204,12 @@ fn add_notice_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<(
     Ok(())
 }
 
-/// Two buildings can vote on their roofs under one title.
+/// Adds each poll's scope to its title, because polls in different buildings can share a title.
 fn add_extents(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
     let polls: Vec<&str> = items.iter().filter_map(FeedItem::poll).collect();
     let extents: HashMap<String, String> =
         poll_agenda::list_extents(ctx.conn, &polls)?.into_iter().collect();
+
     for item in items {
         let Some(text) = item.poll().and_then(|poll| extents.get(poll)) else { continue };
         let extent: Vec<package::Part> = column::from_json("poll_agendas.extent", text)?;

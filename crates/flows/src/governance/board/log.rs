@@ -1,4 +1,4 @@
-//! The board as a signed log, and the estate's key.
+//! The board as a signed log, and the community's key.
 //!
 //! The tree is computed from the rows each time. So a row that was changed in the database changes
 //! the root, and contradicts the checkpoints that are printed on notices.
@@ -15,7 +15,7 @@ use zeroize::Zeroizing;
 use crate::base::vault::Vault;
 use crate::{Context, Error, Fault, Result, ResultExt as _};
 
-/// The leaves of a board, from its start on.
+/// All leaves of a board's log, beginning with the start leaf.
 pub struct BoardLog {
     pub leaves: Vec<BoardLeaf>,
     /// The time of the start leaf.
@@ -31,17 +31,18 @@ impl BoardLog {
     }
 }
 
-/// The key with which an estate signs checkpoints, receipts and the ends of lists.
+/// Derives the key with which a community signs checkpoints, receipts and list tallies.
 ///
-/// It follows from the `lookup` secret, which never changes. A stored key would be lost with the
-/// restore of an older backup, and the fingerprint on the stairs' posters would then be wrong. Its
-/// name has no host, so that the service can move.
+/// It is derived from the `lookup` secret, which never changes. A stored key could be lost by
+/// restoring an older backup, which would invalidate the fingerprint on printed posters. The key's
+/// name omits the host, so that the service can move.
 pub fn derive_signer(vault: &Vault, community: &str) -> Result<NoteSigner> {
     let digest = Zeroizing::new(vault.keyed_digest("estate-key", &[community]));
     let mut seed = Zeroizing::new([0; 32]);
     hex::decode_to_slice(digest.as_bytes(), seed.as_mut_slice())
         .ok()
         .ok_or(Fault::Impossible("a seed of another length"))?;
+
     let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
     Ok(NoteSigner::new(&format!("yepiao/{community}"), KeyKind::Note, key)
         .or_fault("an estate without a name")?)
@@ -61,7 +62,7 @@ pub fn load_log_until(ctx: &mut Context<'_>, community: &str, last: i64) -> Resu
         None => (community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?.created_at, 1),
     };
 
-    // A restore has no time until an entry follows it, so giving it one only appends to the log.
+    // A restore is only dated once an entry follows it, so dating it keeps the log append-only.
     let restores = marks.iter().filter(|mark| mark.is_restore && mark.next_number <= last);
     let mut restores = restores.filter_map(|mark| Some((mark.at?, mark.next_number))).peekable();
     let to_leaf = |(at, next)| BoardLeaf::Restore { at, next };

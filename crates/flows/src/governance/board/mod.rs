@@ -1,6 +1,6 @@
-//! The estate's notice board (公告栏). A posted entry cannot be edited, only corrected by a later
-//! entry. When it is [taken down](crate::governance::take_downs), the board still shows that it
-//! existed, and its figures.
+//! The community's notice board (公告栏). A posted entry cannot be edited, only corrected by a
+//! later entry. When it is [taken down](crate::governance::take_downs), the board still shows
+//! that it existed, and its figures.
 
 pub mod evidence;
 pub mod feed;
@@ -43,8 +43,8 @@ pub struct PostedEntry {
 }
 
 impl PostedEntry {
-    /// The entry's figures, whether or not it was taken down. `None` if it was taken down before
-    /// figures were kept.
+    /// Returns the entry's figures, even if it was taken down. Returns `None` if it was taken down
+    /// by an older release that discarded them.
     pub fn figures(&self) -> Result<Option<Remainder>> {
         match &self.content {
             Some(content) => Ok(Some(content.to_remainder())),
@@ -98,8 +98,9 @@ pub(crate) fn find_correction(ctx: &mut Context<'_>, id: &str) -> Result<Option<
 pub fn load_entry(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<PostedEntry> {
     let row = board::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     let mut content = find_content(ctx, id)?;
+
     let remark = Enterer::remark(row.relayed_by);
-    // Older entries were hashed without the mark.
+    // Older entries were hashed without the "entered on behalf of" remark.
     if let Some(content) = content.as_mut().filter(|content| !content.signature.ends_with(&remark))
     {
         content.signature.push_str(&remark);
@@ -125,6 +126,7 @@ fn list_current_entries(
     let rows = board::list_with_contents(ctx.conn, community, kind)?;
     let corrected_ids: HashSet<&String> =
         rows.iter().filter_map(|(row, _)| row.corrects.as_ref()).collect();
+
     let mut entries = Vec::new();
     for (row, text) in rows.iter().filter(|(row, _)| !corrected_ids.contains(&row.id)) {
         entries
@@ -133,7 +135,7 @@ fn list_current_entries(
     Ok(entries)
 }
 
-/// The id and content of each result of a named list that is on the board as it was posted.
+/// Returns the id and content of each list result on the board that has not been taken down.
 pub(super) fn list_results(
     ctx: &mut Context<'_>,
     community: &str,
@@ -170,8 +172,9 @@ pub fn find_last_accounts(
 }
 
 /// Returns the previous period's closing balance if it differs from this entry's opening balance.
-/// That happens when the previous period is corrected or posted later. A gap between the two
-/// excuses the difference, unless a correction made the gap.
+///
+/// This happens when the previous period is corrected or posted later. The difference is ignored if
+/// there is a gap between the periods, unless a correction created that gap.
 pub fn find_mismatched_closing_balance(
     ctx: &mut Context<'_>,
     entry: &PostedEntry,
@@ -181,11 +184,13 @@ pub fn find_mismatched_closing_balance(
     else {
         return Ok(None);
     };
+
     let posted = list_financial_accounts(ctx, &entry.row.community_id)?.into_iter();
     let previous = posted
         .filter(|(_, (other, _))| other.until < period.from)
         .max_by_key(|(_, (other, _))| other.until);
     let Some((id, (before, Accounts { closing, .. }))) = previous else { return Ok(None) };
+
     let is_continued = before.until.tomorrow().ok() == Some(period.from)
         || board::by_id(ctx.conn, &entry.row.community_id, &id)?
             .is_some_and(|row| row.corrects.is_some());
@@ -235,7 +240,8 @@ pub fn load_shares(
     Ok((poll, table))
 }
 
-/// Returns the title and the file of an entry's annex. Fails if the entry's files were taken down.
+/// Returns the title and the file of an entry's attachment. Fails if the entry's files were taken
+/// down.
 pub fn find_annex(
     ctx: &mut Context<'_>,
     community: &str,
@@ -254,12 +260,13 @@ pub fn find_annex(
     Ok((annex.title, annexes::find_file(ctx, community, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// Suggests a signer: the preparatory group if no committee is in office, and the group convenes
-/// the estate's newest poll, which is not final. Otherwise the committee.
+/// Suggests who should sign an entry. This is the committee, unless none is in office and the
+/// newest poll is an unfinished one convened by the preparatory group.
 pub fn suggest_signer(ctx: &mut Context<'_>, community: &str) -> Result<Convener> {
     if relay::has_committee_in_office(ctx, community)? {
         return Ok(Convener::OwnersCommittee);
     }
+
     let newest = poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)?.pop();
     let unfinished_poll = newest.filter(|poll| !matches!(poll.state, Phase::Final | Phase::Filed));
     let convener = unfinished_poll
@@ -271,7 +278,7 @@ pub fn suggest_signer(ctx: &mut Context<'_>, community: &str) -> Result<Convener
         .unwrap_or(Convener::OwnersCommittee))
 }
 
-/// The digests of all annexes that are currently public on the board.
+/// The digests of all attachments that are currently public on the board.
 pub(crate) fn list_annex_digests(
     ctx: &mut Context<'_>,
     community: &str,

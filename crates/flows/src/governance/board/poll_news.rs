@@ -10,7 +10,7 @@ use crate::{Context, Error, FieldFault, Refusal, Result};
 const MAX_POLLS: usize = 20;
 
 text_enum! {
-    /// What has happened to a poll.
+    /// The kind of change to a poll that an entry announces.
     pub enum PollChange { Cancelled, Delayed }
 }
 

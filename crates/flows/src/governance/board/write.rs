@@ -39,20 +39,21 @@ pub struct NewEntry {
     pub text: String,
     pub signer: Convener,
     pub origin: Origin,
-    /// The mark 代录 of a result, which is that of its list. Any other entry gets its mark from the
-    /// account that posts it.
+    /// For a result, the role that published its list on behalf of another body (代录). For other
+    /// entries, this is derived from the posting account.
     pub relayed_by: Option<Enterer>,
     pub period: Option<Window>,
     pub annexes: Vec<Annex>,
     /// The digests of the documents that the entry refers to. They are printed below the text.
     pub names: Vec<Digest>,
-    /// A route on the estate's page that shows more details, without the leading `#/`.
+    /// A route on the community's page that shows more details, without the leading `#/`.
     pub link: Option<String>,
     /// The id of the entry that this one replaces.
     pub corrects: Option<String>,
     pub accounts: Option<Accounts>,
     pub final_sum: Option<FinalCost>,
-    /// The cancellations and delays that it announces. If `None`, they are guessed from its text.
+    /// The poll cancellations and delays that the entry announces. If `None`, they are inferred
+    /// from its text.
     pub poll_news: Option<Vec<PollNews>>,
 }
 
@@ -88,8 +89,8 @@ impl NewEntry {
     }
 }
 
-/// Validates an entry and posts it on the board. The caller must have checked the permission;
-/// `account` is for the audit log and the mark 代录.
+/// Validates an entry and posts it on the board. The caller must have checked permissions.
+/// `account` is used for the audit log and the "entered on behalf of" remark (代录).
 pub fn post_entry(
     ctx: &mut Context<'_>,
     community: &str,
@@ -99,6 +100,7 @@ pub fn post_entry(
     for annex in &mut entry.annexes {
         annex.title = clean_line(&annex.title);
     }
+
     let title = fields::line("title", &entry.title, MAX_TITLE_LEN);
     let may_be_empty =
         !entry.annexes.is_empty() || entry.accounts.is_some() || entry.final_sum.is_some();
@@ -297,8 +299,8 @@ fn check_accounts(
     Ok(())
 }
 
-/// Checks a project's final cost against the approved amount. A project can have only one final
-/// cost; otherwise several entries could add up to more than was approved, and none would say so.
+/// Checks a project's final cost against the approved amount. Only one final cost is allowed per
+/// project, so that an overrun cannot be hidden by splitting it across entries.
 fn build_settlement(
     ctx: &mut Context<'_>,
     community: &str,
@@ -317,10 +319,11 @@ fn build_settlement(
         if sum.may_exceed_vote { shares::split_any_final_sum } else { shares::split_final_sum };
     split(ctx, &poll, sum.item.into(), sum.amount)?;
 
-    let is_same_work = |other: &Settlement| other.poll == sum.poll && other.item == sum.item;
+    let is_same_project = |other: &Settlement| other.poll == sum.poll && other.item == sum.item;
     let fund_entries = list_current_entries(ctx, community, EntryKind::Fund)?;
     if fund_entries.iter().any(|(id, other)| {
-        entry.corrects.as_ref() != Some(id) && other.settlement.as_ref().is_some_and(is_same_work)
+        entry.corrects.as_ref() != Some(id)
+            && other.settlement.as_ref().is_some_and(is_same_project)
     }) {
         let messages = [
             "这一项的结算已经公示过。要改，请更正那一份",

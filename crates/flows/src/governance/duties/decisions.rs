@@ -1,5 +1,6 @@
-//! The duties that follow from what the owners have decided about the company, the fund and their
-//! rules. A decision ends the duty that asked for it, and begins the next.
+//! Derives duties from the owners' decisions about the property company, the maintenance fund and
+//! the community's rules. A decision fulfils the duty to hold the vote and creates follow-up
+//! duties.
 
 use jiff::civil::Date;
 use yepiao_assembly::board::EntryKind;
@@ -13,19 +14,19 @@ use yepiao_store::Millis;
 
 use crate::Result;
 use crate::governance::duties::facts::{Facts, PollFacts};
-use crate::governance::duties::{EstateDay, OpenDuty, Ticks};
+use crate::governance::duties::{CommunityDay, OpenDuty, Ticks};
 
 /// Long enough for a vote, which takes about two months from publishing the roll to the result.
 const CONTRACT_LEAD_TIME: Offset = Offset::Days(90);
 
-/// A question that the owners have carried, and whose result is final.
+/// A proposal that the owners have passed and whose result is final.
 struct Decision<'f> {
-    /// The id of the poll or the signed vote.
+    /// The id of the poll or the recorded vote.
     source: &'f str,
     subject: Subject,
-    /// The name of the chosen offer, or else the question.
+    /// The name of the chosen option, or the proposal's title if there was no choice of options.
     about: &'f str,
-    /// `None` unless it is about the property company.
+    /// The decision about the property company, or `None` for other subjects.
     company: Option<CompanyDecision>,
     /// The position of the item, if its cost is split among the owners.
     cost_item: Option<usize>,
@@ -34,7 +35,7 @@ struct Decision<'f> {
 }
 
 impl Decision<'_> {
-    fn to_duty(&self, day: &EstateDay<'_>, duty: Duty) -> Result<Option<OpenDuty>> {
+    fn to_duty(&self, day: &CommunityDay<'_>, duty: Duty) -> Result<Option<OpenDuty>> {
         Ok(OpenDuty::new(
             day.law,
             duty,
@@ -45,7 +46,7 @@ impl Decision<'_> {
     }
 }
 
-/// Oldest first.
+/// Lists the decisions from polls and recorded votes, oldest first.
 fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
     let mut decisions = Vec::new();
     for poll in facts.polls.iter().filter(|poll| !poll.is_running()) {
@@ -100,7 +101,7 @@ fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
 }
 
 pub(super) fn list_decision_duties(
-    day: &EstateDay<'_>,
+    day: &CommunityDay<'_>,
     facts: &Facts,
     ticks: &Ticks,
 ) -> Result<Vec<OpenDuty>> {
@@ -144,13 +145,13 @@ pub(super) fn list_decision_duties(
 }
 
 fn list_company_duties(
-    day: &EstateDay<'_>,
+    day: &CommunityDay<'_>,
     facts: &Facts,
     decisions: &[Decision<'_>],
     ticks: &Ticks,
 ) -> Result<Vec<OpenDuty>> {
-    let find_last = |is_meant: fn(CompanyDecision) -> bool| {
-        decisions.iter().rfind(|decision| decision.company.is_some_and(is_meant))
+    let find_last = |predicate: fn(CompanyDecision) -> bool| {
+        decisions.iter().rfind(|decision| decision.company.is_some_and(predicate))
     };
     let named = find_last(CompanyDecision::names_company);
     let unnamed = find_last(CompanyDecision::leaves_choice);
@@ -161,8 +162,7 @@ fn list_company_duties(
     }
 
     let is_signed = named.is_none_or(|named| has_contract_since(facts, named.at));
-    // A contract from before the owners' last choice says nothing about the company that they
-    // chose.
+    // Ignore contracts that were posted before the owners last chose a company.
     let contract =
         find_contract(facts, named.map_or(Millis::MIN, |named| named.at)).filter(|_| is_signed);
     if let Some(named) = named.filter(|_| !is_signed) {
@@ -173,7 +173,7 @@ fn list_company_duties(
         && facts.company_admitted_at.is_some_and(|at| at < hire.at)
         && let Some(mut duty) = hire.to_duty(day, Duty::ChangeCompanyAccount)?
     {
-        // The earlier company answers the owners until the new contract begins.
+        // The outgoing company keeps answering owners' issues until the new contract begins.
         let first_day = contract
             .filter(|_| named.is_some_and(|named| named.at == hire.at))
             .map(|period| period.from);
@@ -204,10 +204,10 @@ fn list_company_duties(
     Ok(open_duties)
 }
 
-/// The one duty to let the owners vote on the company: `choice`, or the vote before the contract
-/// ends.
+/// Returns the duty to hold a vote on the property company. This is `choice` if given, or else the
+/// vote that is due before the contract ends.
 fn find_vote_duty(
-    day: &EstateDay<'_>,
+    day: &CommunityDay<'_>,
     facts: &Facts,
     contract: Option<Window>,
     choice: Option<OpenDuty>,
@@ -223,6 +223,7 @@ fn find_vote_duty(
     if is_list_open || facts.polls.iter().any(is_about_company) {
         return None;
     }
+
     let vote = contract.and_then(|Window { until, .. }| {
         OpenDuty::new(
             day.law,
@@ -232,6 +233,7 @@ fn find_vote_duty(
             Some(format!("合同{}到期", spoken(until))),
         )
     });
+
     match (choice, vote) {
         (Some(choice), Some(vote)) if vote.due.value < choice.due.value => {
             Some(OpenDuty { due: vote.due, ..choice })
@@ -241,14 +243,14 @@ fn find_vote_duty(
     }
 }
 
-/// A correction does not count, because it is about a contract that was posted before.
+/// Whether a new contract was posted at or after `since`. Corrections do not count as new.
 fn has_contract_since(facts: &Facts, since: Millis) -> bool {
     facts
         .list_entries(EntryKind::ServiceContract)
         .any(|(row, _)| row.corrects.is_none() && row.posted_at >= since)
 }
 
-/// The period of the contract that ends last, among those that were posted since then.
+/// Returns the latest-ending period among the contracts posted at or after `since`.
 fn find_contract(facts: &Facts, since: Millis) -> Option<Window> {
     let contracts = facts
         .list_current_entries(EntryKind::ServiceContract)

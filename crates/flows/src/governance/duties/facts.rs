@@ -1,4 +1,5 @@
-//! Loads the facts from which duties follow, for many estates with a fixed number of statements.
+//! Loads the data from which duties are derived, using a fixed number of queries for any number of
+//! communities.
 
 use std::collections::{HashMap, HashSet};
 
@@ -25,7 +26,7 @@ use crate::{Context, Result};
 /// have no such limit, because they say which contract is in force.
 const FOLLOW_UP_MS: Millis = 3 * 365 * DAY_MS;
 
-/// What is known about one estate.
+/// The data needed to derive one community's duties.
 #[derive(Default)]
 pub(super) struct Facts {
     /// Oldest first.
@@ -49,13 +50,13 @@ pub(super) struct PollFacts {
     pub(super) result: Option<PollResult>,
     /// Whether the signed list of the members and their offices is uploaded.
     pub(super) has_member_list: bool,
-    /// Whether the papers of its filing have reached the office.
+    /// Whether the filing documents have been submitted to the subdistrict office.
     pub(super) is_handed_in: bool,
 }
 
 pub(super) struct PollResult {
     pub(super) counted_at: Millis,
-    /// One for each item.
+    /// The outcome of each agenda item.
     pub(super) outcomes: Vec<ItemDecision>,
 }
 
@@ -64,7 +65,7 @@ impl PollFacts {
         !matches!(self.phase, Phase::Final | Phase::Filed)
     }
 
-    /// The carried items, each with its position and the chosen offer.
+    /// Lists the items that passed, each with its position and the chosen option.
     pub(super) fn list_carried(&self) -> impl Iterator<Item = (usize, &AgendaItem, Option<usize>)> {
         let outcomes = self.result.iter().flat_map(|result| &result.outcomes);
         self.items.iter().zip(outcomes).enumerate().filter_map(|(position, (item, outcome))| {
@@ -90,8 +91,7 @@ impl Facts {
         self.polls.iter().find(|poll| poll.id == id)
     }
 
-    /// The board's entries of one kind with their figures, also those that were corrected or taken
-    /// down.
+    /// Lists board entries of one kind with their figures, including corrected and removed entries.
     pub(super) fn list_entries(
         &self,
         kind: EntryKind,
@@ -99,7 +99,7 @@ impl Facts {
         self.entries.iter().filter(move |(row, _)| row.kind == kind)
     }
 
-    /// The same without the corrected ones.
+    /// Like [`Self::list_entries`], but excludes entries that have been corrected.
     pub(super) fn list_current_entries(
         &self,
         kind: EntryKind,
@@ -110,7 +110,7 @@ impl Facts {
     }
 }
 
-/// The facts of each estate, in the same order. Each estate comes with its newest term.
+/// Loads the facts for each pair of community and newest term, in the order given.
 pub(super) fn load_facts(
     ctx: &mut Context<'_>,
     estates: &[(&Community, Option<&StoredTerm>)],
@@ -134,6 +134,7 @@ pub(super) fn load_facts(
     for row in duty::list_meetings(ctx.conn, &ids, &term_ids)? {
         facts.entry(row.community_id.clone()).or_default().meetings.push(row);
     }
+
     for (row, text) in duty::list_entries(ctx.conn, &ids)? {
         let content =
             text.map(|text| column::from_json("board_entries.content", &text)).transpose()?;
@@ -146,6 +147,7 @@ pub(super) fn load_facts(
                 .push((entry.row, figures));
         }
     }
+
     for (community, at) in duty::list_rules_postings(ctx.conn, &ids)? {
         facts.entry(community).or_default().rules_posted_at = at;
     }
@@ -186,11 +188,13 @@ pub(super) fn load_polls(
         let items = column::from_json("polls.items", &items)?;
         let meaning = column::from_json("polls.meaning", &meaning)?;
         let is_public = public_since.is_some();
+
         let hand_in = result
             .as_ref()
             .zip(filings.get(&id))
             .and_then(|(result, history)| history.find_hand_in(result.counted_at));
         let is_handed_in = hand_in.is_some();
+
         polls.push((
             community_id,
             PollFacts {

@@ -1,4 +1,4 @@
-//! An estate's open legal duties, each with its deadline and legal source.
+//! A community's open legal duties, each with its deadline and legal source.
 //!
 //! Duties are computed, not stored; only ticks (marks that a duty is done) are stored. A duty is
 //! derived from an event and the local law, and disappears once the data show that it is fulfilled.
@@ -44,7 +44,7 @@ type Ticks = [(String, String)];
 #[derive(Debug, Clone)]
 pub struct OpenDuty {
     pub duty: Duty,
-    /// Identifies the duty's cause: the id of a poll, term, event, meeting, signed vote or
+    /// Identifies the duty's cause: the id of a poll, term, event, meeting, recorded vote or
     /// petition, the end date of a period or contract, or `POLL.ITEM`.
     pub subject: String,
     /// A label for display: a title, a name or a date.
@@ -66,7 +66,7 @@ impl OpenDuty {
         Some(Self { duty, subject: subject.to_owned(), about, due })
     }
 
-    /// Whether the duty can be fulfilled outside this program, so that a person has to mark it as
+    /// Whether the duty can be fulfilled outside this service, so that a person has to mark it as
     /// done.
     pub const fn can_be_ticked(&self) -> bool {
         matches!(
@@ -109,15 +109,15 @@ impl OpenDuty {
     }
 }
 
-/// An estate with its law and its date.
+/// A community with its applicable law and current local date.
 #[derive(Clone, Copy)]
-struct EstateDay<'e> {
+struct CommunityDay<'e> {
     estate: &'e Community,
     law: &'static Law,
     today: Date,
 }
 
-impl<'e> EstateDay<'e> {
+impl<'e> CommunityDay<'e> {
     fn new(estate: &'e Community, now: Millis) -> Result<Self> {
         Ok(Self {
             estate,
@@ -131,7 +131,7 @@ impl<'e> EstateDay<'e> {
     }
 }
 
-fn load_estate_facts(
+fn load_community_facts(
     ctx: &mut Context<'_>,
     estate: &Community,
     stored_term: Option<&StoredTerm>,
@@ -139,25 +139,25 @@ fn load_estate_facts(
     Ok(facts::load_facts(ctx, &[(estate, stored_term)])?.pop().unwrap_or_default())
 }
 
-/// All duties of an estate that its data do not show as done, apart from those of petitions.
-/// `ticks` are the committee's.
+/// Derives a community's outstanding duties, except those from petitions. `ticks` lists the duties
+/// that the committee has marked as done.
 fn derive_duties(
-    day: &EstateDay<'_>,
+    day: &CommunityDay<'_>,
     facts: &Facts,
     stored_term: Option<&StoredTerm>,
     poll_duties: Vec<OpenDuty>,
     ticks: &Ticks,
 ) -> Result<Vec<OpenDuty>> {
     let mut open_duties = poll_duties;
-    open_duties.retain(|open_duty| sources::has_arisen(open_duty, facts));
+    open_duties.retain(|open_duty| sources::is_outstanding(open_duty, facts));
     open_duties.extend(decisions::list_decision_duties(day, facts, ticks)?);
 
     if let Some(stored_term) = stored_term {
         // A committee no longer needs a director once its successors are elected.
-        let is_succeeded =
+        let has_successor =
             facts.polls.iter().any(|poll| poll.is_running() && poll.has_elected_committee());
         let is_needed = |open_duty: &OpenDuty| {
-            !(is_succeeded && matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices))
+            !(has_successor && matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices))
         };
         open_duties
             .extend(term::list_term_duties(day, facts, stored_term)?.into_iter().filter(is_needed));
@@ -176,8 +176,8 @@ fn find_duty_holder(access: &CommunityAccess) -> Option<DutyHolder> {
     }
 }
 
-/// The caller's open duties in an estate, earliest deadline first. The caller passes in the duties
-/// of the active polls (`poll_duties`), because it has already loaded those polls.
+/// The caller's open duties in a community, earliest deadline first. The caller passes in the
+/// duties of the active polls (`poll_duties`), because it has already loaded those polls.
 pub(crate) fn list_open_duties(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -195,10 +195,10 @@ pub(crate) fn list_duties_of(
     estate: &Community,
     poll_duties: Vec<OpenDuty>,
 ) -> Result<Vec<OpenDuty>> {
-    let day = EstateDay::new(estate, ctx.now)?;
+    let day = CommunityDay::new(estate, ctx.now)?;
     let ticks = duty_tick::list(ctx.conn, &estate.id, party)?;
     let stored_term = committee::find_current(ctx, &estate.id)?;
-    let facts = load_estate_facts(ctx, estate, stored_term.as_ref())?;
+    let facts = load_community_facts(ctx, estate, stored_term.as_ref())?;
     let mut open_duties = derive_duties(&day, &facts, stored_term.as_ref(), poll_duties, &ticks)?;
 
     let mut petitions = petition::list_handed_in(ctx.conn, &estate.id)?;
@@ -215,11 +215,13 @@ pub(crate) fn list_duties_of(
     Ok(open_duties)
 }
 
-/// The open duties of a term itself, however far off their deadlines are.
+/// Lists a term's own open duties, regardless of their deadlines.
 pub fn list_term_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<TermDuty>> {
     let estate = community::by_id(ctx.conn, &stored_term.community)?.ok_or(Error::NotFound)?;
-    let facts = load_estate_facts(ctx, &estate, Some(stored_term))?;
-    let mut duties = term::list_undone(&EstateDay::new(&estate, ctx.now)?, &facts, stored_term)?;
+    let facts = load_community_facts(ctx, &estate, Some(stored_term))?;
+    let mut duties =
+        term::list_outstanding(&CommunityDay::new(&estate, ctx.now)?, &facts, stored_term)?;
+
     let ticks = duty_tick::list(ctx.conn, &estate.id, DutyHolder::Committee)?;
     duties.retain(|open_duty| {
         !ticks.iter().any(|(duty, subject)| {
@@ -232,18 +234,18 @@ pub fn list_term_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Resu
 /// The period whose accounts the committee has to post next.
 pub fn find_due_accounts(ctx: &mut Context<'_>, estate: &Community) -> Result<Option<Window>> {
     let Some(stored_term) = committee::find_current(ctx, &estate.id)? else { return Ok(None) };
-    let facts = load_estate_facts(ctx, estate, Some(&stored_term))?;
+    let facts = load_community_facts(ctx, estate, Some(&stored_term))?;
     let ticks = duty_tick::list(ctx.conn, &estate.id, DutyHolder::Committee)?;
-    Ok(term::find_accounts_duty(&EstateDay::new(estate, ctx.now)?, &facts, &stored_term, &ticks)
+    Ok(term::find_accounts_duty(&CommunityDay::new(estate, ctx.now)?, &facts, &stored_term, &ticks)
         .map(|(period, _)| period))
 }
 
-/// The data about one estate that the overview of a supervising office has already loaded.
+/// The data about one community that the overview of a supervising office has already loaded.
 pub struct EstateOverviewData {
     /// The active polls.
     pub polls: Vec<Poll>,
     pub term: Option<StoredTerm>,
-    /// The petitions that were handed in.
+    /// The petitions that were submitted.
     pub petitions: Vec<PetitionRow>,
     pub(crate) ticks: Vec<TickRow>,
 }
@@ -258,7 +260,7 @@ impl EstateOverviewData {
     }
 }
 
-/// The open duties of each estate, in the same order. A petition's duty stays open until a
+/// The open duties of each community, in the same order. A petition's duty stays open until a
 /// supervisor ticks it. For all other duties, the committee's ticks count.
 pub(crate) fn list_for_overview(
     ctx: &mut Context<'_>,
@@ -268,9 +270,9 @@ pub(crate) fn list_for_overview(
         estates.iter().map(|(estate, data)| (*estate, data.term.as_ref())).collect();
     let mut lists = Vec::new();
     for ((estate, data), facts) in estates.iter().zip(facts::load_facts(ctx, &with_terms)?) {
-        let day = EstateDay::new(estate, ctx.now)?;
-        let [committee_ticks, supervisor_ticks] =
-            [DutyHolder::Committee, DutyHolder::Supervisor].map(|party| data.list_ticks(party));
+        let day = CommunityDay::new(estate, ctx.now)?;
+        let committee_ticks = data.list_ticks(DutyHolder::Committee);
+        let supervisor_ticks = data.list_ticks(DutyHolder::Supervisor);
 
         let poll_duties = data
             .polls

@@ -1,5 +1,5 @@
-//! The texts of the 议事规则 and 管理规约 that the owners have adopted in polls, and what follows
-//! from them.
+//! Reads the rules of procedure (议事规则) and management covenant (管理规约) that the owners have adopted
+//! in polls.
 
 use yepiao_assembly::term::length::read_years;
 use yepiao_election::outcome::Subject;
@@ -19,7 +19,7 @@ struct AdoptedText {
     counted_at: Millis,
 }
 
-/// The texts of the matters that were carried in polls on the rules, oldest first.
+/// Lists the texts of the proposals that passed in polls on the rules, oldest first.
 fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<AdoptedText>> {
     let rows = duty::list_polls_on_rules(ctx.conn, community)?;
     let mut texts = Vec::new();
@@ -40,38 +40,41 @@ fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Adop
     Ok(texts)
 }
 
-/// The years of a term, from the newest rules of procedure that name them and were adopted by `at`.
+/// Returns the term length in years from the newest rules of procedure that specify one and were
+/// adopted by `at`.
 pub(crate) fn find_term_years(
     ctx: &mut Context<'_>,
     community: &str,
     at: Millis,
 ) -> Result<Option<u8>> {
     let texts = list_adopted_texts(ctx, community)?;
-    let rules = texts
-        .iter()
-        .rev()
-        .filter(|own| own.subject == Subject::RulesOfProcedure && own.counted_at <= at);
-    Ok(rules.map(|own| own.text.as_str()).find_map(read_years))
+    let rules = texts.iter().rev().filter(|document| {
+        document.subject == Subject::RulesOfProcedure && document.counted_at <= at
+    });
+    Ok(rules.map(|document| document.text.as_str()).find_map(read_years))
 }
 
-/// The title and the text of an entry for the board, with the rules that were adopted since rules
-/// were last posted.
+/// Drafts the title and text of a board entry for rules that have been adopted but not yet posted.
 pub fn find_unposted_rules(
     ctx: &mut Context<'_>,
     community: &str,
 ) -> Result<Option<(String, String)>> {
     let posted_at = duty::list_rules_postings(ctx.conn, &[community])?.pop().and_then(|(_, at)| at);
     let mut adopted = list_adopted_texts(ctx, community)?;
-    adopted.retain(|own| posted_at < Some(own.counted_at) && !own.text.trim().is_empty());
+    adopted.retain(|document| {
+        posted_at < Some(document.counted_at) && !document.text.trim().is_empty()
+    });
+
     let mut titles = Vec::new();
     let mut texts = Vec::new();
     for (subject, title) in TITLES {
-        for own in adopted.iter().filter(|own| own.subject == subject) {
-            let body = own.text.strip_prefix(&format!("{title}（草案）"));
-            texts.push(body.map_or_else(|| own.text.clone(), |body| format!("{title}{body}")));
+        for document in adopted.iter().filter(|document| document.subject == subject) {
+            let body = document.text.strip_prefix(&format!("{title}（草案）"));
+            texts.push(body.map_or_else(|| document.text.clone(), |body| format!("{title}{body}")));
             titles.push(title);
         }
     }
+
     titles.dedup();
     Ok((!texts.is_empty()).then(|| (titles.join("、"), texts.join("\n\n"))))
 }

@@ -17,9 +17,10 @@ use crate::governance::duties::OpenDuty;
 use crate::governance::duties::facts::Facts;
 use crate::voting::polls::{self, Poll};
 
-/// The duties that a poll's state can bring. Whether they are done is left to
-/// [`list_duties_of`](super::list_duties_of). The deadlines come from the poll's own rules, to
-/// match its other screens.
+/// Lists the duties that can arise in a poll's current phase.
+///
+/// [`list_duties_of`](super::list_duties_of) filters out the completed ones. Deadlines come from
+/// the poll's own rules, so that they match the poll's other screens.
 pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> {
     let is_counted = matches!(poll.phase(), Phase::Counted | Phase::Published | Phase::Final);
     let filing = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Filing);
@@ -58,8 +59,8 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
     Ok(filing.into_iter().chain(first_meeting).collect())
 }
 
-/// Whether a duty of [`list_poll_duties`] arises from the poll's result, and is not done.
-pub(super) fn has_arisen(open_duty: &OpenDuty, facts: &Facts) -> bool {
+/// Whether a duty from [`list_poll_duties`] applies to the poll's result and is still outstanding.
+pub(super) fn is_outstanding(open_duty: &OpenDuty, facts: &Facts) -> bool {
     let Some(poll) = facts.find_poll(&open_duty.subject) else { return false };
     match open_duty.duty {
         Duty::FileResult | Duty::ReportDecision => !poll.is_handed_in,

@@ -1,4 +1,4 @@
-//! The duties of a committee: those of its term, its meetings and its accounts.
+//! Derives a committee's duties from its term, meetings and financial accounts.
 
 use jiff::civil::Date;
 use yepiao_assembly::board::EntryKind;
@@ -13,15 +13,15 @@ use yepiao_store::governance::meeting::MeetingState;
 use crate::Result;
 use crate::accounts::committee::{PollPurpose, StoredTerm};
 use crate::governance::duties::facts::Facts;
-use crate::governance::duties::{EstateDay, OpenDuty, Ticks};
+use crate::governance::duties::{CommunityDay, OpenDuty, Ticks};
 use crate::governance::meetings;
 
-/// A duty that no recent event caused is shown only this long before its deadline.
+/// How long before its deadline the duty to elect the next committee is shown.
 const RENEWAL_LEAD_TIME: Offset = Offset::Days(60);
 const MEETING_LEAD_TIME: Offset = Offset::Days(21);
 
 /// Whether a public, running election fulfils the duty.
-fn is_being_elected(facts: &Facts, duty: Duty) -> bool {
+fn is_covered_by_running_election(facts: &Facts, duty: Duty) -> bool {
     let mut running_polls = facts.polls.iter().filter(|poll| poll.is_running() && poll.is_public);
     running_polls.any(|poll| {
         PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(duty))
@@ -29,14 +29,14 @@ fn is_being_elected(facts: &Facts, duty: Duty) -> bool {
 }
 
 /// Lists the term's own outstanding duties, however distant their deadlines are.
-pub(super) fn list_undone(
-    day: &EstateDay<'_>,
+pub(super) fn list_outstanding(
+    day: &CommunityDay<'_>,
     facts: &Facts,
     stored_term: &StoredTerm,
 ) -> Result<Vec<TermDuty>> {
     let term = &stored_term.term;
     let mut duties = term.list_duties(day.law, day.today);
-    duties.retain(|open_duty| !is_being_elected(facts, open_duty.duty));
+    duties.retain(|open_duty| !is_covered_by_running_election(facts, open_duty.duty));
 
     let election = term.poll.as_deref().and_then(|id| facts.find_poll(id));
     let has_minutes = facts
@@ -47,7 +47,8 @@ pub(super) fn list_undone(
         duties.iter_mut().find(|duty| duty.duty == Duty::FirstMeeting && !term.has_lost_director())
     {
         if has_minutes || election.is_some_and(|poll| poll.has_member_list) {
-            (first_meeting.duty, first_meeting.since) = (Duty::EnterOffices, term.known_since());
+            first_meeting.duty = Duty::EnterOffices;
+            first_meeting.since = term.known_since();
         } else if let Some(result) = election.and_then(|poll| poll.result.as_ref()) {
             // The law counts from the election, and the term begins only when its result is final.
             first_meeting.since = day.date_at(result.counted_at)?;
@@ -56,10 +57,10 @@ pub(super) fn list_undone(
     Ok(duties)
 }
 
-/// The same with deadlines. The duty to elect the next committee is left out until its deadline is
-/// near.
+/// Lists the term's outstanding duties with their deadlines. The duty to elect the next committee
+/// is omitted until its deadline is near.
 pub(super) fn list_term_duties(
-    day: &EstateDay<'_>,
+    day: &CommunityDay<'_>,
     facts: &Facts,
     stored_term: &StoredTerm,
 ) -> Result<Vec<OpenDuty>> {
@@ -67,7 +68,7 @@ pub(super) fn list_term_duties(
         OpenDuty::new(day.law, duty, since, event.as_deref().unwrap_or(&stored_term.id), member)
     };
     let mut open_duties: Vec<OpenDuty> =
-        list_undone(day, facts, stored_term)?.into_iter().filter_map(to_open).collect();
+        list_outstanding(day, facts, stored_term)?.into_iter().filter_map(to_open).collect();
     open_duties.retain(|duty| {
         duty.duty != Duty::BeginRenewal || duty.is_due_within(day.today, RENEWAL_LEAD_TIME)
     });
@@ -75,11 +76,11 @@ pub(super) fn list_term_duties(
 }
 
 pub(super) fn list_meeting_duties(
-    day: &EstateDay<'_>,
+    day: &CommunityDay<'_>,
     facts: &Facts,
     stored_term: &StoredTerm,
 ) -> Result<Vec<OpenDuty>> {
-    let EstateDay { law, today, .. } = *day;
+    let CommunityDay { law, today, .. } = *day;
     let mut open_duties = Vec::new();
     let mut latest_day = stored_term.term.starts_on;
     for row in &facts.meetings {
@@ -120,7 +121,7 @@ pub(super) fn list_meeting_duties(
 /// If none were ever posted, only the term's latest period is required, because earlier ones may
 /// have been posted on paper.
 pub(super) fn find_accounts_duty(
-    day: &EstateDay<'_>,
+    day: &CommunityDay<'_>,
     facts: &Facts,
     stored_term: &StoredTerm,
     ticks: &Ticks,

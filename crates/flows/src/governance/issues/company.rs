@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_company_reads_only_what_was_shared() {
+    fn details_that_the_reporter_did_not_share_are_hidden_from_the_company() {
         let text = "我是王小明，8-1-601 从 2027-10-18 起漏水。找我打１３９０４３１０００１，楼下是139 0431 0002。";
         let original =
             Statement::new("王小明", "8-1-601", "13904310001", Zeroizing::new(text.to_owned()));

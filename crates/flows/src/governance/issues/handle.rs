@@ -111,6 +111,7 @@ pub fn load_details_and_log_access(
     let row = find_issue(ctx, access, number)?;
     check_company_access(access, &row)?;
     log_action(ctx, access, Action::LookedAtIssue, &row, &[])?;
+
     let original = decrypt_statement(ctx, &row)?;
     let shares = HandlingRecord::parse(&row)?.shares;
     let statement =
@@ -128,6 +129,7 @@ fn find_disclosure_deadline(ctx: &mut Context<'_>, row: &Issue) -> Result<Option
     if row.list_id.is_some() {
         return Ok(None);
     }
+
     let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &estate.rules)?)?;
     Ok(law::of_community(&estate)?
@@ -193,10 +195,13 @@ pub fn assign_issue(
 
     let details = [("party", party.as_str().into()), ("due", due.as_str().into())];
     take_downs::keep_replaced_summary(ctx, access, &row, &summary)?;
+
     let mut handling_record = HandlingRecord::parse(&row)?;
     handling_record.first_due = Some(find_first_due(ctx, &row, handling_record.first_due.take())?);
     row.handling = handling_record.to_json()?;
-    (row.summary, row.party, row.due) = (Some(summary), Some(party), due);
+    row.summary = Some(summary);
+    row.party = Some(party);
+    row.due = due;
     if row.state == IssueState::New {
         row.state = IssueState::Open;
     }
@@ -307,6 +312,7 @@ pub(in crate::governance) fn remove_reply_text(
         .ok_or(Error::NotFound)?
         .text
         .take();
+
     if text.is_some() {
         row.handling = handling_record.to_json()?;
         save_and_log(ctx, access, row, Action::IssueReplyTakenDown, &[("reply", position.into())])?;

@@ -21,7 +21,7 @@ text_enum! {
     pub enum LinkKind {
         /// A meeting of the committee.
         Meeting,
-        /// A named list, such as a survey or a signed vote.
+        /// A named list, such as a survey or a recorded vote.
         List,
         Poll,
     }

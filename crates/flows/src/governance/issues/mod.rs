@@ -1,8 +1,8 @@
-//! Issues (议事厅): problems and objections that concern the estate rather than one poll. Anybody
-//! can [`raise`] one. The staff [`handle`] it: they publish a summary, a responsible party and a
-//! deadline, and that party answers in public. An issue blocks nothing, and can lead to a meeting,
-//! a survey or a vote ([`links`]). The property company sees only the issues assigned to it
-//! ([`company`]). An owner finds their [`own`] issues after signing in.
+//! Issues (议事厅): problems and objections that concern the community rather than one poll.
+//! Anybody can [`raise`] one. The staff [`handle`] it: they publish a summary, a responsible
+//! party and a deadline, and that party answers in public. An issue blocks nothing, and can lead
+//! to a meeting, a survey or a vote ([`links`]). The property company sees only the issues
+//! assigned to it ([`company`]). An owner finds their [`own`] issues after signing in.
 //!
 //! An objection to a named list is an issue with that list's id. It never changes the list's
 //! verdict.
@@ -52,7 +52,7 @@ pub struct PublishedReply {
     pub party: Party,
     /// Whether the staff entered the reply on behalf of another party (代录).
     pub is_relayed: bool,
-    /// Their role. Older replies have none.
+    /// The role of the staff member who entered the reply. Older replies do not record it.
     #[serde(default)]
     pub relayed_by: Option<Enterer>,
     /// `None` if the staff took the text down.
@@ -66,7 +66,7 @@ pub struct PublishedReply {
 pub struct HandlingRecord {
     /// The details that the reporter agreed to share with the property company.
     pub shares: Vec<ReporterDetail>,
-    /// Oldest first.
+    /// The published replies, oldest first.
     pub replies: Vec<PublishedReply>,
     pub links: Vec<links::Link>,
     /// The deadline that the issue had when it was raised. It is recorded when the issue is
@@ -76,8 +76,8 @@ pub struct HandlingRecord {
     /// When the reporter last added to the text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub added_at: Option<Millis>,
-    /// When the reporter withdrew the objection. It is then closed for good.
-    /// [`issue::count_withdrawn`] looks for the stored name.
+    /// When the reporter withdrew the objection, which closes it permanently.
+    /// [`issue::count_withdrawn`] depends on this field's serialized name.
     #[serde(default, rename = "withdrawn", skip_serializing_if = "Option::is_none")]
     pub withdrawn_at: Option<Millis>,
 }
@@ -96,13 +96,13 @@ impl HandlingRecord {
 pub struct IssueProgress {
     pub row: Issue,
     pub is_overdue: bool,
-    /// Whether it would be overdue by `first_due`.
+    /// Whether the issue would be overdue under its original deadline.
     pub is_past_first_due: bool,
     /// The deadline that the issue had when it was raised, if the staff have changed it.
     pub first_due: Option<String>,
     pub added_at: Option<Millis>,
     pub withdrawn_at: Option<Millis>,
-    /// The take-downs of its summary (under 0) and of its replies, by position.
+    /// The take-downs, keyed by reply position. Key 0 refers to the summary.
     pub take_downs: HashMap<i64, Mark>,
     pub replies: Vec<PublishedReply>,
     pub links: Vec<(links::Link, links::LinkTarget)>,
@@ -116,7 +116,7 @@ pub struct IssueCount {
     /// The issues that the staff have not accepted yet. `open` includes them.
     pub waiting: i64,
     pub closed: i64,
-    /// Among the objections to one list, those that were withdrawn. `closed` includes them.
+    /// The number of withdrawn objections to a list. `closed` includes them.
     pub withdrawn: i64,
 }
 
@@ -133,12 +133,12 @@ fn load_today(ctx: &mut Context<'_>, community_id: &str) -> Result<Date> {
     communities::local_date(&community, ctx.now)
 }
 
-/// Selects the objections to `list`, or the estate's general issues if `list` is `None`.
+/// Selects the objections to `list`, or the community's general issues if `list` is `None`.
 fn public_scope(list: Option<&str>) -> IssueScope<'_> {
     list.map_or(IssueScope::Estate, IssueScope::List)
 }
 
-/// Counts the objections to `list`, or the estate's general issues if `list` is `None`.
+/// Counts the objections to `list`, or the community's general issues if `list` is `None`.
 pub fn count_issues(
     ctx: &mut Context<'_>,
     community: &str,
@@ -170,7 +170,7 @@ fn count_in_scope(
     })
 }
 
-/// One page of the objections to `list`, or of the estate's general issues, with numbers below
+/// One page of the objections to `list`, or of the community's general issues, with numbers below
 /// `before`, newest first. Issues that are not accepted yet are left out: they have no public text,
 /// and a flood of them would hide the others.
 pub fn list_public_page(
@@ -210,6 +210,7 @@ pub fn list_staff_page(
         is_closed.is_none_or(|is_closed| is_closed == (*state == IssueState::Closed))
     };
     let states: Vec<IssueState> = IssueState::ALL.iter().copied().filter(is_wanted).collect();
+
     let rows = issue::page(ctx.conn, access.community(), scope, &states, before, limit)?;
     Ok((rows, count_in_scope(ctx, access.community(), scope)?))
 }
@@ -234,10 +235,11 @@ fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<String>) 
     if recorded.is_some() || row.state == IssueState::New {
         return Ok(recorded.unwrap_or_else(|| row.due.clone()));
     }
+
     let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let by_law = law::of_community(&estate)?
+    let statutory_deadline = law::of_community(&estate)?
         .due(Duty::AnswerIssue, communities::local_date(&estate, row.at)?);
-    Ok(by_law
+    Ok(statutory_deadline
         .map(|day| day.to_string())
         .filter(|day| *day < row.due)
         .unwrap_or_else(|| row.due.clone()))
@@ -309,7 +311,7 @@ pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, id: &str) -> Result<()>
     files::delete_all(ctx, Owner(Kind::Issue, id))
 }
 
-/// Gives a reply its text back. `position` counts from 1. The community must be locked.
+/// Restores a reply's text. `position` counts from 1. The community must be locked.
 pub(super) fn restore_reply_text(
     ctx: &mut Context<'_>,
     community: &str,
@@ -320,8 +322,10 @@ pub(super) fn restore_reply_text(
     let mut row = issue::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     let mut handling_record = HandlingRecord::parse(&row)?;
     let index = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
-    index.and_then(|index| handling_record.replies.get_mut(index)).ok_or(Error::NotFound)?.text =
-        Some(text);
+    let reply =
+        index.and_then(|index| handling_record.replies.get_mut(index)).ok_or(Error::NotFound)?;
+    reply.text = Some(text);
+
     row.handling = handling_record.to_json()?;
     issue::save(ctx.conn, &row)?;
     Ok(())

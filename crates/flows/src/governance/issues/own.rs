@@ -17,7 +17,7 @@ use crate::owners::pass::Owner;
 use crate::owners::raisers::{self, Addition};
 use crate::{Context, FieldFault, Refusal, Result};
 
-/// An issue with its raiser's own words.
+/// An issue together with the reporter's original statement.
 pub struct OwnIssue {
     pub progress: IssueProgress,
     pub statement: Statement,
@@ -29,6 +29,7 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
     let mut rows =
         issue::list_by_ids(ctx.conn, &ids.iter().map(String::as_str).collect::<Vec<_>>())?;
     rows.sort_by_key(|row| Reverse(row.number));
+
     let open = |row| {
         let statement = decrypt_statement(ctx, &row)?;
         Ok(OwnIssue { progress: load_progress(ctx, row)?, statement })
@@ -36,8 +37,7 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
     rows.into_iter().map(open).collect()
 }
 
-/// Adds to the owner's issue while it is not closed. A withdrawal closes an objection to a list for
-/// good.
+/// Adds a follow-up to the owner's open issue. Withdrawing an objection closes it permanently.
 pub fn add_to_issue(
     ctx: &mut Context<'_>,
     community: &str,
@@ -63,7 +63,8 @@ pub fn add_to_issue(
 
     let mut handling_record = HandlingRecord::parse(&row)?;
     let action = if addition.withdraws {
-        (row.state, handling_record.withdrawn_at) = (IssueState::Closed, Some(ctx.now));
+        row.state = IssueState::Closed;
+        handling_record.withdrawn_at = Some(ctx.now);
         Action::IssueWithdrawn
     } else {
         handling_record.added_at = Some(ctx.now);

@@ -78,6 +78,7 @@ fn load_originals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment
     if comments.is_empty() {
         return Ok(comments);
     }
+
     let rows: HashMap<i64, _> = named_list::list_lines_in_order(ctx.conn, &list.row.id)?
         .into_iter()
         .map(|row| (row.number, row))
@@ -114,7 +115,7 @@ pub fn load_and_log_access(
 /// Returns the number of comments received, and the comments that have an answer.
 pub fn list_published(ctx: &mut Context<'_>, list: &NamedList) -> Result<(usize, Vec<Comment>)> {
     let answered = parse_comments(named_list::list_answered_comments(ctx.conn, &list.row.id)?)?;
-    // Each line of such a list is a comment. Their erasure leaves only those that were answered.
+    // Every response is a comment, but after erasure only the answered comments remain.
     let line_count = if list.row.purpose == Purpose::Comments {
         named_list::count_lines(ctx.conn, &list.row.id)?
     } else {

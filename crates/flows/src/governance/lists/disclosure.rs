@@ -1,5 +1,5 @@
-//! Counts an ending list twice, by the roll at its end and by the roll of its publication, and
-//! finds what the result has to disclose.
+//! Counts a closing list against both the final roll and the roll at publication, and works out
+//! which differences the result must disclose.
 
 use yepiao_assembly::list::disclosure::{
     DAYS_BEFORE_PUBLICATION, Disclosure, EarlierChanges, ElectorateChanges, Ending,
@@ -15,7 +15,7 @@ use crate::governance::lists::{NamedList, steps};
 use crate::owners::phone_changes;
 use crate::{Context, Error, Refusal, Result};
 
-/// A list's lines, counted by one version of the roll.
+/// A list's responses, counted against one version of the roll.
 pub(super) struct Count {
     pub(super) electorate: Electorate,
     pub(super) lines: Vec<RankedLine>,
@@ -29,7 +29,7 @@ impl Count {
     }
 }
 
-/// Both counts of a list.
+/// A list's counts against the final roll and the roll at publication.
 pub(super) struct Tally {
     pub(super) at_end: Count,
     /// `None` if the roll has not changed.
@@ -49,15 +49,16 @@ impl Tally {
     /// Whether every voter has responded. Removing non-responders from the roll does not make this
     /// true.
     pub(super) fn has_everybody_answered(&self) -> bool {
-        let has_lost_silent_voters = |published: &Count| {
+        let has_removed_non_responders = |published: &Count| {
             published.totals.silent.people > 0
                 && self.at_end.electorate.is_smaller_than(&published.electorate)
         };
         self.at_end.totals.silent.people == 0
-            && !self.as_published.as_ref().is_some_and(has_lost_silent_voters)
+            && !self.as_published.as_ref().is_some_and(has_removed_non_responders)
     }
 
-    /// The totals that have more answers, so that taking owners off the roll hides none.
+    /// Returns the totals with more responses, so that removing owners from the roll cannot hide
+    /// any.
     pub(super) fn fullest_totals(&self) -> &Totals {
         let published = self.as_published.as_ref().map(|count| &count.totals);
         published

@@ -20,7 +20,7 @@ use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
 
 const MAX_TITLE_LEN: usize = 100;
 /// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large
-/// estate.
+/// community.
 const MAX_TEXT_LEN: usize = 30_000;
 const MAX_QUESTIONS: usize = 10;
 const MAX_QUESTION_LEN: usize = 200;
@@ -166,7 +166,7 @@ fn validate_content(
     })
 }
 
-/// Refuses an extent that includes a building or stair with no voters.
+/// Refuses a scope that includes a building or stairwell with no voters.
 pub(super) fn check_extent(extent: &[Part], electorate: &Electorate) -> Result<()> {
     let is_empty = |part: &Part| {
         !electorate.voters.iter().flat_map(|voter| &voter.units).any(|unit| part.covers(unit))
@@ -174,6 +174,7 @@ pub(super) fn check_extent(extent: &[Part], electorate: &Electorate) -> Result<(
     let Some((position, part)) = extent.iter().enumerate().find(|(_, part)| is_empty(part)) else {
         return Ok(());
     };
+
     let label: String = part.label().chars().take(MAX_TITLE_LEN).collect();
     let label_en: String = english_part(part).chars().take(MAX_TITLE_LEN).collect();
     let messages = [

@@ -1,4 +1,4 @@
-//! Ends a list: the staff close or cancel it, or it closes by itself when late entry is over.
+//! Closes or cancels a list. A list also closes automatically when its late entry period ends.
 
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::list::disclosure::{Ending, HeadCount};
@@ -24,12 +24,12 @@ const MAX_REASON_LEN: usize = 500;
 /// How long after the deadline staff can enter responses that were signed in time. A poll's
 /// envelopes have the same grace period.
 const LATE_ENTRY_MS: Millis = ENVELOPE_GRACE_HOURS.saturating_mul(HOUR_MS);
-/// The `entry_ends_at` that the migration gives the lists that were running at the upgrade.
+/// The `entry_ends_at` placeholder that the migration sets for lists that were already running.
 const NOT_YET_SET: Millis = 0;
 const ERASED_REASON: &str = "一直没有人结束，答复已过保存期限并已删除，无法统计。";
 
-/// When late entry ends for a list with this deadline. If the deadline had passed at the upgrade,
-/// the time runs from `now`.
+/// Returns when late entry ends for a list with this deadline. If the deadline passed before an
+/// upgrade, the period starts at `now`.
 pub(super) fn schedule_entry_end(closes_at: Millis, now: Millis) -> Millis {
     closes_at.max(now).saturating_add(LATE_ENTRY_MS)
 }
@@ -40,20 +40,20 @@ pub fn find_entry_end(list: &NamedList, now: Millis) -> Option<Millis> {
     Some(if at == NOT_YET_SET { schedule_entry_end(closes_at, now) } else { at })
 }
 
-/// The community and id of each list for which [`close_due_list`] has something to do.
+/// Returns the community id and list id of each list that is due for [`close_due_list`].
 pub fn list_due(ctx: &mut Context<'_>) -> Result<Vec<(String, String)>> {
     Ok(named_list::list_due(ctx.conn, ctx.now)?)
 }
 
-/// Locks a list and closes it, unless somebody else was quicker.
+/// Locks a list and closes it, unless another transaction already has.
 pub fn close_due_list(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
-    // The board needs this lock, and erasure takes it before a list's.
+    // Posting the result needs the community lock. Take it first, in the same order as erasure.
     community::lock(ctx.conn, community)?;
     let mut list = lists::lock_unchecked(ctx, community, id)?;
     close_if_due(ctx, &mut list)
 }
 
-/// Whether a list still runs although its late entry is over.
+/// Whether a list is still open although its late entry period has ended.
 pub(super) fn is_due(row: &ListRow, now: Millis) -> bool {
     row.state == StoredListState::Published && row.entry_ends_at.is_some_and(|at| at <= now)
 }
@@ -66,7 +66,7 @@ pub(super) fn close_if_due(ctx: &mut Context<'_>, list: &mut NamedList) -> Resul
 
     clock::check(ctx)?;
     if list.row.entry_ends_at == Some(NOT_YET_SET) && !erasure::is_erased(ctx.conn, &list.row.id)? {
-        // The version stays, because nothing has changed that a client has read.
+        // Do not increment the version, because this change is not visible to clients.
         list.row.entry_ends_at = find_entry_end(list, ctx.now);
         return Ok(named_list::save(ctx.conn, &list.row)?);
     }
@@ -123,7 +123,7 @@ pub fn close_list(
     )
 }
 
-/// `account` is `None` if the list closes by itself.
+/// Stores, posts and logs a list's result. `account` is `None` if the list closes automatically.
 fn finish(
     ctx: &mut Context<'_>,
     account: Option<&str>,
@@ -134,11 +134,12 @@ fn finish(
     list.figures.disclosure = Some(tally.disclose(ctx, list, ending)?);
     steps::store_counted_result(ctx, list, &tally.at_end.electorate, &tally.at_end.lines)?;
     post_entry(ctx, account, list)?;
+
     let details = [("digest", list.figures.digest.map(|digest| digest.to_string()).into())];
     audit::record(ctx, &list.row.community_id, account, Action::ListClosed, &list.row.id, &details)
 }
 
-/// The title and the text of the board's entry for a list that is closed, or cancelled with a head
+/// Builds the title and text of the board entry for a closed list, or a cancelled one with a head
 /// count.
 pub(crate) fn write_entry(ctx: &mut Context<'_>, list: &NamedList) -> Result<(String, String)> {
     let NamedList { row, content, figures } = list;
@@ -151,6 +152,7 @@ pub(crate) fn write_entry(ctx: &mut Context<'_>, list: &NamedList) -> Result<(St
         }
         _ => return Err(Fault::Impossible("an entry for a list without figures").into()),
     };
+
     let lines: Vec<String> =
         [text].into_iter().chain(take_downs::list_remarks_on_result(ctx, &row.id)?).collect();
     Ok((title, lines.join("\n")))
@@ -176,6 +178,7 @@ fn post_entry(ctx: &mut Context<'_>, account: Option<&str>, list: &NamedList) ->
             text,
         )
     };
+
     let posted = board::post_entry(ctx, &list.row.community_id, account, entry)?;
     Ok(list_end::set_entry(ctx.conn, &list.row.id, &posted.row.id)?)
 }

@@ -31,13 +31,13 @@ pub struct Household {
     pub has_phone: bool,
     /// How and when the voter's valid response was given, if there is one.
     pub answered: Option<(Way, Millis)>,
-    /// How the withdrawal came, if the voter's last line is one.
+    /// How the withdrawal was submitted, if the voter's latest response is a withdrawal.
     pub withdrawn: Option<Way>,
 }
 
 /// The result of entering a line.
 pub struct LineEntryOutcome {
-    /// Whether the line counts. False if the owner has a line that was signed later.
+    /// Whether the response counts. It does not if the owner signed another one later.
     pub counts: bool,
     /// Whether this call queued an SMS to the owner.
     pub is_owner_notified: bool,
@@ -87,11 +87,11 @@ pub fn search_households(
     }
 
     let search = Search::new(words);
-    let is_meant = |unit: &UnitAddress| {
+    let matches_search = |unit: &UnitAddress| {
         search.is_unit(unit) || (search.is_for_name() && label_unit(unit).contains(words.trim()))
     };
     let mut households = list_households(ctx, access, list)?;
-    households.retain(|household| household.units.iter().any(is_meant));
+    households.retain(|household| household.units.iter().any(matches_search));
     Ok(households)
 }
 
@@ -164,8 +164,8 @@ pub fn enter_line(
     new_line.evidence = validate_evidence(ctx, list, new_line.way, new_line.evidence)?;
     let is_early =
         list.row.opens_at.is_some_and(|opens_at| new_line.at < opens_at && opens_at <= ctx.now);
-    // A line from the door is not refused: the phone had already loaded the open list, so an early
-    // time means that its clock is wrong.
+    // Accept doorstep responses anyway. The phone had already loaded the open list, so an early
+    // timestamp means that its clock is wrong.
     if is_early && list.row.purpose == Purpose::SignedVote && new_line.way != Way::Door {
         let messages = [
             "表决开始以前签的不能算，请业主重新签一份",
@@ -210,8 +210,8 @@ pub fn enter_line(
     Ok(LineEntryOutcome { counts, is_owner_notified, household, receipt })
 }
 
-/// Looks up the voter with this key, and returns its position. A line may have waited in a
-/// canvasser's phone while a co-owner was added, which changes the voter's key.
+/// Looks up the voter with this key, and returns their position. The key may be outdated if a
+/// co-owner was added while the response was queued on a canvasser's phone.
 fn find_voter(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -221,11 +221,13 @@ fn find_voter(
     if let Some((position, _)) = electorate.find_by_key(key) {
         return Ok(Some((electorate, position)));
     }
+
     let published = electorate.look_up_published(ctx, list, Wanted::Voter(key))?;
     let Some((_, voter)) = published.as_ref().and_then(|published| published.find_by_key(key))
     else {
         return Ok(None);
     };
+
     let successors = Electorate::look_up(ctx, list, Wanted::Units(&voter.units))?;
     let position =
         successors.find_signers(key, &voter.units, &voter.holders, &voter.names).pop_first();

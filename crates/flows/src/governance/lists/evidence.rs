@@ -1,5 +1,5 @@
-//! A list's `evidence.zip`: the public form with hashes only, and the full form, which can be
-//! counted again.
+//! Builds a list's `evidence.zip`. The public version contains only hashes of the responses, while
+//! the full version allows a recount.
 
 use yepiao_election::evidence::file::{Contents, FullListFiles, ListFiles};
 use yepiao_election::log::note::Note;
@@ -14,10 +14,10 @@ use crate::governance::lists::{self, NamedList, leaves, lines, table, trace};
 use crate::voting::time_stamps;
 use crate::{CommunityAccess, Context, Refusal, Result};
 
-/// A smaller file, of up to some 3,000 lines, is packed in a few milliseconds, and is always fresh.
+/// Smaller files (up to about 3,000 responses) take milliseconds to pack, so they are not cached.
 const MIN_CACHED_BYTES: usize = 128 << 10;
 
-/// A large public file. It is kept for a minute, because the board grows and time stamps arrive.
+/// A cached public file. It expires after a minute, to pick up new board entries and timestamps.
 struct PackedFile {
     /// The list's version, which a take-down changes.
     version: i64,
@@ -38,6 +38,7 @@ fn to_public_files(ctx: &mut Context<'_>, list: &NamedList, end: StoredEnd) -> R
     let is_taken_down = list.figures.published_wording.is_some()
         && leaves::digest_wording(&list.content)? != opening.text;
     let wording = (!is_taken_down).then(|| leaves::to_wording(&list.content));
+
     let stamp = Note::parse(note.as_bytes())
         .ok()
         .map(|note| time_stamps::find_reply(ctx, note.text()))
@@ -71,8 +72,7 @@ fn pack(
     board::evidence::pack(ctx, community, Contents { board: board_files, list: Some(list_files) })
 }
 
-/// The public form of a list that everybody may see. It decrypts nothing, and computes no tree of
-/// lines.
+/// Returns the public evidence file, without decrypting responses or rebuilding their Merkle tree.
 pub fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u8>> {
     let id = &list.row.id;
     let version = list.row.version;
@@ -92,7 +92,7 @@ pub fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u
     Ok(bytes)
 }
 
-/// The public form, as the file of the list's result. `None` if an older program ended the list.
+/// Returns the public evidence for a list's result, or `None` if an older release closed the list.
 pub fn find_result_file(
     ctx: &mut Context<'_>,
     community: &str,
@@ -102,11 +102,12 @@ pub fn find_result_file(
     list.figures.end.is_some().then(|| load_public_form(ctx, &list)).transpose()
 }
 
-/// The full form, with the lines as they are stored now. The caller must have checked the
-/// permission.
+/// Packs the full evidence file from the currently stored responses. The caller must have checked
+/// permissions.
 pub(crate) fn pack_full_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u8>> {
     list.check_not_erased(ctx)?;
     let end = load_end(ctx, list)?;
+
     let opened = lines::open_lines(ctx, list)?;
     let evidence_by_line = lines::load_evidence(ctx, list)?;
     let lines = leaves::build_leaves(
@@ -115,6 +116,7 @@ pub(crate) fn pack_full_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<
         opened.iter().map(|(row, content)| (row, content)),
         &evidence_by_line,
     )?;
+
     let final_table = list.figures.digest.map(|_| table::load_table(ctx, list)).transpose()?;
     let (voters, table) =
         final_table.map_or((None, None), |final_table| (final_table.voters, Some(final_table.csv)));

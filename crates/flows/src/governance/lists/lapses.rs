@@ -10,8 +10,8 @@ use crate::governance::lists::{self, NamedList, lines};
 use crate::owners::rolls;
 use crate::{Context, Result};
 
-/// How many lines that count now would stop counting with `roll`. `holder_keys` has the lookup key
-/// of each of its right holders.
+/// Counts the valid responses that would stop counting under `roll`. `holder_keys` contains the
+/// lookup keys of its right holders.
 pub(crate) fn count_lapsing_lines(
     ctx: &mut Context<'_>,
     community: &str,
@@ -25,16 +25,16 @@ pub(crate) fn count_lapsing_lines(
         return Ok(0);
     };
 
-    // The roll is opened once, however many lists there are.
-    let present = rolls::open(ctx, community, &version.id)?;
+    // Decrypt the roll once for all lists.
+    let current = rolls::open(ctx, community, &version.id)?;
     let mut lapsing = 0_usize;
     for list in &running {
         let extent = &list.content.extent;
         let before = Electorate::from_roll(
             ctx,
             &version.id,
-            &present.roll,
-            &|holder| present.holder_key(holder),
+            &current.roll,
+            &|holder| current.holder_key(holder),
             extent,
         )?;
         let after = Electorate::from_roll(

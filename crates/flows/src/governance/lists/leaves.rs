@@ -1,5 +1,5 @@
-//! The leaves of a list's tree, made from its rows. No hash is stored while a list runs, so a row
-//! that was changed in the database no longer matches the owner's receipt.
+//! Builds a list's Merkle tree leaves from its rows. Hashes are not stored while the list is open,
+//! so a row that was tampered with no longer matches the owner's receipt.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -16,7 +16,7 @@ use crate::governance::lists::lines::{Evidence, LineContent, OwnerComment, Petit
 use crate::governance::lists::{NamedList, scans};
 use crate::{Context, Fault, Result, ResultExt as _};
 
-pub(super) fn draw_salt(ctx: &mut Context<'_>) -> String {
+pub(super) fn generate_salt(ctx: &mut Context<'_>) -> String {
     let mut salt = [0_u8; 16];
     ctx.rng.fill_bytes(&mut salt);
     hex::encode(salt)

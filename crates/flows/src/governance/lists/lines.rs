@@ -1,5 +1,4 @@
-//! The lines of a list. A line is one response of one voter. This module appends lines, and decides
-//! by the roll which of them count.
+//! Stores a list's responses (lines), and checks them against the roll to decide which ones count.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -39,7 +38,7 @@ pub struct OwnerComment {
 /// An owner's response: answers, a comment, or a withdrawal.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Response {
-    /// One for each question.
+    /// One answer for each question.
     pub answers: Vec<Answer>,
     pub comment: Option<OwnerComment>,
     pub is_withdrawal: bool,
@@ -50,7 +49,7 @@ pub struct Response {
 pub struct Evidence {
     /// The signature drawn on the screen, as an SVG path in a 600 × 300 box.
     pub signature: Option<String>,
-    /// The id of the scan of the signed sheet or the proxy's mandate.
+    /// The id of the scan of the signed sheet or the proxy authorisation.
     pub scan: Option<String>,
     /// The name of the proxy who signed for the owner.
     pub agent: Option<String>,
@@ -64,14 +63,14 @@ pub struct Sender {
     pub(super) name: String,
     /// A keyed digest of the phone number.
     pub(super) phone: String,
-    /// Whether the number could not have answered for these flats when the list was published.
+    /// Whether the phone number gained access to these flats only after the list was published.
     pub(super) is_number_changed: bool,
-    /// Whether the browser remembered the owner, who entered no code for this line.
+    /// Whether the owner responded from a remembered browser, without entering a code.
     #[serde(default)]
     pub(super) is_remembered: bool,
 }
 
-/// What was typed for a line of a petition, and how far it can be trusted.
+/// The details entered for a petition signature, with flags that indicate how reliable it is.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct PetitionNote {
     /// The flat as the initiator or the signer typed it.
@@ -80,7 +79,7 @@ pub struct PetitionNote {
     pub name: String,
     /// The line came from a number that the staff changed shortly before the petition.
     pub is_from_changed_number: bool,
-    /// The initiator entered the signature again after such a number had withdrawn it.
+    /// Whether the initiator re-entered the signature after a recently changed number withdrew it.
     pub is_entered_again: bool,
 }
 
@@ -160,7 +159,7 @@ pub struct RankedLine {
     pub voter: Option<usize>,
     pub status: Status,
     pub marks: Vec<LineMark>,
-    /// Whether the staff have declared it a typing mistake, and corrected it.
+    /// Whether staff have marked this response as a data entry error and corrected it.
     pub is_mistyped: bool,
     is_late: bool,
 }
@@ -234,7 +233,7 @@ pub(crate) fn append_line(
         statement: validate_response(list, statement)?,
         corrects,
         holders: voter.holders.clone(),
-        salt: Some(leaves::draw_salt(ctx)),
+        salt: Some(leaves::generate_salt(ctx)),
         sender,
         petition_note,
     };
@@ -270,8 +269,8 @@ pub(crate) fn append_line(
     Ok(AppendOutcome { id: row.id, is_new: true })
 }
 
-/// Lines by the staff, from changed numbers and from the owner are limited separately, so that
-/// nobody can use up the owner's.
+/// Enforces the limit on responses per voter. Responses from staff, from changed numbers and from
+/// the owner are counted separately, so that nobody else can use up the owner's allowance.
 fn check_line_limit(
     ctx: &mut Context<'_>,
     list: &str,
@@ -387,7 +386,7 @@ pub(super) fn open_lines(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<
     decrypt_lines(ctx, rows)
 }
 
-/// All lines of a list, as [`rank_lines`] gives them.
+/// Loads all of a list's responses and ranks them with [`rank_lines`].
 pub(crate) fn load_ranked_lines(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -396,8 +395,8 @@ pub(crate) fn load_ranked_lines(
     Ok(rank_lines(list, electorate, open_lines(ctx, list)?))
 }
 
-/// The lines that were stored under one key, ranked among themselves. That is enough where keys
-/// never change: in a petition.
+/// Loads and ranks the responses stored under one voter key. This is only sufficient for petitions,
+/// where keys never change.
 pub(crate) fn load_lines_of_key(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -411,8 +410,7 @@ pub(crate) fn load_lines_of_key(
     ))
 }
 
-/// The lines of the voter at this position, with the status and marks that they have among all
-/// lines.
+/// Loads one voter's responses, with the same status and marks as a full ranking would give them.
 pub(super) fn load_lines_of_voter(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -447,7 +445,7 @@ pub(super) fn load_lines_of_voter(
     Ok(lines)
 }
 
-/// The lines under the voter's key, and under that of everybody who has had one of these units.
+/// Decrypts the responses of the voter and of all past and present owners of these units.
 fn open_lines_of_units(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -459,6 +457,7 @@ fn open_lines_of_units(
     let mut keys: BTreeSet<String> =
         history.iter().map(|unit| unit.derive_voter_key(ctx.vault, community)).collect();
     keys.insert(voter.key.clone());
+
     let rows = named_list::list_lines_of_voters(
         ctx.conn,
         &list.row.id,
@@ -467,8 +466,8 @@ fn open_lines_of_units(
     decrypt_lines(ctx, rows)
 }
 
-/// Sets the status and the marks of lines that are in order of arrival. A line that belongs to two
-/// voters comes twice.
+/// Assigns a status and marks to responses, which must be in order of arrival. A response that
+/// belongs to two voters is returned twice.
 pub(super) fn rank_lines(
     list: &NamedList,
     electorate: &Electorate,
@@ -505,7 +504,7 @@ pub(super) fn rank_lines(
     let statuses = list::rank(&plain_lines);
     let marks = list::mark(&plain_lines);
     for ((line, status), mut marks) in lines.iter_mut().zip(statuses).zip(marks) {
-        // A comment replaces nothing.
+        // Comments never replace each other.
         if list.row.purpose == Purpose::Comments {
             marks.retain(|mark| matches!(mark, LineMark::ChangedNumber | LineMark::EnteredLate));
         }
@@ -513,7 +512,8 @@ pub(super) fn rank_lines(
         if line.content.sender.as_ref().is_some_and(|sender| sender.is_remembered) {
             marks.push(LineMark::Remembered);
         }
-        (line.status, line.marks) = (status, marks);
+        line.status = status;
+        line.marks = marks;
     }
 
     lines
@@ -543,6 +543,7 @@ pub fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Result<To
     if let Some(totals) = &list.figures.totals {
         return Ok(Totals { verdict: None, ..totals.clone() });
     }
+
     let electorate = Electorate::for_list(ctx, list)?;
     let ranked_lines = load_ranked_lines(ctx, list, &electorate)?;
     count_totals(list, &electorate, &ranked_lines)
@@ -609,7 +610,8 @@ pub fn load_and_log_access(
             details.last_mut().filter(|shown| shown.line.row.number == line.row.number)
         {
             if line.is_latest() {
-                (shown.line.status, shown.line.marks) = (line.status, line.marks);
+                shown.line.status = line.status;
+                shown.line.marks = line.marks;
             }
             continue;
         }
@@ -618,6 +620,7 @@ pub fn load_and_log_access(
         if list.row.purpose == Purpose::Comments {
             line.status = if line.voter.is_some() { Status::Counts } else { Status::Lapsed };
         }
+
         let evidence = evidence_by_line.remove(&line.row.id).unwrap_or_default();
         let voter_key = line
             .voter

@@ -51,8 +51,8 @@ const FIGURES_COLUMN: &str = "named_lists.figures";
 /// Maximum number of lists returned. The newest are kept.
 const MAX_LISTS_SHOWN: usize = 200;
 
-/// What is fixed when a list is published and when it ends: its totals, the digest of its table,
-/// and their circumstances.
+/// The values recorded when a list is published and when it ends, including its totals and the
+/// digest of its table.
 #[derive(Default, Serialize, Deserialize)]
 pub struct PublishedTotals {
     /// The number and area of the eligible voters.
@@ -62,27 +62,27 @@ pub struct PublishedTotals {
     pub totals: Option<Totals>,
     /// SHA-256 of the table's CSV file.
     pub digest: Option<Digest>,
-    /// Set when the staff's list is closed, or when a signed vote is cancelled after owners had
-    /// voted.
+    /// Set when a list other than a petition closes, or a recorded vote with responses is
+    /// cancelled.
     #[serde(default)]
     pub disclosure: Option<Disclosure>,
-    /// Set when a signed vote is cancelled after owners had voted.
+    /// Set when a recorded vote is cancelled after owners had voted.
     #[serde(default)]
     pub head_count: Option<HeadCount>,
-    /// The roll version of the publication, once closing has replaced it in the row.
+    /// The roll version at publication. It is saved here when closing overwrites the row's version.
     #[serde(default)]
     published_roll_id: Option<String>,
-    /// Whether the law of the place allowed votes by phone at the publication.
+    /// Whether local law allowed voting by phone when the list was published.
     #[serde(default)]
     phone_votes: PhoneVotes,
-    /// The role that published the list in the name of another body.
+    /// The role that published the list on behalf of another body.
     #[serde(default)]
     relayed_by: Option<Enterer>,
-    /// The digest of the wording that the receipts name, once a take-down has changed the content.
+    /// The digest of the original wording, which receipts refer to. Set when a take-down changes
+    /// the content.
     #[serde(default)]
     published_wording: Option<Digest>,
-    /// Set when the list ends, unless a petition is abandoned. A list that an older program ended
-    /// has none.
+    /// Set when the list ends, except for abandoned petitions and lists closed by an older release.
     #[serde(default)]
     pub end: Option<EndSummary>,
 }
@@ -125,8 +125,8 @@ impl NamedList {
         self.state(now) == State::Open && self.row.closes_at.is_some_and(|at| now < at)
     }
 
-    /// The role that speaks for the convener (代录). For a draft, and for a list of an older
-    /// program, it follows from the convener.
+    /// Returns the role acting on the convener's behalf (代录). For drafts and lists from older
+    /// releases, it is inferred from the convener.
     pub fn relayed_by(&self) -> Option<Enterer> {
         self.figures
             .relayed_by
@@ -147,6 +147,7 @@ impl NamedList {
                 self.figures.published_wording = Some(leaves::digest_wording(&stored_content)?);
             }
         }
+
         self.row.version = self.row.version.saturating_add(1);
         self.row.content = column::to_json(CONTENT_COLUMN, &self.content)?;
         self.row.figures = Some(column::to_json(FIGURES_COLUMN, &self.figures)?);
@@ -229,8 +230,8 @@ pub fn load_for_staff(
     require_visible(load_unchecked(ctx, access.community(), id)?, is_visible_to_staff)
 }
 
-/// Like [`load_for_staff`], and locks the list until the transaction ends. A list whose time is up
-/// is closed first, so that no step depends on how soon the scheduler comes.
+/// Like [`load_for_staff`], but locks the list until the transaction ends. An overdue list is
+/// closed first, so that the outcome does not depend on when the scheduler runs.
 pub fn lock_for_staff(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -288,7 +289,7 @@ pub fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<NamedLi
     list_newest(ctx, community, is_public)
 }
 
-/// Returns the title and the file of an annex of a public list.
+/// Returns the title and the file of an attachment of a public list.
 pub fn find_public_annex(
     ctx: &mut Context<'_>,
     community: &str,
@@ -306,7 +307,7 @@ pub fn find_public_annex(
     Ok((annex.title.clone(), annexes::find_file(ctx, community, digest)?.ok_or(Error::NotFound)?))
 }
 
-/// The digests of all lists' annexes, except for the lists whose ids are in `erased_ids`.
+/// The digests of all lists' attachments, except for the lists whose ids are in `erased_ids`.
 pub(crate) fn list_annex_digests(
     ctx: &mut Context<'_>,
     community: &str,
@@ -324,7 +325,7 @@ pub(crate) fn list_annex_digests(
     Ok(digests)
 }
 
-/// Erases the names, salts, signatures and scans of a list. Its text, its totals, its signed end
+/// Erases the names, salts, signatures and scans of a list. Its text, its totals, its signed tally
 /// and the published comments stay.
 pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
     named_list::lock(ctx.conn, community, id)?;

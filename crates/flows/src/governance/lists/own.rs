@@ -1,4 +1,4 @@
-//! Lets an owner with a pass respond to a list and see their own response.
+//! Lets a signed-in owner respond to a list and see their own response.
 
 use yepiao_assembly::list::disclosure::DAYS_BEFORE_PUBLICATION;
 use yepiao_assembly::list::{Purpose, Way};
@@ -24,13 +24,12 @@ pub struct Participation {
     /// comments.
     pub last: Option<RankedLine>,
     pub comments: Vec<Comment>,
-    /// One for each of the voter's lines, whoever entered it.
+    /// One receipt for each of the voter's responses, regardless of who entered it.
     pub receipts: Vec<IssuedReceipt>,
     /// Whether the owner was a voter at the publication, and was taken off the roll before the
     /// deadline.
     pub is_left_out: bool,
-    /// What the voter's flats pay of a signed vote's cost, in fen. Only [`load_with_share`] gives
-    /// it.
+    /// The voter's share of the project cost, in fen. Only [`load_with_share`] sets this.
     pub share: Option<u64>,
 }
 
@@ -46,8 +45,8 @@ pub fn authenticate(ctx: &mut Context<'_>, list: &NamedList, secret: &str) -> Re
     }
 }
 
-/// Like [`load_participation`], with the owner's share. That may open all payers, so it is not done
-/// under the list's lock.
+/// Like [`load_participation`], but includes the owner's cost share. This may decrypt all payers,
+/// so do not call it while holding the list's lock.
 pub fn load_with_share(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -70,10 +69,13 @@ pub(crate) fn load_participation(
     let wanted = Wanted::Holder(&owner.holder);
     let electorate = Electorate::look_up(ctx, list, wanted)?;
     if electorate.find_owner(owner).is_some() {
-        return build_participation(ctx, list, &electorate, owner, Standing::Voter);
+        return build_participation(ctx, list, &electorate, owner, VoterStatus::Voter);
     }
+
     match electorate.look_up_published(ctx, list, wanted) {
-        Ok(Some(published)) => build_participation(ctx, list, &published, owner, Standing::LeftOut),
+        Ok(Some(published)) => {
+            build_participation(ctx, list, &published, owner, VoterStatus::LeftOut)
+        }
         Ok(None) | Err(Error::Refused(Refusal::Erased)) => Err(Refusal::NotOnList.into()),
         Err(error) => Err(error),
     }
@@ -108,11 +110,11 @@ pub fn submit_response(
         petition_note: None,
     };
     lines::append_line(ctx, list, voter, new_line)?;
-    build_participation(ctx, list, &electorate, owner, Standing::Voter)
+    build_participation(ctx, list, &electorate, owner, VoterStatus::Voter)
 }
 
-/// The staff can get a code for a flat in two ways: they change a right holder's number, or they
-/// add a right holder.
+/// Identifies who sent a response, and flags it if staff could have obtained the code by changing a
+/// holder's number or adding a holder.
 fn identify_sender(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -120,8 +122,8 @@ fn identify_sender(
     voter: &ListVoter,
     owner: &Owner,
 ) -> Result<Sender> {
-    // A pass ends when the number changes, and the route checks it again afterwards. So this number
-    // got the code.
+    // This number received the code, because a number change revokes the token and the route checks
+    // the token again afterwards.
     let number = rolls::find_sms_number(ctx, &list.row.community_id, owner.phone_holder())?
         .unwrap_or_default();
 
@@ -134,7 +136,7 @@ fn identify_sender(
             .map_or(Ok(false), |lender| has_new_number(ctx, list, lender))?
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
 
-    // Checked owners who have no number must not appear to share one phone.
+    // Owners who were checked in person may have no number, and must not appear to share a phone.
     let device = owner.check.as_deref().unwrap_or(number.as_str());
     let phone = ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), device]);
     let holder = owner.holder.clone();
@@ -142,9 +144,9 @@ fn identify_sender(
     Ok(Sender { holder, name, phone, is_number_changed, is_remembered: owner.is_remembered })
 }
 
-/// A number that the right holder had shortly before the publication is not new. Otherwise the
-/// staff could put in their own number just before publishing, and the owner's would count as the
-/// changed one.
+/// Whether the holder's number is new since publication. A number that they had shortly before
+/// publication does not count as new. Otherwise staff could swap in their own number just before
+/// publishing, and the owner's real number would be flagged.
 fn has_new_number(ctx: &mut Context<'_>, list: &NamedList, holder: &str) -> Result<bool> {
     let community = &list.row.community_id;
     let published_at = list.row.published_at.unwrap_or(ctx.now);
@@ -173,8 +175,8 @@ fn held_at_publication(
         let mut has_held = false;
         for earlier in &unit.content.owners {
             let key = earlier.key(ctx.vault, community, address);
-            // A corrected ID number changes the key. The staff type names, so the number has to be
-            // the same too.
+            // Correcting an ID number changes the key, so also match by name. Staff can enter any
+            // name, so the phone number must match too.
             has_held = has_held
                 || key == owner.phone_holder()
                 || (typed::name(&earlier.name) == typed::name(&owner.name)
@@ -205,7 +207,7 @@ fn was_owner_at(line: &RankedLine, owner: &Owner) -> bool {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Standing {
+enum VoterStatus {
     Voter,
     /// The owner was taken off the roll while the list was running.
     LeftOut,
@@ -216,11 +218,11 @@ fn build_participation(
     list: &NamedList,
     electorate: &Electorate,
     owner: &Owner,
-    standing: Standing,
+    status: VoterStatus,
 ) -> Result<Participation> {
     let (position, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
     let mut own_lines = lines::load_lines_of_voter(ctx, list, electorate, position)?;
-    if standing == Standing::LeftOut {
+    if status == VoterStatus::LeftOut {
         // The lines are ranked again, or a later response would hide the former owner's own.
         let visible = own_lines
             .into_iter()
@@ -238,6 +240,7 @@ fn build_participation(
             || own_lines.iter().any(|line| line.row.number == number && line.is_latest())
     };
     let receipts = receipts::issue_receipts(ctx, list, &own_lines, &is_shown)?;
+
     let last_line = own_lines
         .into_iter()
         .find(RankedLine::is_latest)
@@ -248,7 +251,7 @@ fn build_participation(
         last: last_line,
         comments,
         receipts,
-        is_left_out: standing == Standing::LeftOut,
+        is_left_out: status == VoterStatus::LeftOut,
         share: None,
     })
 }

@@ -17,13 +17,13 @@ use crate::governance::lists::{self, NamedList, leaves};
 use crate::owners::rolls::lookup::Wanted;
 use crate::{Context, Error, Refusal, Result, ResultExt as _};
 
-/// A receipt, with what its holder needs to check it.
+/// A receipt, with the data needed to verify it.
 pub struct IssuedReceipt {
     pub number: i64,
     pub note: String,
-    /// The estate's public key.
+    /// The community's public key.
     pub key: String,
-    /// The JSON that was hashed. It has names and answers.
+    /// The JSON that was hashed, which contains names and answers.
     pub line: Option<String>,
 }
 
@@ -34,7 +34,8 @@ pub struct ReceiptPlace {
     pub opening: Digest,
     /// `None` if there is no line of that number.
     pub line: Option<Digest>,
-    /// Whether another line of the same voter stands in its place. Only known while a list runs.
+    /// Whether another response from the same voter has replaced it. Only known while the list is
+    /// open.
     pub is_replaced: Option<bool>,
     pub restores: Vec<Restore>,
 }
@@ -143,7 +144,7 @@ fn is_line_replaced(
 ) -> Result<bool> {
     let mut ranked_lines = Vec::new();
     match list.row.purpose {
-        // A comment replaces nothing.
+        // Comments never replace each other.
         Purpose::Comments => {}
         Purpose::Petition => ranked_lines = lines::load_lines_of_key(ctx, list, &row.voter)?,
         Purpose::Opinion | Purpose::SignedVote => {

@@ -1,5 +1,5 @@
-//! Scans of signed sheets and of proxies' mandates. One scan can be the evidence for many lines.
-//! The staff cannot delete a scan.
+//! Scans of signed sheets and proxy authorisations. One scan can be the evidence for many
+//! responses. Staff cannot delete scans.
 
 use yepiao_store::base::file::File;
 use zeroize::Zeroizing;
@@ -27,6 +27,7 @@ pub fn upload_scan(
     {
         return Ok(existing_scan);
     }
+
     let file = match files::save(ctx, access.community(), file_owner(&list.row.id), upload, None) {
         Err(Error::Refused(Refusal::FilesFull)) => return Err(Refusal::ScansFull.into()),
         save_result => save_result?,

@@ -1,4 +1,4 @@
-//! Splits the cost of a signed vote's project between flats. The staff enter the paying flats and
+//! Splits the cost of a recorded vote's project between flats. The staff enter the paying flats and
 //! their weights.
 //!
 //! Shares saved before the vote closes are an estimate. Only shares saved after the vote has passed
@@ -70,14 +70,14 @@ struct AmountsByUnit(HashMap<UnitAddress, u64>);
 
 impl Cached for AmountsByUnit {
     fn size_in_bytes(&self) -> usize {
-        // An address has three texts.
+        // Each address consists of three strings.
         self.0.len().saturating_mul(
             size_of::<(UnitAddress, u64)>().saturating_add(SHORT_TEXT_BYTES.saturating_mul(3)),
         )
     }
 }
 
-/// Whether the list can have cost shares: it is a signed vote that is running or has passed.
+/// Whether the list can have cost shares: it is a recorded vote that is running or has passed.
 fn can_have_shares(list: &NamedList, now: Millis) -> bool {
     match list.state(now) {
         State::Published | State::Open => list.row.purpose == Purpose::SignedVote,
@@ -104,11 +104,10 @@ fn load_payers(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Payer>> {
     Ok(ctx.vault.open_json(StorageLocation(PAYERS_COLUMN, &list.row.id), &sealed_payers)?)
 }
 
-/// What these flats pay together, in fen. `None` if no shares are published. The caller has checked
-/// that the list is not erased.
+/// Returns the combined share of these flats in fen, or `None` if no shares are published. The
+/// caller must have checked that the list is not erased.
 ///
-/// The last fen of a share depends on all payers, so they are opened once for each saving, and then
-/// stay in memory.
+/// Rounding depends on all payers, so they are decrypted once per saved version and cached.
 pub(super) fn find_share_of(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -118,6 +117,7 @@ pub(super) fn find_share_of(
         return Ok(None);
     }
     let Some(summary) = find_summary(ctx, list)? else { return Ok(None) };
+
     let cache = ctx.cache;
     let name = format!("{} {} {}", list.row.id, summary.saved_at, summary.amount);
     let amounts = cache.get_or_load(&name, || -> Result<AmountsByUnit> {
@@ -125,6 +125,7 @@ pub(super) fn find_share_of(
         let amounts = split(summary.amount, &payers);
         Ok(AmountsByUnit(payers.into_iter().map(|payer| payer.unit).zip(amounts).collect()))
     })?;
+
     let own = units.iter().filter_map(|unit| amounts.0.get(unit)).copied();
     Ok((!amounts.0.is_empty()).then(|| own.fold(0, u64::saturating_add)))
 }

@@ -1,5 +1,5 @@
-//! The signed tally with which a list ends. It binds the lines that were counted, and outlives
-//! their erasure.
+//! Signs a list's final tally. The tally commits to the counted responses and is retained after
+//! they are erased.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,12 +29,13 @@ use crate::{Context, Error, Fault, Result, ResultExt as _};
 const OPENING_COLUMN: &str = "list_ends.opening";
 const HASHES_COLUMN: &str = "list_ends.hashes";
 
-/// What a list's own row says of its end.
+/// The summary of the signed tally that is stored in the list's row.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct EndSummary {
     /// The digest of the signed text.
     pub digest: Digest,
-    /// The publication, or the upgrade if an older program published the list.
+    /// The start of the period that the evidence covers. This is the publication time, or the
+    /// upgrade time if an older release published the list.
     pub proved_from: Millis,
 }
 
@@ -42,21 +43,22 @@ pub(super) struct StoredEnd {
     pub(super) opening: Opening,
     pub(super) hashes: LineHashes,
     pub(super) note: String,
-    /// The board's entry that names the end.
+    /// The board entry that refers to the signed tally.
     pub(super) entry_id: Option<String>,
 }
 
-/// The electorate as the full evidence has it, and the totals by it.
+/// The electorate as it appears in the full evidence file, with the corresponding totals.
 pub(super) struct SignedCount {
     /// The canonical JSON of the [`Voters`].
     pub(super) voters: String,
     totals: Totals,
 }
 
-const TOO_HEAVY: Fault = Fault::Impossible("a list's voters beyond the greatest weight");
+const WEIGHT_OVERFLOW: Fault = Fault::Impossible("a list's voters beyond the greatest weight");
 
 impl SignedCount {
-    /// A petition lists only those who have a line, because its initiator may not read the roll.
+    /// For a petition, only voters who responded are listed, because the initiator may not read the
+    /// roll.
     pub(super) fn new(
         ctx: &mut Context<'_>,
         list: &NamedList,
@@ -64,11 +66,11 @@ impl SignedCount {
         lines: &[RankedLine],
         totals: &Totals,
     ) -> Result<Self> {
-        let with_line: BTreeSet<usize> = lines.iter().filter_map(|line| line.voter).collect();
+        let respondents: BTreeSet<usize> = lines.iter().filter_map(|line| line.voter).collect();
         let mut voters = Vec::new();
         let mut listed = Weight::ZERO;
         for (position, voter) in electorate.voters.iter().enumerate() {
-            if list.row.purpose != Purpose::Petition || with_line.contains(&position) {
+            if list.row.purpose != Purpose::Petition || respondents.contains(&position) {
                 let units = voter.units.clone();
                 let names = voter.names.clone();
                 let holders = voter.holders.clone();
@@ -79,7 +81,8 @@ impl SignedCount {
                     holders,
                     area: voter.area,
                 });
-                listed = listed.plus(Weight { people: 1, area: voter.area }).ok_or(TOO_HEAVY)?;
+                listed =
+                    listed.plus(Weight { people: 1, area: voter.area }).ok_or(WEIGHT_OVERFLOW)?;
             }
         }
 
@@ -95,9 +98,9 @@ impl SignedCount {
         // Without a roll, the electorate has only the signers, and its total is what the initiator
         // declared.
         let others = electorate.total.less(listed);
-        let entitled = listed.plus(others).ok_or(TOO_HEAVY)?;
+        let entitled = listed.plus(others).ok_or(WEIGHT_OVERFLOW)?;
         let voters = Voters {
-            salt: leaves::draw_salt(ctx),
+            salt: leaves::generate_salt(ctx),
             voters,
             others,
             has_roll: electorate.roll_id.is_some(),
@@ -110,7 +113,7 @@ impl SignedCount {
     }
 }
 
-/// The restores that may have lost lines of this list.
+/// Lists the backup restores that may have lost responses to this list.
 pub(super) fn list_restores(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Restore>> {
     let mut restores: Vec<Restore> = Vec::new();
     let marks = board_mark::list(ctx.conn, &list.row.community_id)?;
@@ -139,7 +142,7 @@ fn find_proved_from(ctx: &mut Context<'_>, list: &NamedList) -> Result<Millis> {
         .map_or(ctx.now, |at| at.min(ctx.now)))
 }
 
-/// Signs and stores the end of a locked list, over all its lines. `count` is `None` if it is
+/// Signs and stores the tally over all responses to a locked list. `count` is `None` if the list is
 /// cancelled. The caller saves the list.
 pub(super) fn sign_end(
     ctx: &mut Context<'_>,

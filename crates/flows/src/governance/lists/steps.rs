@@ -27,18 +27,18 @@ pub fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Millis,
         .or_fault("a list beyond the calendar")?)
 }
 
-/// Whether owners can answer by phone, given the rules and what the service has.
+/// Whether owners can respond by phone, given the rules and the service's configuration.
 pub fn find_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<PhoneVotes> {
     let allowed = find_allowed_phone_votes(ctx, list)?;
-    let lacks_codes = list.row.purpose == Purpose::SignedVote && !ctx.sms.is_available();
+    let is_sms_missing = list.row.purpose == Purpose::SignedVote && !ctx.sms.is_available();
 
-    if allowed.are_taken() && (lacks_codes || !ctx.has_public_address) {
+    if allowed.are_taken() && (is_sms_missing || !ctx.has_public_address) {
         return Ok(PhoneVotes::Unavailable);
     }
     Ok(allowed)
 }
 
-/// Whether the rules allow answers by phone. For a draft, it assumes that the list is published now.
+/// Whether the rules allow responses by phone. A draft is treated as if it were published now.
 fn find_allowed_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<PhoneVotes> {
     if list.row.state == StoredListState::Draft && list.row.purpose == Purpose::SignedVote {
         return Ok(PhoneVotes::new(load_rules(ctx, list)?.rules()));
@@ -98,13 +98,14 @@ pub(crate) fn mark_published(
 ) -> Result<()> {
     list.row.state = StoredListState::Published;
     list.row.published_at = Some(ctx.now);
-    (list.row.opens_at, list.row.closes_at) = (Some(opens_at), Some(closes_at));
+    list.row.opens_at = Some(opens_at);
+    list.row.closes_at = Some(closes_at);
     list.row.roll_id = electorate.and_then(|electorate| electorate.roll_id.clone());
     list.figures.entitled = electorate.map(|electorate| electorate.total);
     list.save(ctx)
 }
 
-/// Marks an open list as closed, and stores its final totals, its table and its signed end.
+/// Marks an open list as closed, and stores its final totals, its table and its signed tally.
 pub(crate) fn store_final_result(
     ctx: &mut Context<'_>,
     list: &mut NamedList,
@@ -140,7 +141,7 @@ pub(super) fn store_counted_result(
     list.save(ctx)
 }
 
-/// The verdict with these totals. Only a signed vote has one.
+/// Returns the verdict for these totals. Only recorded votes have a verdict.
 pub(super) fn decide(list: &NamedList, totals: &Totals) -> Result<Option<MatterVerdict>> {
     let verdict = list.content.subject.map(|subject| list::decide(subject, totals)).transpose();
     Ok(verdict.or_fault("a signed vote whose totals do not add up")?)

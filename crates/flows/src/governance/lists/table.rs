@@ -28,7 +28,7 @@ pub struct FinalTable {
     /// The CSV file whose digest is published. It is stored rather than regenerated, so that a
     /// later version of the program cannot change it.
     pub csv: String,
-    /// The electorate as the signed end names it. A table of an older program has none.
+    /// The electorate that the signed tally commits to. Tables from older releases omit it.
     #[serde(default)]
     pub(super) voters: Option<String>,
 }
@@ -65,7 +65,8 @@ pub(super) fn store_table(
         .collect::<Result<Vec<_>>>()?;
     let title =
         format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.extent));
-    let csv = write_csv(&title, &list.content.questions, &rows_with_dates, &leaves::draw_salt(ctx));
+    let csv =
+        write_csv(&title, &list.content.questions, &rows_with_dates, &leaves::generate_salt(ctx));
     let digest = Digest::of(csv.as_bytes());
 
     let table = FinalTable { rows, csv, voters: Some(signed_voters.to_owned()) };
@@ -83,8 +84,8 @@ pub fn load_table(ctx: &mut Context<'_>, list: &NamedList) -> Result<FinalTable>
     Ok(ctx.vault.open_json(StorageLocation(TABLE_COLUMN, &list.row.id), &sealed_table)?)
 }
 
-/// What the owners wrote beside the answers that count, by the units of their rows. The caller must
-/// have checked the permission.
+/// Returns the remarks attached to valid responses, keyed by each voter's units. The caller must
+/// have checked permissions.
 pub fn load_remarks(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -93,6 +94,7 @@ pub fn load_remarks(
     if list.row.purpose == Purpose::Comments {
         return Ok(HashMap::new());
     }
+
     let electorate = Electorate::for_list(ctx, list)?;
     let valid_lines = lines::load_ranked_lines(ctx, list, &electorate)?
         .into_iter()

@@ -45,7 +45,7 @@ pub(crate) fn notify_owner(
     notify_holders(ctx, list, &voter.holders, LINE_ENTERED)
 }
 
-/// Tells those who made a comment that it has an answer.
+/// Notifies a comment's authors that it has been answered.
 pub(super) fn notify_of_answer(
     ctx: &mut Context<'_>,
     list: &NamedList,

@@ -1,5 +1,5 @@
-//! The eligible voters of a list: the owners in its buildings and stairs, according to one version
-//! of the roll.
+//! The eligible voters of a list: the owners in its buildings and stairwells, according to one
+//! version of the roll.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ pub struct ListVoter {
     /// A keyed digest of the right holders. Unlike a voter's number, it is the same in every
     /// version of the roll.
     pub key: String,
-    /// The voter's units in the buildings and stairs that the list covers.
+    /// The voter's units in the buildings and stairwells that the list covers.
     pub units: Vec<UnitAddress>,
     /// The names of the right holders, sorted.
     pub names: Vec<String>,
@@ -65,8 +65,7 @@ fn find_current_version(ctx: &mut Context<'_>, list: &NamedList) -> Result<Strin
     Ok(version.ok_or(Refusal::NoRoll)?)
 }
 
-/// The voters of a list, in the order of their first units: all of them, or the few that were
-/// looked up.
+/// A list's voters, ordered by their first unit. After a lookup, it holds only a subset of them.
 pub struct Electorate {
     /// The id of the roll version. `None` for a petition without a roll.
     pub roll_id: Option<String>,
@@ -100,9 +99,9 @@ impl Electorate {
         )
     }
 
-    /// The voters of `roll` who have a unit in `extent`. Their areas are those of `roll`, so only
-    /// [`Self::load`] gives an electorate that can be counted. `holder_key` gives the lookup key of
-    /// the right holder at a position of the roll.
+    /// Collects the voters in `roll` who have a unit in `extent`. Areas are taken from `roll`
+    /// unfiltered, so use [`Self::load`] for counting. `holder_key` maps a holder's position in the
+    /// roll to their lookup key.
     pub(super) fn from_roll<'k>(
         ctx: &Context<'_>,
         version: &str,
@@ -152,8 +151,7 @@ impl Electorate {
         Self::load(ctx, &list.row.community_id, &version, &list.content.extent)
     }
 
-    /// Loads the voters at the list's publication. `None` if they come from the same version of the
-    /// roll as these.
+    /// Loads the electorate at the time of publication, or `None` if the roll version is unchanged.
     pub(super) fn load_published(
         &self,
         ctx: &mut Context<'_>,
@@ -166,8 +164,8 @@ impl Electorate {
             .transpose()
     }
 
-    /// Looks up some of the voters that [`Self::for_list`] gives, without opening the roll. The
-    /// result cannot be counted.
+    /// Looks up a subset of [`Self::for_list`] without decrypting the whole roll. The result must
+    /// not be used for counting.
     pub fn look_up(ctx: &mut Context<'_>, list: &NamedList, wanted: Wanted<'_>) -> Result<Self> {
         let version = find_current_version(ctx, list)?;
         Self::look_up_in(ctx, list, &version, wanted)
@@ -238,9 +236,10 @@ impl Electorate {
         Ok((sum_voters(missing)?, renamed))
     }
 
-    /// Finds the voter that an owner responds for, with its index. A person who owns one flat alone
-    /// and another jointly belongs to two voters; then the flat that they signed in with decides.
-    /// So it does for a code that went to a co-owner's phone.
+    /// Finds the voter that an owner responds for, with its index.
+    ///
+    /// The flat that they signed in with selects the voter if they belong to several (by owning one
+    /// flat alone and another jointly), or if they used a co-owner's phone.
     pub(crate) fn find_owner(&self, owner: &Owner) -> Option<(usize, &ListVoter)> {
         let own_voters: Vec<_> = self
             .voters

@@ -1,5 +1,5 @@
-//! What proves a meeting's resolutions: their notice names the minutes and the scans, and the full
-//! `evidence.zip` has them.
+//! Evidence for a meeting's resolutions. The public notice lists digests of the minutes and scans,
+//! and the full `evidence.zip` contains the files.
 
 use serde_json::{Value, json};
 use yepiao_assembly::meeting::{Attendee, Minutes, Resolution};
@@ -13,14 +13,14 @@ use crate::governance::meetings::minutes::{list_scans, open_scan};
 use crate::governance::meetings::{MINUTES_COLUMN, Meeting, load_meeting};
 use crate::{CommunityAccess, Context, Refusal, Result, ResultExt as _};
 
-/// The file is packed in memory, and a meeting can have 400 MiB of scans. Those beyond this are
-/// downloaded one by one.
+/// Maximum size of the scans in an evidence file, which is packed in memory. A meeting can have 400
+/// MiB of scans, so the rest must be downloaded individually.
 const MAX_SCAN_BYTES: i64 = 64 << 20;
 
-/// The minutes as they are hashed. Posted notices name this text, so it must stay the same when
-/// [`Minutes`] gets another field. The salt keeps readers of the notice from testing a guess at who
-/// voted how.
-fn write_minutes(ctx: &Context<'_>, meeting: &Meeting, minutes: &Minutes) -> Result<String> {
+/// Serializes the minutes for hashing. Posted notices contain the digest, so the output must not
+/// change when [`Minutes`] gains a field. The salt prevents readers from checking guesses about how
+/// members voted.
+fn serialize_minutes(ctx: &Context<'_>, meeting: &Meeting, minutes: &Minutes) -> Result<String> {
     let to_member = |Attendee { id, name, office, is_present, .. }: &Attendee| -> Value {
         json!({ "id": id, "name": name, "office": office, "is_present": is_present })
     };
@@ -57,14 +57,14 @@ fn write_minutes(ctx: &Context<'_>, meeting: &Meeting, minutes: &Minutes) -> Res
     Ok(column::to_jcs(MINUTES_COLUMN, &document)?)
 }
 
-/// The digests that the notice of the resolutions names: that of the minutes, then those of the
+/// Returns the digests to list in the notice of resolutions, with the minutes first and then the
 /// scans.
 pub(super) fn list_digests(
     ctx: &mut Context<'_>,
     meeting: &Meeting,
     minutes: &Minutes,
 ) -> Result<Vec<Digest>> {
-    let mut digests = vec![Digest::of(write_minutes(ctx, meeting, minutes)?.as_bytes())];
+    let mut digests = vec![Digest::of(serialize_minutes(ctx, meeting, minutes)?.as_bytes())];
     for scan in list_scans(ctx, meeting)? {
         digests.push(scan.digest.parse::<Digest>().or_corrupt("files.digest")?);
     }
@@ -88,21 +88,23 @@ pub fn pack_and_log_access(
         .ok_or(Refusal::MeetingState)?;
 
     let mut files = evidence::load_board_files(ctx, community, entry)?;
-    let names = board::load_entry(ctx, community, entry)?
+    let digests_in_notice = board::load_entry(ctx, community, entry)?
         .content
-        .map(|content| content.names)
+        .map(|content| content.digests_in_notice)
         .unwrap_or_default();
-    if !names.is_empty() {
-        files
-            .attachments
-            .push(("minutes.json".to_owned(), write_minutes(ctx, &meeting, minutes)?.into_bytes()));
+    if !digests_in_notice.is_empty() {
+        files.attachments.push((
+            "minutes.json".to_owned(),
+            serialize_minutes(ctx, &meeting, minutes)?.into_bytes(),
+        ));
     }
 
     let mut scan_bytes = 0_i64;
     for (number, scan) in (1_usize..).zip(list_scans(ctx, &meeting)?) {
         scan_bytes = scan_bytes.saturating_add(scan.bytes);
         // A scan can be added after the notice was posted.
-        if scan_bytes <= MAX_SCAN_BYTES && names.iter().any(|name| name.to_string() == scan.digest)
+        if scan_bytes <= MAX_SCAN_BYTES
+            && digests_in_notice.iter().any(|name| name.to_string() == scan.digest)
         {
             let (_, bytes) = open_scan(ctx, &meeting, &scan.id)?;
             files

@@ -114,6 +114,7 @@ pub fn record_minutes(
         ];
         return Err(Error::field("/resolutions", "too_long", messages));
     }
+
     let guests = if fields::is_blank(&input.guests) {
         String::new()
     } else {
@@ -160,7 +161,8 @@ pub fn post_resolutions(
     let entry =
         board::post_staff_entry(ctx, access, NewEntry { names, ..build_entry(title, text) })?;
 
-    (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Posted, Some(entry.row.id));
+    meeting.row.state = MeetingState::Posted;
+    meeting.row.notice_entry = Some(entry.row.id);
     save_and_log(ctx, access, meeting, Action::MeetingPosted)
 }
 
@@ -257,6 +259,7 @@ pub fn count_absences(
     {
         past_minutes.extend(decode_meeting(ctx, row)?.minutes);
     }
+
     let day = law_and_date.today.min(stored_term.term.ends_on).max(stored_term.term.starts_on);
     let with_absence = |member: Attendee| {
         let absence = Absence::count(&member.id, &past_minutes);

@@ -31,7 +31,7 @@ pub struct Meeting {
     pub minutes: Option<Minutes>,
 }
 
-/// The law that applies to an estate, and today's date in its time zone.
+/// The law that applies to a community, and today's date in its time zone.
 pub struct LawAndDate {
     pub today: Date,
     pub law: &'static Law,
@@ -63,7 +63,7 @@ fn find_first_day(ctx: &mut Context<'_>, access: &CommunityAccess, term: &Term) 
         .min(term.starts_on))
 }
 
-/// A notice about a meeting, for the estate's board.
+/// A notice about a meeting, for the community's board.
 fn build_entry(title: String, text: String) -> NewEntry {
     NewEntry { origin: Origin::Meeting, ..NewEntry::new(EntryKind::Committee, title, text) }
 }
@@ -161,8 +161,8 @@ fn load_term_in_office(ctx: &mut Context<'_>, row: &MeetingRow, day: Date) -> Re
 }
 
 impl Meeting {
-    /// The day on which a member left who still counts, because that was posted only after the
-    /// meeting.
+    /// Returns a member's departure date if it was on or before the meeting. Such a member still
+    /// counts if the departure was only announced afterwards.
     pub fn find_departure(&self, term: &Term, member: &Attendee) -> Option<Date> {
         term.find_member(&member.id)?.left_on.filter(|day| *day <= self.day)
     }

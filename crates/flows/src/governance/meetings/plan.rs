@@ -130,7 +130,7 @@ fn parse_request_date(text: &str, first_day: Date, meeting_day: Date) -> Result<
 }
 
 /// Creates a draft. The date may be in the past, to record a meeting that was held without this
-/// program.
+/// service.
 pub fn create_meeting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -186,6 +186,7 @@ pub fn discard_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str
         return Err(Refusal::MeetingState.into());
     }
     super::minutes::check_minutes_unsigned(ctx, &meeting)?;
+
     meeting::remove(ctx.conn, id)?;
     audit::record_in_community(ctx, access, Action::MeetingDiscarded, id, &[])
 }
@@ -204,11 +205,14 @@ pub fn post_agenda(
         return Err(Refusal::MeetingPast.into());
     }
     load_term_in_office(ctx, &meeting.row, meeting.day)?;
+
     let title = format!("{}通知", words::title(meeting.day));
     let text = words::announce(meeting.day, &meeting.plan);
     let entry = board::post_staff_entry(ctx, access, build_entry(title, text))?;
-    (meeting.row.state, meeting.row.agenda_entry, meeting.called_on) =
-        (MeetingState::Called, Some(entry.row.id), Some(today));
+
+    meeting.row.state = MeetingState::Called;
+    meeting.row.agenda_entry = Some(entry.row.id);
+    meeting.called_on = Some(today);
     save_and_log(ctx, access, meeting, Action::MeetingCalled)
 }
 
@@ -234,6 +238,7 @@ pub fn cancel_meeting(
     let entry =
         board::post_staff_entry(ctx, access, NewEntry { corrects, ..build_entry(title, text) })?;
 
-    (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Cancelled, Some(entry.row.id));
+    meeting.row.state = MeetingState::Cancelled;
+    meeting.row.notice_entry = Some(entry.row.id);
     save_and_log(ctx, access, meeting, Action::MeetingCancelled)
 }

@@ -1,5 +1,4 @@
-//! What has become of a petition that was handed in: the poll that answers it, and whether that is
-//! in time.
+//! Finds the poll that responds to a submitted petition, and checks whether it meets the deadline.
 
 use jiff::civil::Date;
 use yepiao_assembly::course::Phase;
@@ -16,22 +15,22 @@ use crate::{Context, Error, Result};
 /// The state of the answer to a petition.
 #[derive(Default)]
 pub struct Answer {
-    /// The id of the public poll that answers it.
+    /// The id of the public poll that responds to the petition.
     pub poll: Option<String>,
-    /// The id of the newest poll that was to answer it and was cancelled, until another one is
-    /// public.
+    /// The id of the latest responding poll, if it was cancelled and no replacement is public yet.
     pub cancelled_poll: Option<String>,
     /// The first day of the voting, once it is announced.
     pub voting_day: Option<Date>,
-    /// How many days that day, or else today, lies after the limit. `None` if it does not.
+    /// Days from the deadline to the start of voting, or to today if no date is set. `None` if not
+    /// late.
     pub days_late: Option<i64>,
 }
 
-/// `limit` is the petition's [due day](Petition::find_due_day).
+/// `deadline` is the petition's [due day](Petition::find_due_day).
 pub fn load_answer(
     ctx: &mut Context<'_>,
     petition: &Petition,
-    limit: Option<Date>,
+    deadline: Option<Date>,
 ) -> Result<Answer> {
     let row = &petition.row;
     let mut answer = Answer::default();
@@ -65,11 +64,11 @@ pub fn load_answer(
         return Ok(Answer { cancelled_poll: None, ..answer });
     }
 
-    // A delay must not make the voting look less late.
+    // Postponing the vote must not reduce the reported number of days overdue.
     let today = communities::local_date(&community, ctx.now)?;
     let day = answer.voting_day.unwrap_or_else(|| earliest_day.map_or(today, |day| day.max(today)));
-    answer.days_late = limit
-        .map(|limit| day.duration_since(limit).as_hours().div_euclid(24))
+    answer.days_late = deadline
+        .map(|deadline| day.duration_since(deadline).as_hours().div_euclid(24))
         .filter(|days| *days > 0);
     Ok(answer)
 }

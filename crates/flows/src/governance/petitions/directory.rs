@@ -22,7 +22,7 @@ const PART_COLUMN: &str = "petition_phones.sealed";
 /// Approximate number of right holders per part. A request decrypts only the part that it needs.
 const HOLDERS_PER_PART: usize = 64;
 
-/// The numbers of some right holders.
+/// The phone numbers in one part of the directory.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Numbers {
     /// The phone numbers, by the right holder's lookup key.
@@ -40,7 +40,7 @@ pub(super) struct PhoneDirectory {
     roll_id: String,
     /// The building names, spelled as in that version of the roll.
     buildings: Vec<String>,
-    /// How many parts hold the numbers. 0 in a petition of an older program, which has them all in
+    /// The number of parts. It is 0 for petitions from older releases, which store everything in
     /// `numbers`.
     #[serde(default)]
     part_count: usize,
@@ -48,7 +48,8 @@ pub(super) struct PhoneDirectory {
     numbers: Numbers,
 }
 
-/// A right holder's key is a keyed digest, so the parts fill evenly and tell nothing about flats.
+/// Assigns a holder to a part. Keys are digests, so parts fill evenly and reveal nothing about
+/// flats.
 fn find_part_index(holder: &str, part_count: usize) -> Option<usize> {
     let Digest([first, second, ..]) = Digest::of(holder.as_bytes());
     usize::from(u16::from_be_bytes([first, second])).checked_rem(part_count)
@@ -155,8 +156,8 @@ impl PhoneDirectory {
         Ok(part.as_ref().unwrap_or(&self.numbers).phones.get(holder).cloned())
     }
 
-    /// Whether the staff changed the owner's number shortly before the petition, or the one that
-    /// was lent.
+    /// Whether staff changed the owner's number, or that of the co-owner whose phone they used,
+    /// shortly before the petition began.
     pub(super) fn has_changed_number(&self, ctx: &mut Context<'_>, owner: &Owner) -> Result<bool> {
         for holder in std::iter::once(&owner.holder).chain(&owner.phone_lender) {
             if self

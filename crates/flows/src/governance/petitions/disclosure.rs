@@ -1,6 +1,6 @@
-//! What an initiator learns of the roll. Any owner can open a petition and enter any neighbour, so
-//! a signature shows them only the flat and the name that were typed, and no area. A running total
-//! would give each area away as a difference.
+//! Limits what an initiator can learn about the roll. Any owner can start a petition and enter any
+//! neighbour, so they see only the flat and name as entered. Areas are hidden, including the
+//! running total, whose changes would reveal each signer's area.
 
 use yepiao_assembly::list::LineMark;
 use yepiao_election::time::DAY_MS;
@@ -10,8 +10,8 @@ use crate::governance::lists::lines::RankedLine;
 use crate::governance::petitions::Petition;
 use crate::{Context, Refusal, Result};
 
-/// How many names that are not on the roll an initiator may enter in a day. Every hundred owners
-/// add one.
+/// The base daily limit on entered names that are not on the roll. It increases by one for every
+/// hundred owners.
 const UNKNOWN_NAMES_PER_DAY: u64 = 30;
 
 /// Whether the signers' roll data is visible only to supervisors. Submitting the petition lifts
@@ -20,36 +20,39 @@ pub fn is_roll_withheld(petition: &Petition) -> bool {
     petition.has_roll() && !petition.is_handed_in_with_support()
 }
 
-/// Whether a line can be reduced to what was typed. The initiator's own first line stays, and so
-/// does a line of an older program, which kept no note and has shown the line already.
+/// Whether a signature can be redacted to the entered details. This excludes the initiator's own
+/// first signature, and those from older releases, which did not store the details and have already
+/// shown the roll data.
 pub(super) const fn has_typed_form(line: &RankedLine) -> bool {
     line.content.petition_note.is_some() && line.row.number > 1
 }
 
-/// Replaces what the roll says in a line by what was typed, and its area by 0. Returns whether it
-/// did.
-fn reduce_to_typed(line: &mut RankedLine) -> bool {
+/// Replaces a signature's roll data with the entered details and a zero area. Returns whether it
+/// was redacted.
+fn redact_roll_data(line: &mut RankedLine) -> bool {
     let has_typed_form = has_typed_form(line);
     let content = &mut line.content;
     let Some(note) = content.petition_note.as_mut().filter(|_| has_typed_form) else {
         return false;
     };
+
     note.is_from_changed_number = false;
     line.marks.retain(|mark| *mark != LineMark::ChangedNumber);
-    (content.units, content.names, content.area) =
-        (vec![note.unit.clone()], vec![note.name.clone()], 0);
+    content.units = vec![note.unit.clone()];
+    content.names = vec![note.name.clone()];
+    content.area = 0;
     true
 }
 
-/// Reduces the lines to what the initiator may see of them. Returns whether anything was left out.
+/// Redacts the signatures for the initiator. Returns whether anything was removed.
 pub fn reduce_for_initiator(petition: &Petition, lines: &mut [RankedLine]) -> bool {
-    let mut is_reduced = false;
+    let mut is_redacted = false;
     if is_roll_withheld(petition) {
         for line in lines {
-            is_reduced |= reduce_to_typed(line);
+            is_redacted |= redact_roll_data(line);
         }
     }
-    is_reduced
+    is_redacted
 }
 
 fn load_todays_unknown_names(ctx: &mut Context<'_>, petition: &Petition) -> Result<UnknownNames> {
@@ -61,8 +64,8 @@ fn load_todays_unknown_names(ctx: &mut Context<'_>, petition: &Petition) -> Resu
     })
 }
 
-/// Refuses once the initiator has entered too many unknown names today. Right names are refused
-/// too, because each answer says whether somebody owns a flat.
+/// Fails once the initiator has entered too many unknown names today. Correct names are then
+/// rejected too, because accepting them would confirm who owns a flat.
 pub(super) fn check_may_look_up(ctx: &mut Context<'_>, petition: &Petition) -> Result<()> {
     let limit = UNKNOWN_NAMES_PER_DAY.saturating_add(petition.entitled().people / 100);
     if load_todays_unknown_names(ctx, petition)?.count < i64::try_from(limit)? {

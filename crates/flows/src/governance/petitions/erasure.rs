@@ -1,5 +1,5 @@
-//! When a petition expires, and its erasure. The erasure is announced only to supervisors and is
-//! not logged, because either would reveal the petition to the committee.
+//! Expires and erases petitions. Erasure is announced only to supervisors and is not logged, so
+//! that the committee does not learn of the petition.
 
 use yepiao_store::Millis;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
@@ -24,7 +24,7 @@ pub(crate) fn list_unerased(ctx: &mut Context<'_>, community: &str) -> Result<Ve
     Ok(rows.into_iter().filter(|row| row.initiator.is_some()).map(|row| row.id).collect())
 }
 
-/// Erases a petition. One that was handed in keeps its text and totals; any other is deleted
+/// Erases a petition. One that was submitted keeps its text and totals; any other is deleted
 /// completely.
 pub(crate) fn erase_petition(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
     lists::erase_personal_data(ctx, community, id)?;

@@ -1,5 +1,5 @@
-//! A petition's `evidence.zip`. Its end has the signers' exact area, so there is only the full
-//! form, and no entry on the board.
+//! Builds a petition's `evidence.zip`. Its signed tally contains the signers' exact area, so there
+//! is no public version and no board entry.
 
 use yepiao_assembly::list::Way;
 
@@ -12,7 +12,8 @@ use crate::{Context, Refusal, Result};
 /// removing them again.
 const MAX_REMOVED_SIGNERS: usize = 10;
 
-/// Whether the file tells the initiator little more of the roll than the table does.
+/// Whether the initiator may download the file. It must reveal little more roll data than the
+/// table.
 pub fn is_open_to_initiator(ctx: &mut Context<'_>, petition: &Petition) -> Result<bool> {
     if !petition.has_roll() {
         return Ok(true);
@@ -20,6 +21,7 @@ pub fn is_open_to_initiator(ctx: &mut Context<'_>, petition: &Petition) -> Resul
     if disclosure::is_roll_withheld(petition) {
         return Ok(false);
     }
+
     let latest_lines = signatures::list_latest_lines(ctx, petition)?;
     let removals = latest_lines
         .iter()
@@ -27,7 +29,7 @@ pub fn is_open_to_initiator(ctx: &mut Context<'_>, petition: &Petition) -> Resul
     Ok(removals.count() <= MAX_REMOVED_SIGNERS)
 }
 
-/// The file of a petition that was handed in. The caller must have checked that it is for a
+/// Packs the evidence for a submitted petition. The caller must have checked that the user is a
 /// supervisor.
 pub fn pack_for_supervisor(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<u8>> {
     petition.check_not_erased()?;

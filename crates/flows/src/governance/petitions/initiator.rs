@@ -56,7 +56,8 @@ impl Initiator {
         row.initiator.as_deref() == Some(self.digest())
     }
 
-    /// When the oldest pass that still works may have been issued. `None` without a petition.
+    /// Returns the earliest issue time of tokens that are still valid, or `None` if there is no
+    /// petition.
     pub(super) fn find_passes_from(
         &self,
         ctx: &mut Context<'_>,
@@ -116,15 +117,15 @@ fn pass_scope(community: &str) -> String {
     format!("initiator|{community}")
 }
 
-/// The petitions that a pass opens.
-enum Reach {
-    /// All that a phone has opened.
+/// The petitions that a token grants access to.
+enum PetitionAccess {
+    /// All petitions started with this phone number.
     Phone(Initiator),
-    /// Those that one browser has opened.
+    /// The petitions started in one browser.
     Browser(Vec<String>),
 }
 
-impl Reach {
+impl PetitionAccess {
     fn read(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Self> {
         let Ok(claims) = pass::read_pass::<Claims>(ctx, &pass_scope(community), pass) else {
             return remembered::read_pass(ctx, community, pass).map(Self::Browser);
@@ -182,10 +183,10 @@ pub fn list_own_petitions(
     community: &str,
     pass: &str,
 ) -> Result<Vec<Petition>> {
-    let reach = Reach::read(ctx, community, pass)?;
+    let access = PetitionAccess::read(ctx, community, pass)?;
     let rows = petition::list_by_community(ctx.conn, community)?
         .into_iter()
-        .filter(|row| reach.covers(row))
+        .filter(|row| access.covers(row))
         .collect();
     petitions::load_newest(ctx, rows)
 }
@@ -197,13 +198,13 @@ pub fn load_own_petition(
     id: &str,
     pass: &str,
 ) -> Result<Petition> {
-    let reach = Reach::read(ctx, community, pass)?;
+    let access = PetitionAccess::read(ctx, community, pass)?;
     Some(petitions::load_petition(ctx, community, id)?)
-        .filter(|petition| reach.covers(&petition.row))
+        .filter(|petition| access.covers(&petition.row))
         .ok_or(Error::NotFound)
 }
 
-/// The street office to which the initiator takes the table, if the estate belongs to one.
+/// Returns the subdistrict office that receives the petition, if the community belongs to one.
 pub fn find_street_office(ctx: &mut Context<'_>, petition: &Petition) -> Result<Option<Office>> {
     let Some(id) = communities::load_public(ctx, &petition.row.community_id)?.office_id else {
         return Ok(None);
@@ -251,6 +252,7 @@ pub fn enter_signature(
         let place = flat::read_declared(&identity.unit).sort_key();
         let area = claimant.validate_declared_area(Some(petition.entitled().area))?;
         let voter = proof::build_declared_voter(ctx, &petition.row.id, &place, &identity, area);
+
         petition.lock_if_open(ctx)?;
         let is_new = signatures::is_new_flat(ctx, petition, &voter)?;
         return Ok(Ok(
@@ -331,8 +333,8 @@ pub fn remove_signature(ctx: &mut Context<'_>, petition: &mut Petition, id: &str
     signatures::withdraw_signature(ctx, petition, &signature, Way::Paper, None)
 }
 
-/// Hands in a petition, unless it is short of a threshold that a statute sets. It can no longer
-/// change, the committee can see its totals, and the period for the answer begins.
+/// Submits a petition, unless it is below a statutory threshold. This freezes the petition, shows
+/// its totals to the committee and starts the response period.
 pub fn hand_in_petition(ctx: &mut Context<'_>, petition: &mut Petition) -> Result<()> {
     petition.lock_if_open(ctx)?;
     let entitled_weight = petition.entitled();

@@ -4,11 +4,10 @@
 //! So nothing here may depend on data that the staff can change. A petition keeps the roll, the
 //! phone numbers and the local law from the moment it began. It writes no audit entries, and its
 //! SMS are hidden from the staff. Only the initiator and supervisors can read the signers' names.
-//! The committee sees a petition only after it is handed in, and then only its text and totals. The
-//! initiator is no member of the staff, and learns as little of the roll as possible
-//! ([`disclosure`]).
+//! The committee sees a petition only after it is submitted, and then only its text and totals. The
+//! initiator is not a staff member, and learns as little of the roll as possible ([`disclosure`]).
 //!
-//! An estate without a roll can have petitions too. Their totals, names and areas are
+//! A community without a roll can have petitions too. Their totals, names and areas are
 //! self-declared. A roll that is added later is only compared with them ([`supervision`]), so it
 //! cannot invalidate signatures.
 
@@ -42,8 +41,8 @@ use crate::governance::lists::{self, NamedList};
 use crate::{Context, Error, Refusal, Result};
 
 const RULES_COLUMN: &str = "petitions.rules";
-/// Maximum number of petitions returned, of those that were handed in and again of the others. The
-/// newest are kept.
+/// Maximum number of petitions listed, newest first. Submitted and unsubmitted petitions are
+/// limited separately.
 const MAX_PETITIONS_SHOWN: usize = 100;
 
 text_enum! {
@@ -53,7 +52,7 @@ text_enum! {
         HandedIn,
         /// The initiator abandoned the petition.
         Abandoned,
-        /// The petition was not handed in before its deadline.
+        /// The petition was not submitted before its deadline.
         Lapsed,
     }
 }
@@ -104,13 +103,13 @@ impl Petition {
         )
     }
 
-    /// Whether the law lets one owner ask alone.
+    /// Whether the law allows a single owner to make this request.
     pub const fn needs_no_support(&self) -> bool {
         matches!(self.rules.threshold.value, Threshold::Owners { owners: 1 })
     }
 
-    /// Whether the petition was handed in with enough owners of the roll behind it. Anybody can
-    /// hand in one that has no roll, no threshold, or a threshold that is only advice.
+    /// Whether the petition was submitted with enough signatures verified against the roll. Anyone
+    /// can submit a petition that has no roll or no binding threshold.
     fn is_handed_in_with_support(&self) -> bool {
         let signed_weight = self.list.figures.totals.as_ref().map(|totals| totals.answered);
         let is_reached = signed_weight
@@ -118,7 +117,7 @@ impl Petition {
         is_reached && self.has_roll() && !self.needs_no_support()
     }
 
-    /// The deadline for answering the petition. `None` until it is handed in.
+    /// The deadline for answering the petition. `None` until it is submitted.
     pub fn find_due_day(&self, ctx: &mut Context<'_>) -> Result<Option<Ruled<Date>>> {
         let Some(at) = self.row.handed_in_at else { return Ok(None) };
         let community =
@@ -149,8 +148,7 @@ pub fn load_petition(ctx: &mut Context<'_>, community: &str, id: &str) -> Result
 }
 
 fn load_newest(ctx: &mut Context<'_>, rows: Vec<PetitionRow>) -> Result<Vec<Petition>> {
-    // Counted apart, so that petitions which anybody can open do not hide those that were handed
-    // in.
+    // Count the two kinds separately, so that a flood of new petitions cannot hide submitted ones.
     let mut handed_in_count = 0_usize;
     let mut other_count = 0_usize;
     let has_room = |row: &PetitionRow| {
@@ -162,8 +160,8 @@ fn load_newest(ctx: &mut Context<'_>, rows: Vec<PetitionRow>) -> Result<Vec<Peti
     rows.into_iter().filter(has_room).map(|row| Petition::from_row(ctx, row)).collect()
 }
 
-/// The petitions for the estate's public page: those that were handed in. Petitions without a roll
-/// are left out, because anybody could fake one.
+/// The petitions for the community's public page: those that were submitted. Petitions without a
+/// roll are left out, because anybody could fake one.
 pub fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Petition>> {
     let rows = petition::list_handed_in(ctx.conn, community)?;
     Ok(load_newest(ctx, rows)?.into_iter().filter(Petition::has_roll).collect())

@@ -1,4 +1,4 @@
-//! An owner opens a petition, and is its first signer.
+//! Lets an owner start a petition as its first signer.
 
 use std::net::IpAddr;
 
@@ -26,18 +26,18 @@ use crate::owners::pass::Owner;
 use crate::owners::{codes, rolls};
 use crate::{Context, Refusal, Result};
 
-/// The number of days during which a petition can be signed and handed in. The law sets no limit,
+/// The number of days during which a petition can be signed and submitted. The law sets no limit,
 /// but the petition's copy of the roll becomes outdated.
 pub const OPEN_DAYS: u16 = 180;
 const MAX_TEXT_LEN: usize = 1_000;
-/// Maximum number of stored petitions for one phone number. Those that have expired, or were handed
-/// in with support, do not count.
+/// Maximum number of stored petitions for one phone number. Those that have expired, or were
+/// submitted with support, do not count.
 const MAX_PETITIONS_PER_INITIATOR: usize = 5;
-/// Once an estate without a roll has this many petitions that are not handed in, it refuses new
+/// Once a community without a roll has this many petitions that are not submitted, it refuses new
 /// ones from IP addresses that have opened many. With a roll there is no such limit, because the
 /// committee could fill it, or learn of a petition from it.
-const MAX_PENDING_PER_ESTATE: i64 = 20;
-/// The allowed range for the declared number of owners in an estate without a roll.
+const MAX_PENDING_PER_COMMUNITY: i64 = 20;
+/// The allowed range for the declared number of owners in a community without a roll.
 const DECLARED_OWNERS_RANGE: std::ops::RangeInclusive<u64> = 10..=100_000;
 /// The allowed range for the declared area per owner, in 0.01 m².
 const DECLARED_MEAN_AREA_RANGE: std::ops::RangeInclusive<u64> = 1_000..=100_000;
@@ -45,7 +45,7 @@ const DECLARED_MEAN_AREA_RANGE: std::ops::RangeInclusive<u64> = 1_000..=100_000;
 pub struct NewPetition {
     pub kind: PetitionKind,
     pub text: String,
-    /// The declared number and area of all owners. Only for an estate without a roll.
+    /// The declared number and area of all owners. Only for a community without a roll.
     pub entitled: Option<Weight>,
 }
 
@@ -128,6 +128,7 @@ pub fn open_petition(
     } else {
         claimant.validate_declared_area(Some(declared_totals.area))?
     };
+
     if let Err(refusal) =
         proof::check_code(ctx, community, &applicant.code_subject(), challenge, code)?
     {
@@ -135,10 +136,11 @@ pub fn open_petition(
     }
     // No code is sent without a phone number, so a matching code must be a guess.
     let Some(phone) = applicant.phone() else { return Ok(Err(Refusal::PetitionCodeWrong)) };
+
     let initiator = Initiator::from_phone(ctx, community, phone);
-    check_own_limit(ctx, community, &initiator)?;
+    check_initiator_limit(ctx, community, &initiator)?;
     if applicant.roll_id.is_none() {
-        check_estate_limit(ctx, community, submitter)?;
+        check_community_limit(ctx, community, submitter)?;
     }
 
     let electorate = match &applicant.roll_id {
@@ -146,15 +148,17 @@ pub fn open_petition(
         None => Electorate::new(None, Vec::new(), declared_totals),
     };
     let mut list = lists::insert_draft(ctx, community, Purpose::Petition, content, None)?;
-    // An instance whose clock is behind must find the petition open too.
+    // Backdate the opening to tolerate clock skew between instances.
     let opens_at = ctx.now.saturating_sub(HOUR_MS);
     let closes_at = ctx.now.saturating_add(DAY_MS.saturating_mul(OPEN_DAYS.into()));
     steps::mark_published(ctx, &mut list, opens_at, closes_at, Some(&electorate))?;
+
     let id = list.row.id.clone();
     let community_id = community.to_owned();
     let (directory, parts) = PhoneDirectory::copy(ctx, community, &id, &electorate)?.unzip();
     let sealed_directory = directory.as_ref().map(|directory| directory.seal(ctx)).transpose()?;
-    // Erasing a petition also erases its sign-out, so a first petition accepts no earlier pass.
+
+    // Erasure also removes the record of a sign-out, so a first petition rejects all older tokens.
     let passes_from = initiator.find_passes_from(ctx, community)?.unwrap_or(ctx.now);
     let row = PetitionRow {
         id,
@@ -186,6 +190,7 @@ pub fn open_petition(
         );
         &declared_voter
     };
+
     let note = match directory.zip(applicant.owner.as_ref()) {
         Some((directory, owner)) => Some(signatures::build_note(
             &applicant.identity,
@@ -242,7 +247,11 @@ fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
     Ok(Weight { people, area })
 }
 
-fn check_own_limit(ctx: &mut Context<'_>, community: &str, initiator: &Initiator) -> Result<()> {
+fn check_initiator_limit(
+    ctx: &mut Context<'_>,
+    community: &str,
+    initiator: &Initiator,
+) -> Result<()> {
     let mut own_count = 0_usize;
     for row in petition::list_by_community(ctx.conn, community)?
         .into_iter()
@@ -255,6 +264,7 @@ fn check_own_limit(ctx: &mut Context<'_>, community: &str, initiator: &Initiator
             && ctx.now < erasure::find_expiry(&petition.list.row);
         own_count = own_count.saturating_add(usize::from(counts));
     }
+
     if own_count < MAX_PETITIONS_PER_INITIATOR {
         Ok(())
     } else {
@@ -262,11 +272,15 @@ fn check_own_limit(ctx: &mut Context<'_>, community: &str, initiator: &Initiator
     }
 }
 
-fn check_estate_limit(ctx: &mut Context<'_>, community: &str, submitter: Submitter) -> Result<()> {
+fn check_community_limit(
+    ctx: &mut Context<'_>,
+    community: &str,
+    submitter: Submitter,
+) -> Result<()> {
     let rows = petition::list_by_community(ctx.conn, community)?;
     let unsubmitted_count =
         i64::try_from(rows.iter().filter(|row| row.handed_in_at.is_none()).count())?;
-    if submitter.may_submit(unsubmitted_count, MAX_PENDING_PER_ESTATE) {
+    if submitter.may_submit(unsubmitted_count, MAX_PENDING_PER_COMMUNITY) {
         Ok(())
     } else {
         Err(Refusal::TooManyPetitions.into())

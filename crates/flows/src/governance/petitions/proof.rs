@@ -21,7 +21,7 @@ const MAX_DECLARED_AREA: u64 = 1_000_000;
 pub struct Claimant {
     pub identity: ClaimedIdentity,
     pub phone: Option<Zeroizing<String>>,
-    /// In 0.01 m².
+    /// The declared area in 0.01 m².
     pub area: Option<i64>,
 }
 
@@ -30,7 +30,7 @@ impl Claimant {
         parse_phone(self.phone.as_deref().map_or("", String::as_str))
     }
 
-    /// `whole` is the declared area of the estate, if that is known yet.
+    /// Validates the signer's declared area. `whole` is the community's declared total, if known.
     pub(super) fn validate_declared_area(&self, whole: Option<u64>) -> Result<u64> {
         let messages = [
             "请填房产证上的面积，最多 10000 平方米",
@@ -41,6 +41,7 @@ impl Claimant {
             .and_then(|area| u64::try_from(area).ok())
             .filter(|area| (1..=MAX_DECLARED_AREA).contains(area))
             .ok_or_else(|| fields::invalid_field("area", "unknown", messages))?;
+
         if let Some(whole) = whole.filter(|whole| area > *whole).map(SquareMetres) {
             let messages = [
                 format!("这比全小区的面积（{whole} 平方米）还大；请看房产证，别漏了小数点"),
@@ -98,8 +99,7 @@ pub(super) fn send_code(
     take_challenge(ctx, sent)
 }
 
-/// Like [`send_code`], for an estate without a roll. `address` is the network of the visitor who
-/// has typed the number.
+/// Like [`send_code`], for a community without a roll. `address` is the visitor's IP address.
 pub(super) fn send_code_to_typed_number(
     ctx: &mut Context<'_>,
     community: &str,

@@ -42,8 +42,8 @@ pub fn remember(ctx: &Context<'_>, community: &str, petition: &str) -> Result<Ne
     Ok(NewCookie { value, until, ..build_expired_cookie(petition) })
 }
 
-/// Exchanges the cookies for a pass to their petitions, with the time at which that ends. Writes
-/// nothing.
+/// Exchanges the cookies for a token to their petitions, and returns it with its expiry time.
+/// Writes nothing.
 pub fn resume(
     ctx: &mut Context<'_>,
     community: &str,
@@ -58,12 +58,12 @@ pub fn resume(
     Ok(Some((pass::write_pass(ctx, &pass_scope(community), &ids, until)?, until)))
 }
 
-/// The cookies that remove these from the browser.
+/// Returns expired cookies that clear the petition cookies from the browser.
 pub fn forget(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Vec<NewCookie>> {
     Ok(read_cookies(ctx, community, cookies)?.iter().map(|id| build_expired_cookie(id)).collect())
 }
 
-/// The ids of the petitions that a pass from [`resume`] opens.
+/// Returns the ids of the petitions that a token from [`resume`] grants access to.
 pub(super) fn read_pass(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Vec<String>> {
     let ids = pass::read_pass(ctx, &pass_scope(community), pass)?;
     let ids = drop_revoked(ctx, community, ids)?;
@@ -73,12 +73,12 @@ pub(super) fn read_pass(ctx: &mut Context<'_>, community: &str, pass: &str) -> R
 
 /// Leaves out the petitions whose initiator has signed out everywhere.
 fn drop_revoked(ctx: &mut Context<'_>, community: &str, ids: Vec<String>) -> Result<Vec<String>> {
-    let mut kept = Vec::new();
+    let mut active_ids = Vec::new();
     for id in ids {
         if petition::by_id(ctx.conn, community, &id)?.is_none_or(|row| !row.cookie_revoked) {
-            kept.push(id);
+            active_ids.push(id);
         }
     }
 
-    Ok(kept)
+    Ok(active_ids)
 }

@@ -2,9 +2,9 @@
 //! between the two. So a request can be repeated safely, and the limit on lines (an even number)
 //! never blocks a withdrawal.
 //!
-//! An owner's withdrawal by phone is final, unless the staff changed that number shortly before the
-//! petition: then it may be theirs. The initiator can enter such a signature again. It is marked,
-//! and no changed number can withdraw it a second time.
+//! An owner's withdrawal by phone is final, unless staff changed the number shortly before the
+//! petition and so might control it. In that case the initiator can re-enter the signature. It is
+//! then flagged, and cannot be withdrawn from a changed number again.
 
 use std::collections::HashSet;
 
@@ -29,9 +29,8 @@ use crate::{Context, Fault, Refusal, Result};
 /// Maximum number of lines in a petition without a roll. With a roll, the number of voters already
 /// limits them.
 const MAX_LINES_WITHOUT_ROLL: i64 = 20_000;
-/// A changed number can sign only while the voter has fewer lines than this. The rest is kept for a
-/// signature on paper, its withdrawal by that number, its second entry, and a co-owner's
-/// withdrawal.
+/// Limits the responses from a changed number. Four slots are reserved for a paper signature, its
+/// withdrawal by that number, its re-entry, and a co-owner's withdrawal.
 const MAX_LINES_FOR_CHANGED_NUMBER: usize = MAX_LINES_PER_VOTER - 4;
 
 /// The note for a line, with the flat and name that were typed for it.
@@ -95,6 +94,7 @@ pub(super) fn find_valid_signature(
             .into_iter()
             .find(|line| line.row.id == id));
     }
+
     let Some(row) = named_list::find_line(ctx.conn, &petition.row.id, id)? else { return Ok(None) };
     Ok(find_latest_line(ctx, petition, &row.voter)?
         .filter(|line| line.row.id == id && is_signature(line)))
@@ -113,7 +113,7 @@ pub fn list_valid_signatures(
     Ok(list_signatures_with_flats(ctx, petition)?.0)
 }
 
-/// Whether no valid signature of a petition without a roll is for this voter's flat.
+/// Whether this voter's flat has no valid signature yet, in a petition without a roll.
 pub(super) fn is_new_flat(
     ctx: &mut Context<'_>,
     petition: &Petition,
@@ -134,6 +134,7 @@ fn list_signatures_with_flats(
     let mut spellings = HashSet::new();
     let mut flats = CountedFlats::default();
     lines.retain(|line| is_signature(line) && spellings.insert(line.content.units.clone()));
+
     // A submitted petition keeps its original count, even if an earlier release counted two
     // spellings of an address as two flats.
     let handed_in = petition.list.figures.totals.as_ref().map(|totals| totals.answered.people);
@@ -234,6 +235,7 @@ pub(super) fn withdraw_signature(
     {
         return Err(Refusal::SignatureEnteredAgain.into());
     }
+
     let statement = Response { is_withdrawal: true, ..Response::default() };
     append_line(ctx, petition, &to_voter(signature), way, statement, Evidence::default(), note)
 }

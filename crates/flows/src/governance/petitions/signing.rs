@@ -37,8 +37,8 @@ impl Signer {
         }
     }
 
-    /// Whether a line is a signature that this signer's phone gave for another flat. Without a
-    /// roll, a phone signs only once.
+    /// Whether this signer's phone was already used to sign for a different flat. Without a roll,
+    /// each phone can sign only once.
     pub fn has_signed_for_other_flat(&self, line: &RankedLine) -> bool {
         let Self::Stated { unit, .. } = self else { return false };
         signatures::is_signature(line)
@@ -53,8 +53,8 @@ impl Signer {
     }
 }
 
-/// A petition has its own passes. The estate's general pass is not accepted, because its code goes
-/// to a phone number that the staff can change.
+/// A petition has its own passes. The community's general pass is not accepted, because its code
+/// goes to a phone number that the staff can change.
 fn pass_scope(petition: &Petition) -> String {
     format!("petition|{}", petition.row.id)
 }
@@ -175,7 +175,8 @@ pub fn sign_petition(
     petition: &mut Petition,
     signer: &Signer,
 ) -> Result<()> {
-    let (electorate, declared_voter);
+    let electorate;
+    let declared_voter;
     let voter = match signer {
         Signer::OnRoll { key, .. } => {
             electorate = Electorate::look_up(ctx, &petition.list, Wanted::Voter(key))?;

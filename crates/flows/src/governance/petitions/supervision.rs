@@ -1,5 +1,5 @@
 //! The staff's view of petitions. Supervisors see all petitions with the signers' names. The
-//! committee sees only those that were handed in, without names.
+//! committee sees only those that were submitted, without names.
 
 use std::collections::HashSet;
 
@@ -67,7 +67,7 @@ pub fn load_and_record_access(
 }
 
 /// Compares self-declared signatures with the newest roll. Returns `None` if the petition has its
-/// own roll, or if the estate still has no roll.
+/// own roll, or if the community still has no roll.
 pub fn check_against_roll(
     ctx: &mut Context<'_>,
     petition: &Petition,

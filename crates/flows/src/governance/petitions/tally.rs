@@ -1,5 +1,5 @@
-//! The running totals of a petition. They are kept beside its lines, so that showing a petition
-//! does not decrypt them all.
+//! A petition's running totals. They are stored separately, so that displaying a petition does not
+//! require decrypting every signature.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::weight::Weight;
@@ -11,30 +11,31 @@ use crate::{Context, Result, StorageLocation};
 
 const TALLY_COLUMN: &str = "petition_tallies.sealed";
 
-/// The totals of the valid signatures. They are sealed, because two running totals of area would
+/// The totals of the valid signatures. They are encrypted, because two running totals of area would
 /// reveal who signed.
 #[derive(Default, Serialize, Deserialize)]
 pub struct SignatureTally {
-    /// How many lines it covers.
+    /// The number of signatures and withdrawals that these totals cover.
     line_count: i64,
     pub signed: Weight,
-    /// The part of `signed` whose area only the roll knows.
+    /// The part of `signed` whose area comes from the roll and is hidden from the initiator.
     pub known_by_roll: Weight,
 }
 
 impl SignatureTally {
-    /// The kept totals, unless lines were added without them: by an older program, or to a petition
-    /// without a roll.
+    /// Loads the stored totals, or recomputes them if they are out of date. Older releases and
+    /// petitions without a roll do not update them.
     pub fn load(ctx: &mut Context<'_>, petition: &Petition) -> Result<Self> {
         petition.check_not_erased()?;
         let line_count = named_list::count_lines(ctx.conn, &petition.row.id)?;
         if let Some(sealed) = petition::find_tally(ctx.conn, &petition.row.id)? {
-            let kept: Self =
+            let stored: Self =
                 ctx.vault.open_json(StorageLocation(TALLY_COLUMN, &petition.row.id), &sealed)?;
-            if kept.line_count == line_count {
-                return Ok(kept);
+            if stored.line_count == line_count {
+                return Ok(stored);
             }
         }
+
         let mut tally = Self { line_count, ..Self::default() };
         for line in signatures::list_valid_signatures(ctx, petition)? {
             tally.count(&line, u64::saturating_add);
@@ -53,8 +54,8 @@ impl SignatureTally {
         }
     }
 
-    /// Stores the totals after one more line, given the signer's lines with that one last. The
-    /// petition must be locked.
+    /// Updates the totals for a new response, which must be the last in `own_lines`. The petition
+    /// must be locked.
     pub(super) fn save_with_line(
         mut self,
         ctx: &mut Context<'_>,
@@ -70,6 +71,7 @@ impl SignatureTally {
         if let Some(signature) = added.filter(|line| signatures::is_signature(line)) {
             self.count(signature, u64::saturating_add);
         }
+
         self.line_count = self.line_count.saturating_add(1);
         let sealed =
             ctx.vault.seal_json(ctx.rng, StorageLocation(TALLY_COLUMN, &petition.row.id), &self)?;

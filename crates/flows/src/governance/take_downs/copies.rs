@@ -1,4 +1,4 @@
-//! The sealed copies of what was taken down. Supervisors read them until they are erased.
+//! Encrypted copies of removed content, which supervisors can read until they are erased.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::package::Annex;
@@ -19,7 +19,7 @@ pub(super) const COPY_COLUMN: &str = "take_downs.sealed";
 /// Sorts after every id.
 pub(super) const AFTER_ALL_IDS: &str = "z";
 
-/// A text as it was public.
+/// A text as it appeared before it was taken down.
 #[derive(Serialize, Deserialize)]
 pub struct Original {
     pub title: String,
@@ -27,7 +27,7 @@ pub struct Original {
     pub annexes: Vec<Annex>,
     /// For an entry of the board, the JSON whose digest is printed on it.
     pub frozen: Option<String>,
-    /// For a list or a comment, the JSON from which it is put back.
+    /// For a list or a comment, the JSON needed to restore it.
     #[serde(default)]
     pub(super) fields: Option<String>,
 }
@@ -87,7 +87,7 @@ pub(super) fn list_page(
     Ok(take_down::page(ctx.conn, access.community(), &subjects, before, limit)?)
 }
 
-/// The name of an account. Empty if it has none any more.
+/// Returns an account's name, or an empty string if the account no longer exists.
 pub fn load_name(ctx: &mut Context<'_>, account: &str) -> Result<String> {
     Ok(account::by_id(ctx.conn, account)?.map(|account| account.name).unwrap_or_default())
 }
@@ -132,7 +132,7 @@ pub(super) fn open_and_log_access(
     Ok(copy)
 }
 
-/// Opens an annex that is kept with a copy, and records the access.
+/// Opens an attachment that is kept with a copy, and records the access.
 pub fn load_file_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -140,14 +140,13 @@ pub fn load_file_and_log_access(
     digest: &str,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let (row, _) = load_and_log_access(ctx, access, id)?;
-    if !row.files.split_whitespace().any(|kept| kept == digest) {
+    if !row.files.split_whitespace().any(|stored_digest| stored_digest == digest) {
         return Err(Error::NotFound);
     }
     annexes::open(ctx, access.community(), digest)
 }
 
-/// Whether erasure is on hold, and the copies that have to be postponed because of that, or else
-/// erased.
+/// Returns whether erasure is on hold, and the copies that are due to be postponed or erased.
 fn list_due(ctx: &mut Context<'_>, community: &str) -> Result<(bool, Vec<String>)> {
     let is_held = erasure::find_hold(ctx.conn, community)?.is_some();
     let until = if is_held { add_days(ctx.now, ERASURE_NOTICE_DAYS) } else { ctx.now };
@@ -159,9 +158,10 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> 
     Ok(!list_due(ctx, community)?.1.is_empty())
 }
 
-/// Erases the expired copies of a locked community. During a hold it postpones them instead, so
-/// that whoever lifts the hold erases nothing by that. There is no audit entry, because a copy can
-/// be a petition's.
+/// Erases the expired copies of a locked community.
+///
+/// During a hold, their expiry is postponed instead, so that lifting the hold does not erase them
+/// immediately. Nothing is logged, because a copy may belong to a petition.
 pub(crate) fn erase_or_postpone(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     let (is_held, ids) = list_due(ctx, community)?;
     for id in &ids {

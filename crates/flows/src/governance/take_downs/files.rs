@@ -1,5 +1,5 @@
-//! Annexes that were taken down. They stay among the community's files, where only the copy's
-//! readers get them. Several texts can name one file, and it stays public with those that were not
+//! Attachments that were taken down. They remain stored, but only users who may read the archived
+//! copy can download them. A file that several texts share stays public through those that were not
 //! taken down.
 
 use std::collections::HashSet;
@@ -15,8 +15,8 @@ use crate::voting::annexes;
 use crate::voting::polls::Poll;
 use crate::{Context, Error, Result};
 
-/// The digests of the annexes that an entry, a poll or a list names, apart from the polls and lists
-/// in `erased_ids`.
+/// Returns the digests of all attachments referenced by board entries, polls and lists, except the
+/// polls and lists in `erased_ids`.
 pub(crate) fn list_named(
     ctx: &mut Context<'_>,
     community: &str,
@@ -36,32 +36,32 @@ pub(crate) fn list_named(
     Ok(digests)
 }
 
-/// The digests of the annexes that are kept with a copy.
+/// The digests of the attachments that are kept with a copy.
 pub(crate) fn list_kept(ctx: &mut Context<'_>, community: &str) -> Result<HashSet<String>> {
     let rows = take_down::list_with_files(ctx.conn, community)?;
     Ok(rows.iter().flat_map(|row| row.files.split_whitespace()).map(str::to_owned).collect())
 }
 
-/// Of the annexes that were just taken down, returns those that something else still names.
+/// Returns those of the removed attachments that are still referenced elsewhere.
 pub fn list_still_named(
     ctx: &mut Context<'_>,
     community: &str,
     mut annexes: Vec<Annex>,
 ) -> Result<Vec<Annex>> {
     if !annexes.is_empty() {
-        let named = list_named(ctx, community, &HashSet::new())?;
-        annexes.retain(|annex| named.contains(&annex.sha256.to_string()));
+        let referenced = list_named(ctx, community, &HashSet::new())?;
+        annexes.retain(|annex| referenced.contains(&annex.sha256.to_string()));
     }
     Ok(annexes)
 }
 
-/// Fails with [`Error::NotFound`] if a file was taken down, unless something else names it or it
+/// Fails with [`Error::NotFound`] if a file was taken down, unless it is referenced elsewhere or
 /// has been uploaded again.
 pub fn check_not_withheld(ctx: &mut Context<'_>, file: &File) -> Result<()> {
     let rows = take_down::list_with_files(ctx.conn, &file.community_id)?;
     let is_taken_down = rows.iter().any(|row| {
         row.taken_at >= file.created_at
-            && row.files.split_whitespace().any(|kept| kept == file.digest)
+            && row.files.split_whitespace().any(|digest| digest == file.digest)
     });
     if is_taken_down
         && !list_named(ctx, &file.community_id, &HashSet::new())?.contains(&file.digest)

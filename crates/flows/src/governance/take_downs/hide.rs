@@ -1,4 +1,4 @@
-//! Removes each kind of public text from its row, and says what has to stay.
+//! Removes each kind of public text from its row, preserving the parts that must stay public.
 
 use std::mem;
 
@@ -19,23 +19,24 @@ use crate::governance::issues::handle;
 use crate::governance::lists::comments::{self, CommentAnswer};
 use crate::governance::lists::{self, NamedList};
 use crate::governance::take_downs::copies::{COPY_COLUMN, Original};
-use crate::governance::take_downs::{Act, Place, list_standing};
+use crate::governance::take_downs::{Moderator, TextLocation, list_standing};
 use crate::governance::{meetings, petitions};
 use crate::{Context, Error, Refusal, Result};
 
 /// The placeholder that replaces a removed text on every page and printout.
-pub(super) const GONE: &str = "（已撤下）";
-const TITLE_GONE: &str = "（标题已撤下）";
+pub(super) const REMOVED_TEXT: &str = "（已撤下）";
+const REMOVED_TITLE: &str = "（标题已撤下）";
 
 /// Takes down an entry of the board, or only its files.
 pub(super) fn hide_entry(
     ctx: &mut Context<'_>,
-    act: &Act<'_>,
+    moderator: &Moderator<'_>,
     id: &str,
     scope: Scope,
 ) -> Result<Vec<Annex>> {
-    community::lock(ctx.conn, act.access.community())?;
-    let PostedEntry { row, content, .. } = board::load_entry(ctx, act.access.community(), id)?;
+    community::lock(ctx.conn, moderator.access.community())?;
+    let PostedEntry { row, content, .. } =
+        board::load_entry(ctx, moderator.access.community(), id)?;
     let Some(content) = content else { return Ok(Vec::new()) };
     let annexes =
         if row.state == EntryState::Posted { content.annexes.clone() } else { Vec::new() };
@@ -47,19 +48,19 @@ pub(super) fn hide_entry(
     let remainder = match row.origin {
         Origin::Result | Origin::Setting => return Err(Refusal::ResultStays.into()),
         // This entry says who is on the committee, so the committee cannot take it down on its own.
-        Origin::Term if !act.is_independent() => {
+        Origin::Term if !moderator.is_independent() => {
             return Err(Refusal::TakeDownNeedsSupervisor.into());
         }
         Origin::Meeting => Remainder {
             title: content.title.clone(),
-            text: describe_votes(ctx, act, id)?,
+            text: describe_votes(ctx, moderator, id)?,
             ..content.to_remainder()
         },
         Origin::Typed | Origin::Term => content.to_remainder(),
     };
 
     let original = Original { annexes: annexes.clone(), ..copy_entry(ctx, id, &content)? };
-    act.keep_copy(ctx, &Place(Subject::Entry, id, 0), scope, original)?;
+    moderator.save_copy(ctx, &TextLocation(Subject::Entry, id, 0), scope, original)?;
     if only_files {
         board_rows::take_files_down(ctx.conn, id, ctx.now)?;
     } else {
@@ -68,7 +69,7 @@ pub(super) fn hide_entry(
 
     audit::record_in_community(
         ctx,
-        act.access,
+        moderator.access,
         Action::BoardTakenDown,
         id,
         &[("only_files", only_files.into())],
@@ -84,16 +85,17 @@ fn copy_entry(ctx: &mut Context<'_>, id: &str, content: &Content) -> Result<Orig
     })
 }
 
-/// The attendance and the votes of the meeting whose resolutions this entry published, without any
-/// name or typed word.
-fn describe_votes(ctx: &mut Context<'_>, act: &Act<'_>, entry: &str) -> Result<String> {
-    let rows = meeting::page(ctx.conn, act.access.community(), ("9999-12-31", ""), i64::MAX)?;
+/// Summarizes the attendance and votes of the meeting behind this entry, without names or free
+/// text.
+fn describe_votes(ctx: &mut Context<'_>, moderator: &Moderator<'_>, entry: &str) -> Result<String> {
+    let rows = meeting::page(ctx.conn, moderator.access.community(), ("9999-12-31", ""), i64::MAX)?;
     let Some(row) = rows.into_iter().find(|row| row.notice_entry.as_deref() == Some(entry)) else {
         return Ok(String::new());
     };
-    let Some(minutes) = meetings::load_meeting(ctx, act.access, &row.id)?.minutes else {
+    let Some(minutes) = meetings::load_meeting(ctx, moderator.access, &row.id)?.minutes else {
         return Ok(String::new());
     };
+
     let mut lines = vec![words::describe_attendance(&minutes)];
     for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
         lines.push(format!("第 {number} 项：{}", words::describe_verdict(&minutes, resolution)));
@@ -101,18 +103,18 @@ fn describe_votes(ctx: &mut Context<'_>, act: &Act<'_>, entry: &str) -> Result<S
     Ok(lines.join("\n"))
 }
 
-/// Takes down a list's annexes, its text with them, or its title and questions too. The totals
-/// stay.
+/// Takes down a list's attachments and, depending on `scope`, its text, title and questions. The
+/// totals stay public.
 pub(super) fn hide_list(
     ctx: &mut Context<'_>,
-    act: &Act<'_>,
+    moderator: &Moderator<'_>,
     id: &str,
     scope: Scope,
 ) -> Result<Vec<Annex>> {
-    let mut list = lists::lock_for_staff(ctx, act.access, id)?;
+    let mut list = lists::lock_for_staff(ctx, moderator.access, id)?;
     list.row.published_at.ok_or(Error::NotFound)?;
     // Without its title, a result no longer says what was decided.
-    if scope == Scope::Everything && !act.is_independent() {
+    if scope == Scope::Everything && !moderator.is_independent() {
         return Err(Refusal::TakeDownNeedsSupervisor.into());
     }
 
@@ -125,7 +127,7 @@ pub(super) fn hide_list(
             .chain(&mut list.row.cancel_reason)
             .filter(|text| !text.is_empty())
         {
-            GONE.clone_into(text);
+            REMOVED_TEXT.clone_into(text);
         }
     }
     if scope == Scope::Everything {
@@ -135,28 +137,33 @@ pub(super) fn hide_list(
         return Ok(annexes);
     }
 
-    // A reason for cancelling can follow a take-down, and the notice must go on saying that the
-    // title is gone.
-    let is_title_gone =
+    // A cancellation reason can be added and taken down later. The notice must then still say that
+    // the title was removed.
+    let is_title_removed =
         list_standing(ctx, id, 0)?.iter().any(|earlier| earlier.scope == Scope::Everything);
-    let place = Place(Subject::List, id, 0);
-    let recorded_scope = if is_title_gone { Scope::Everything } else { scope };
-    act.keep_copy(ctx, &place, recorded_scope, copy_list(earlier_content, earlier_reason)?)?;
+    let location = TextLocation(Subject::List, id, 0);
+    let recorded_scope = if is_title_removed { Scope::Everything } else { scope };
+    moderator.save_copy(
+        ctx,
+        &location,
+        recorded_scope,
+        copy_list(earlier_content, earlier_reason)?,
+    )?;
 
     list.save(ctx)?;
-    if scope == Scope::Everything && !is_title_gone {
-        rewrite_results(ctx, act, &list)?;
+    if scope == Scope::Everything && !is_title_removed {
+        rewrite_results(ctx, moderator, &list)?;
     }
-    act.log(ctx, &place, scope)?;
+    moderator.log(ctx, &location, scope)?;
     Ok(annexes)
 }
 
 fn hide_questions(purpose: Purpose, content: &mut list::Content) {
-    TITLE_GONE.clone_into(&mut content.title);
+    REMOVED_TITLE.clone_into(&mut content.title);
     for (number, question) in (1_usize..).zip(&mut content.questions) {
         if purpose == Purpose::SignedVote {
-            // Its question is the title, and its options are the service's.
-            TITLE_GONE.clone_into(&mut question.text);
+            // A recorded vote's question repeats the title, and its options are fixed.
+            REMOVED_TITLE.clone_into(&mut question.text);
         } else {
             question.text = format!("问题 {number}");
             question.options =
@@ -182,15 +189,24 @@ fn copy_list(content: list::Content, cancel_reason: Option<String>) -> Result<Or
     })
 }
 
-/// A result on the board quotes its list's title and questions. Writes it again without them, from
-/// the same totals.
-fn rewrite_results(ctx: &mut Context<'_>, act: &Act<'_>, list: &NamedList) -> Result<()> {
-    let community = act.access.community();
+/// Regenerates a list's results on the board with the same totals, but without the removed title
+/// and questions.
+fn rewrite_results(
+    ctx: &mut Context<'_>,
+    moderator: &Moderator<'_>,
+    list: &NamedList,
+) -> Result<()> {
+    let community = moderator.access.community();
     let link = format!("lists/{}", list.row.id);
     for (id, content) in board::list_results(ctx, community)? {
         if content.link.as_ref() == Some(&link) {
             let original = copy_entry(ctx, &id, &content)?;
-            act.keep_copy(ctx, &Place(Subject::Entry, &id, 0), Scope::Everything, original)?;
+            moderator.save_copy(
+                ctx,
+                &TextLocation(Subject::Entry, &id, 0),
+                Scope::Everything,
+                original,
+            )?;
             let (title, text) = lists::ending::write_entry(ctx, list)?;
             board::replace_content(ctx, &id, &Remainder { title, text, ..content.to_remainder() })?;
         }
@@ -198,35 +214,41 @@ fn rewrite_results(ctx: &mut Context<'_>, act: &Act<'_>, list: &NamedList) -> Re
     Ok(())
 }
 
-/// Takes down a published comment and the reason of its answer. Whether it was adopted stays.
+/// Takes down a published comment and the reason given in its answer. The decision stays public.
 pub(super) fn hide_comment(
     ctx: &mut Context<'_>,
-    act: &Act<'_>,
+    moderator: &Moderator<'_>,
     list: &str,
     number: i64,
 ) -> Result<()> {
-    let list = lists::lock_for_staff(ctx, act.access, list)?;
+    let list = lists::lock_for_staff(ctx, moderator.access, list)?;
     let (_, published) = comments::list_published(ctx, &list)?;
     let comment = published
         .into_iter()
         .find(|comment| comment.row.number == number)
         .ok_or(Error::NotFound)?;
     let mut answer = comment.answer.ok_or(Error::NotFound)?;
-    if answer.text == GONE && answer.reason.is_none() {
+    if answer.text == REMOVED_TEXT && answer.reason.is_none() {
         return Ok(());
     }
 
-    let place = Place(Subject::Comment, &list.row.id, number);
+    let location = TextLocation(Subject::Comment, &list.row.id, number);
     let fields = Some(column::to_json(COPY_COLUMN, &answer)?);
-    act.keep_copy(ctx, &place, Scope::Text, Original { fields, ..copy_answer(number, &answer) })?;
+    moderator.save_copy(
+        ctx,
+        &location,
+        Scope::Text,
+        Original { fields, ..copy_answer(number, &answer) },
+    )?;
 
-    (answer.text, answer.reason) = (GONE.to_owned(), None);
+    REMOVED_TEXT.clone_into(&mut answer.text);
+    answer.reason = None;
     named_list::set_answer(
         ctx.conn,
         &comment.row.id,
         &column::to_json("list_comments.answer", &answer)?,
     )?;
-    act.log(ctx, &place, Scope::Text)
+    moderator.log(ctx, &location, Scope::Text)
 }
 
 pub(super) fn copy_answer(number: i64, answer: &CommentAnswer) -> Original {
@@ -241,39 +263,44 @@ pub(super) fn copy_answer(number: i64, answer: &CommentAnswer) -> Original {
 
 /// Takes down the text that a petition's initiator wrote. Its kind and its signatures stay. There
 /// is no audit entry, because the chair reads the audit log.
-pub(super) fn hide_petition(ctx: &mut Context<'_>, act: &Act<'_>, id: &str) -> Result<()> {
+pub(super) fn hide_petition(
+    ctx: &mut Context<'_>,
+    moderator: &Moderator<'_>,
+    id: &str,
+) -> Result<()> {
     // Check this before loading the petition, so that the committee cannot test whether an id
     // exists.
-    if !act.is_independent() {
+    if !moderator.is_independent() {
         return Err(Refusal::TakeDownNeedsSupervisor.into());
     }
 
-    petitions::load_petition(ctx, act.access.community(), id)?;
-    let mut list = lists::lock_unchecked(ctx, act.access.community(), id)?;
-    if list.content.text.is_empty() || list.content.text == GONE {
+    petitions::load_petition(ctx, moderator.access.community(), id)?;
+    let mut list = lists::lock_unchecked(ctx, moderator.access.community(), id)?;
+    if list.content.text.is_empty() || list.content.text == REMOVED_TEXT {
         return Ok(());
     }
 
     let original = Original::of_text(
         list.content.title.clone(),
-        mem::replace(&mut list.content.text, GONE.to_owned()),
+        mem::replace(&mut list.content.text, REMOVED_TEXT.to_owned()),
     );
-    act.keep_copy(ctx, &Place(Subject::Petition, id, 0), Scope::Text, original)?;
+    moderator.save_copy(ctx, &TextLocation(Subject::Petition, id, 0), Scope::Text, original)?;
     list.save(ctx)
 }
 
-/// Takes down a reply to an issue. Its day, its party and whether it closed the issue stay.
+/// Takes down a reply's text. Its date, its author and whether it closed the issue stay public.
 pub(super) fn hide_reply(
     ctx: &mut Context<'_>,
-    act: &Act<'_>,
+    moderator: &Moderator<'_>,
     issue: &str,
     position: i64,
 ) -> Result<()> {
-    let access = IssueAccess::from(act.access);
+    let access = IssueAccess::from(moderator.access);
     let number = issue.parse().ok().ok_or(Error::NotFound)?;
     let row = handle::lock_issue(ctx, &access, number)?;
     let id = row.id.clone();
     let Some(text) = handle::remove_reply_text(ctx, &access, row, position)? else { return Ok(()) };
+
     let original = Original::of_text(format!("议事厅第 {number} 号的第 {position} 条答复"), text);
-    act.keep_copy(ctx, &Place(Subject::Issue, &id, position), Scope::Text, original)
+    moderator.save_copy(ctx, &TextLocation(Subject::Issue, &id, position), Scope::Text, original)
 }

@@ -1,5 +1,5 @@
-//! The supervisors' list of what was taken down. It names each text by what is still public,
-//! because reading a copy is logged.
+//! Lists take-downs for supervisors. The list uses only information that is still public, because
+//! every access to a copy has to be logged.
 
 use std::collections::HashMap;
 
@@ -17,7 +17,7 @@ pub struct SubjectName {
     /// The number of an entry or an issue.
     pub number: Option<i64>,
     pub kind: Option<EntryKind>,
-    /// Empty if it is not public.
+    /// The title, or an empty string if it is not public.
     pub title: String,
 }
 
@@ -32,7 +32,7 @@ pub fn list_page(
     let rows = copies::list_page(ctx, access, before, limit)?;
     let names = load_names(ctx, &rows)?;
     let subject_ids: Vec<&str> = rows.iter().map(|row| row.subject_id.as_str()).collect();
-    let standing = take_down::list_standing(ctx.conn, &subject_ids)?;
+    let active = take_down::list_standing(ctx.conn, &subject_ids)?;
 
     let to_item = |row: TakeDownRow| {
         let is_newer = |other: &TakeDownRow| {
@@ -40,7 +40,7 @@ pub fn list_page(
                 && other.part == row.part
                 && other.number > row.number
         };
-        let undoers = if standing.iter().any(is_newer) {
+        let undoers = if active.iter().any(is_newer) {
             Vec::new()
         } else {
             undo::list_undoers(&row, ctx.now)

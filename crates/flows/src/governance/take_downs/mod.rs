@@ -1,10 +1,10 @@
 //! Takes a public text down (撤下): an entry of the board, a list's text, a comment, a petition's
 //! text or a reply to an issue.
 //!
-//! The text is removed from its own row, so no page, feed or sheet can still show it. A sealed copy
-//! stays for supervisors ([`copies`]), and so do the annexes ([`files`]). Everybody sees when it
-//! was done, in which role and on what ground. Figures and results are never removed. A mistake can
-//! be [undone](undo).
+//! The text is removed from its row, so no page, feed or printout can show it. Supervisors can
+//! still read an encrypted copy ([`copies`]) and the attachments ([`files`]). The time, the role
+//! and the grounds are public. Figures and results are never removed. A mistake can be
+//! [undone](undo).
 
 pub mod copies;
 pub mod files;
@@ -40,22 +40,22 @@ pub struct Request {
     pub part: i64,
     pub scope: Scope,
     pub ground: Option<Ground>,
-    /// Only supervisors read it. It may be empty.
+    /// An optional explanation that only supervisors can read.
     pub reason: String,
 }
 
-/// Who takes something down, and why.
-struct Act<'a> {
+/// The person who performs a take-down, and their reasons.
+struct Moderator<'a> {
     access: &'a CommunityAccess,
     role: Enterer,
     ground: Option<Ground>,
     reason: String,
 }
 
-/// A public text: its kind, the id of its row, and the number of the comment or reply, or 0.
-struct Place<'a>(Subject, &'a str, i64);
+/// Identifies a public text by its kind, row id, and comment or reply number (0 if not applicable).
+struct TextLocation<'a>(Subject, &'a str, i64);
 
-impl<'a> Act<'a> {
+impl<'a> Moderator<'a> {
     fn new(
         ctx: &mut Context<'_>,
         access: &'a CommunityAccess,
@@ -76,14 +76,14 @@ impl<'a> Act<'a> {
     }
 
     /// Stores the copy of a text. The caller must hold the lock that guards the text.
-    fn keep_copy(
+    fn save_copy(
         &self,
         ctx: &mut Context<'_>,
-        place: &Place<'_>,
+        location: &TextLocation<'_>,
         scope: Scope,
         original: Original,
     ) -> Result<()> {
-        let &Place(subject, id, part) = place;
+        let &TextLocation(subject, id, part) = location;
         let digests: Vec<String> =
             original.annexes.iter().map(|annex| annex.sha256.to_string()).collect();
         let row = TakeDownRow {
@@ -110,10 +110,10 @@ impl<'a> Act<'a> {
         copies::seal_new(ctx, &row.id, original, &self.reason)
     }
 
-    /// Writes the audit entry for a list or a comment. Entries and replies have had actions of
-    /// their own since their release.
-    fn log(&self, ctx: &mut Context<'_>, place: &Place<'_>, scope: Scope) -> Result<()> {
-        let &Place(subject, id, part) = place;
+    /// Writes the audit entry for a list or a comment. Board entries and replies use their own
+    /// audit actions, for compatibility.
+    fn log(&self, ctx: &mut Context<'_>, location: &TextLocation<'_>, scope: Scope) -> Result<()> {
+        let &TextLocation(subject, id, part) = location;
         let details = [
             ("subject", subject.as_str().into()),
             ("number", part.into()),
@@ -123,8 +123,7 @@ impl<'a> Act<'a> {
     }
 }
 
-/// Takes a text down, and returns the annexes that went with it. Taking down what is already gone
-/// changes nothing.
+/// Takes a text down, and returns the attachments removed with it. Repeating this has no effect.
 pub fn take_down(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -132,28 +131,31 @@ pub fn take_down(
 ) -> Result<Vec<Annex>> {
     committee::check_not_under_recall(ctx, access)?;
     let reason = fields::text_or_empty("reason", &request.reason, MAX_REASON_LEN)?;
-    let act = Act::new(ctx, access, request.ground, reason)?;
+    let moderator = Moderator::new(ctx, access, request.ground, reason)?;
+
     let id = request.id.as_str();
     match (request.subject, request.scope) {
         (Subject::Entry, Scope::Files | Scope::Text) => {
-            hide::hide_entry(ctx, &act, id, request.scope)
+            hide::hide_entry(ctx, &moderator, id, request.scope)
         }
         (Subject::List, Scope::Files | Scope::Text | Scope::Everything) => {
-            hide::hide_list(ctx, &act, id, request.scope)
+            hide::hide_list(ctx, &moderator, id, request.scope)
         }
         (Subject::Comment, Scope::Text) => {
-            hide::hide_comment(ctx, &act, id, request.part).map(|()| Vec::new())
+            hide::hide_comment(ctx, &moderator, id, request.part).map(|()| Vec::new())
         }
-        (Subject::Petition, Scope::Text) => hide::hide_petition(ctx, &act, id).map(|()| Vec::new()),
+        (Subject::Petition, Scope::Text) => {
+            hide::hide_petition(ctx, &moderator, id).map(|()| Vec::new())
+        }
         (Subject::Issue, Scope::Text) => {
-            hide::hide_reply(ctx, &act, id, request.part).map(|()| Vec::new())
+            hide::hide_reply(ctx, &moderator, id, request.part).map(|()| Vec::new())
         }
         _ => Err(Refusal::Field { field: "scope", reason: FieldFault::Unknown }.into()),
     }
 }
 
-/// Keeps a comment's published answer that a new one replaces. Otherwise answering again would take
-/// it down without a trace.
+/// Archives a comment's published answer before it is replaced. Otherwise staff could remove an
+/// answer without a trace by answering again.
 pub(crate) fn keep_replaced_answer(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -167,16 +169,17 @@ pub(crate) fn keep_replaced_answer(
     {
         return Ok(());
     }
-    let place = Place(Subject::Comment, &list.row.id, number);
-    Act::new(ctx, access, None, String::new())?.keep_copy(
+
+    let location = TextLocation(Subject::Comment, &list.row.id, number);
+    Moderator::new(ctx, access, None, String::new())?.save_copy(
         ctx,
-        &place,
+        &location,
         Scope::Replaced,
         hide::copy_answer(number, earlier),
     )
 }
 
-/// Keeps the summary of a locked issue, if `summary` replaces it.
+/// Archives a locked issue's current summary if it differs from `summary`.
 pub(super) fn keep_replaced_summary(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -188,33 +191,34 @@ pub(super) fn keep_replaced_summary(
     };
     let original =
         Original::of_text(format!("议事厅第 {} 号的摘要", issue.number), earlier.to_owned());
-    Act::new(ctx, access, None, String::new())?.keep_copy(
+    Moderator::new(ctx, access, None, String::new())?.save_copy(
         ctx,
-        &Place(Subject::Issue, &issue.id, 0),
+        &TextLocation(Subject::Issue, &issue.id, 0),
         Scope::Replaced,
         original,
     )
 }
 
-/// What owners are told about one text.
+/// The public take-down status of one text.
 pub struct Mark {
     /// The newest take-down still in effect, which covers at least as much as any earlier one. If
     /// all were undone, this is the newest of them.
     pub row: TakeDownRow,
     /// When a take-down of this text was last undone, and in which role.
     pub last_undoing: Option<(Millis, Enterer)>,
-    /// The roles that can undo it now.
+    /// The roles that can currently undo the take-down.
     pub undoers: Vec<Enterer>,
 }
 
 impl Mark {
-    /// Until when the chair and the members can undo it. `None` if they cannot.
+    /// Returns the deadline for the chair and members to undo the take-down, or `None` if they
+    /// cannot.
     pub fn find_staff_limit(&self) -> Option<Millis> {
         self.undoers.contains(&Enterer::Chair).then(|| undo::find_staff_limit(&self.row))
     }
 }
 
-/// The marks of a subject (under 0) and of each of its comments or replies.
+/// Loads take-down statuses, keyed by comment or reply number. Key 0 refers to the subject itself.
 pub fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64, Mark>> {
     let mut marks: HashMap<i64, Mark> = HashMap::new();
     for row in take_down::list_by_subject(ctx.conn, subject_id)? {
@@ -227,10 +231,10 @@ pub fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64
             .chain(row.undone_at.zip(row.undone_by));
         let last_undoing = undoings.max_by_key(|(at, _)| *at);
 
-        let standing = earlier
+        let active = earlier
             .map(|mark| mark.row)
             .filter(|earlier| earlier.undone_at.is_none() && row.undone_at.is_some());
-        let row = standing.unwrap_or(row);
+        let row = active.unwrap_or(row);
         marks.insert(part, Mark { undoers: undo::list_undoers(&row, ctx.now), row, last_undoing });
     }
 
@@ -244,21 +248,21 @@ fn list_standing(ctx: &mut Context<'_>, subject_id: &str, part: i64) -> Result<V
     Ok(rows)
 }
 
-/// The sentences for a list's result, if a part of what the owners were asked is taken down, or was
-/// for a time.
+/// Returns the notes to add to a list's result if any of its content is or was taken down.
 pub(crate) fn list_remarks_on_result(ctx: &mut Context<'_>, list: &str) -> Result<Vec<String>> {
     let Some(Mark { row, last_undoing, .. }) = load_marks(ctx, list)?.remove(&0) else {
         return Ok(Vec::new());
     };
+
     let what = match row.scope {
         Scope::Files => "附件",
         Scope::Text | Scope::Replaced => "正文",
         Scope::Everything => "标题和正文",
     };
-    let standing = row.undone_at.is_none().then(|| {
+    let active = row.undone_at.is_none().then(|| {
         format!("{what}在公布以后由{}撤下，街道和社区可以查看原文。", row.taken_by.name())
     });
     let undone =
         last_undoing.map(|(_, by)| format!("公布的内容曾经撤下过，后来由{}恢复。", by.name()));
-    Ok(undone.into_iter().chain(standing).collect())
+    Ok(undone.into_iter().chain(active).collect())
 }

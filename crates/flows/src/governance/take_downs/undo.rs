@@ -18,7 +18,7 @@ use crate::base::column;
 use crate::base::expiry::add_days;
 use crate::base::limits::UNDO_TAKE_DOWN_DAYS;
 use crate::governance::take_downs::copies::{self, COPY_COLUMN, Original};
-use crate::governance::take_downs::hide::GONE;
+use crate::governance::take_downs::hide::REMOVED_TEXT;
 use crate::governance::take_downs::list_standing;
 use crate::governance::{board, issues, lists};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
@@ -46,12 +46,13 @@ fn may_undo(role: Enterer, row: &TakeDownRow, now: Millis) -> bool {
     }
 }
 
-/// A rewritten text is written again, and a result that lost its title comes back with its list.
+/// Whether a take-down can be undone directly. Replaced text must be edited again instead, and a
+/// result's title is restored together with its list.
 fn is_reversible(row: &TakeDownRow) -> bool {
     row.scope != Scope::Replaced && (row.subject, row.scope) != (Subject::Entry, Scope::Everything)
 }
 
-/// The roles that can undo a take-down now, provided that no newer one of the same text stands.
+/// Lists the roles that can undo a take-down now, assuming that it is the latest one in effect.
 pub(super) fn list_undoers(row: &TakeDownRow, now: Millis) -> Vec<Enterer> {
     let is_possible = row.undone_at.is_none() && row.erase_at.is_some() && is_reversible(row);
     let roles = [Enterer::Chair, Enterer::Member, Enterer::Supervisor, Enterer::Operator];
@@ -68,6 +69,7 @@ fn check_undo(
     if !may_undo(role, row, ctx.now) {
         return Err(Refusal::UndoNotAllowed.into());
     }
+
     if matches!(row.subject, Subject::List | Subject::Comment | Subject::Petition) {
         named_list::lock(ctx.conn, access.community(), &row.subject_id)?;
     }
@@ -91,7 +93,7 @@ pub fn load_text_and_log_access(
     Ok(copies::open_and_log_access(ctx, access, &row)?.original)
 }
 
-/// Puts back what a take-down removed. Undoing it again changes nothing.
+/// Restores the content that a take-down removed. Repeating this has no effect.
 pub fn undo(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
     committee::check_not_under_recall(ctx, access)?;
     let community = access.community();
@@ -103,7 +105,7 @@ pub fn undo(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
     }
 
     let role = check_undo(ctx, access, &row)?;
-    put_back(ctx, access, role, &row)?;
+    restore_content(ctx, access, role, &row)?;
 
     // Petitions are not logged, because the chair can read the audit log.
     if row.subject == Subject::Petition {
@@ -117,7 +119,7 @@ pub fn undo(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
     audit::record_in_community(ctx, access, Action::TakeDownUndone, &row.subject_id, &details)
 }
 
-fn put_back(
+fn restore_content(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     role: Enterer,
@@ -128,9 +130,9 @@ fn put_back(
 
     let id = row.subject_id.as_str();
     match row.subject {
-        Subject::Entry => put_entry_back(ctx, id, &frozen.ok_or(Refusal::TakeDownStays)?),
+        Subject::Entry => restore_entry(ctx, id, &frozen.ok_or(Refusal::TakeDownStays)?),
         Subject::List => {
-            put_list_back(ctx, access, role, id, &fields.ok_or(Refusal::TakeDownStays)?)
+            restore_list(ctx, access, role, id, &fields.ok_or(Refusal::TakeDownStays)?)
         }
         Subject::Comment => {
             let comment =
@@ -143,7 +145,7 @@ fn put_back(
         }
         Subject::Petition => {
             let mut list = lists::load_unchecked(ctx, access.community(), id)?;
-            if list.content.text != GONE {
+            if list.content.text != REMOVED_TEXT {
                 return Err(Refusal::TakeDownStays.into());
             }
             list.content.text = text;
@@ -153,14 +155,14 @@ fn put_back(
     }
 }
 
-fn put_entry_back(ctx: &mut Context<'_>, id: &str, frozen: &str) -> Result<()> {
+fn restore_entry(ctx: &mut Context<'_>, id: &str, frozen: &str) -> Result<()> {
     let content: Content = column::from_json(COPY_COLUMN, frozen)?;
     // The only take-down that can still be in effect is an earlier one of the entry's files.
     let files_taken_down_at = list_standing(ctx, id, 0)?.last().map(|earlier| earlier.taken_at);
     Ok(board_rows::put_back(ctx.conn, id, &content.title, frozen, files_taken_down_at)?)
 }
 
-fn put_list_back(
+fn restore_list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     role: Enterer,
@@ -170,16 +172,17 @@ fn put_list_back(
     let mut list = lists::load_unchecked(ctx, access.community(), id)?;
     let (content, cancel_reason): (list::Content, Option<String>) =
         column::from_json(COPY_COLUMN, fields)?;
-    let gets_title_back = content.title != list.content.title;
+    let restores_title = content.title != list.content.title;
+
     list.content = content;
     // The list may have been cancelled since.
     list.row.cancel_reason = cancel_reason.or_else(|| list.row.cancel_reason.take());
     list.save(ctx)?;
-    if gets_title_back { put_results_back(ctx, access, role, id) } else { Ok(()) }
+    if restores_title { restore_results(ctx, access, role, id) } else { Ok(()) }
 }
 
-/// Puts back the board's entries that were written again without a list's title.
-fn put_results_back(
+/// Restores the board entries that were regenerated without the list's title.
+fn restore_results(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     role: Enterer,
@@ -190,10 +193,11 @@ fn put_results_back(
     let mut rows =
         take_down::page(ctx.conn, community, &[Subject::Entry], copies::AFTER_ALL_IDS, i64::MAX)?;
     rows.retain(|row| row.scope == Scope::Everything && row.undone_at.is_none());
+
     for row in rows {
         let figures = board::load_entry(ctx, community, &row.subject_id)?.figures()?;
         if figures.is_some_and(|figures| figures.link.as_ref() == Some(&link)) {
-            put_back(ctx, access, role, &row)?;
+            restore_content(ctx, access, role, &row)?;
         }
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! The personal details that the filing office asks for about those who were elected.
+//! Loads the elected members' personal details for the official filing.
 
 use yepiao_assembly::nomination::Sex;
 use yepiao_assembly::term::{Office, Standing};
@@ -10,7 +10,7 @@ use crate::voting::nominations;
 use crate::voting::polls::Poll;
 use crate::{Context, Result};
 
-/// Each field is `None` if the service does not know it.
+/// An elected person's details. Unknown values are `None`.
 #[derive(Default)]
 pub struct ElectedPerson {
     /// Known once the committee has chosen its director.
@@ -47,8 +47,9 @@ pub fn load_elected_people(
         let mut person = ElectedPerson { office, ..ElectedPerson::default() };
         if let Some(content) = nominations::find_published_content(ctx, poll, position)? {
             let form = content.nomination.form();
-            (person.unit, person.sex, person.phone) =
-                (Some(form.unit.clone()), Some(form.sex), content.phone.clone());
+            person.unit = Some(form.unit.clone());
+            person.sex = Some(form.sex);
+            person.phone.clone_from(&content.phone);
         }
         people.push(person);
     }

@@ -73,17 +73,17 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
 
     let poll = polls::load_as_system(ctx, poll)?;
     let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
-    let is_of_poll = |member: &Member| {
+    let was_candidate_in_poll = |member: &Member| {
         member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id)
     };
-    let awaits_lot = stored_term
+    let awaits_tie_draw = stored_term
         .term
         .tied_seats
         .as_ref()
         .is_some_and(|tie_record| tie_record.poll == poll.row.id);
 
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
-    if (awaits_lot || stored_term.term.members.iter().any(is_of_poll))
+    if (awaits_tie_draw || stored_term.term.members.iter().any(was_candidate_in_poll))
         && !stored_term.term.has_ended(today)
         && let Some((ranking, names)) = load_ranking(ctx, &poll)?
     {
@@ -114,9 +114,9 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     };
     let has_winners = !matches!(ranking.verdict, Verdict::TooFewTookPart | Verdict::TooFewElected);
     if election.scope == Scope::Whole && has_winners {
-        let lawful = &law.term_years.value;
+        let legal_range = &law.term_years.value;
         let adopted = duties::find_term_years(ctx, community, final_at)?;
-        let years = adopted.unwrap_or(lawful.max).max(lawful.min).min(lawful.max);
+        let years = adopted.unwrap_or(legal_range.max).max(legal_range.min).min(legal_range.max);
         let ends_on =
             add_years(day, years).ok_or(Fault::Impossible("a term beyond the calendar"))?;
 
@@ -216,6 +216,7 @@ impl Ranking {
         let listed_at =
             self.alternates.iter().position(|candidate| tie.candidates.contains(candidate));
         let rank = if tie.seats > 0 { 0 } else { listed_at.unwrap_or(self.alternates.len()) };
+
         self.alternates.retain(|candidate| !tie.candidates.contains(candidate));
         let lower_ranked = self.alternates.split_off(rank.min(self.alternates.len()));
         self.alternates.extend(alternates.into_iter().chain(lower_ranked));
@@ -294,7 +295,7 @@ fn take_or_build_member(
     let photo = candidate.and_then(|candidate| candidate.photo).map(|digest| digest.to_string());
     let candidacy = Some(Candidacy { poll: poll.row.id.clone(), position, photo });
 
-    // The ballot cannot change, but the seat gets any name that was corrected since.
+    // The name on the ballot is fixed, but the member's record uses any later correction.
     let on_roll = nominations::trace_candidate(ctx, poll, position)?;
     let name = match (&on_roll, candidate) {
         (Some(current), Some(published)) if current.name != published.name => current.name.as_str(),
@@ -317,6 +318,7 @@ fn take_or_build_member(
     if let Some(index) = stored_term.term.members.iter().position(is_same_person) {
         return Ok(Member { candidacy, ..stored_term.term.members.remove(index) });
     }
+
     // A recall shows only the name on the ballot, so add the building to distinguish two members
     // with the same name.
     let has_namesake = stored_term

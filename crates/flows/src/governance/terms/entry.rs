@@ -187,7 +187,7 @@ fn build_term(ctx: &mut Context<'_>, community: &str, new_term: &NewTerm) -> Res
 
 /// Whether the caller may still change a term that has ended. A committee may not, or it could give
 /// itself more time.
-fn may_outlast_term(access: &CommunityAccess, term: &Term, today: Date) -> bool {
+fn may_edit_ended_term(access: &CommunityAccess, term: &Term, today: Date) -> bool {
     roles::is_supervisor(access) || term.find_typist(&access.caller().account, today).is_some()
 }
 
@@ -206,7 +206,7 @@ pub fn create_term(
         guards::check_no_own_recall(ctx, access, previous_term)?;
         let term = &previous_term.term;
         if term.has_ended(today)
-            && !may_outlast_term(access, term, today)
+            && !may_edit_ended_term(access, term, today)
             && !term.is_caretaker(caller)
         {
             return Err(Refusal::TermEnded.into());
@@ -224,8 +224,8 @@ pub fn create_term(
     Ok((stored_term, submission))
 }
 
-/// Posts and stores a term that the account `by` typed in. `is_checked` says that it needed a
-/// second party.
+/// Posts and stores a term that the account `by` entered manually. `is_checked` means that it
+/// needed a second approver.
 pub(super) fn begin_term(
     ctx: &mut Context<'_>,
     community: &str,
@@ -240,6 +240,7 @@ pub(super) fn begin_term(
         on: today,
         latest_end: is_checked.then_some(term.ends_on),
     });
+
     announce_members(ctx, community, by, &mut term)?;
     let stored_term = insert_term(ctx, community, previous_term, term)?;
     audit::record(ctx, community, Some(by), Action::TermBegun, &stored_term.id, &[])?;
@@ -277,7 +278,7 @@ pub fn update_term(
     settings: Settings,
 ) -> Result<Submission> {
     let (law, today) = load_law_and_today(ctx, access.community())?;
-    if stored_term.term.has_ended(today) && !may_outlast_term(access, &stored_term.term, today) {
+    if stored_term.term.has_ended(today) && !may_edit_ended_term(access, &stored_term.term, today) {
         return Err(Refusal::TermEnded.into());
     }
     if stored_term
@@ -339,7 +340,7 @@ pub(super) fn apply_settings(
     save_change(ctx, stored_term, by, &before)
 }
 
-/// Refuses a correction of somebody who has left, and a new name for a member whom a recall names.
+/// Rejects changes to a former member, and name changes for a member who is facing recall.
 fn check_details(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
@@ -400,9 +401,11 @@ pub(super) fn apply_details(
     details: Details,
 ) -> Result<()> {
     check_details(ctx, stored_term, &details.member, &details.name)?;
+
     let before = notices::describe_members(&stored_term.term);
     if let Some(member) = stored_term.term.find_member_mut(&details.member) {
-        (member.name, member.holding) = (details.name, details.holding);
+        member.name = details.name;
+        member.holding = details.holding;
     }
     if let Some(account) = &details.account {
         roles::link_staff_account(ctx, stored_term, by, &details.member, account)?;
@@ -421,6 +424,7 @@ pub fn add_member(
     if stored_term.term.members.len() >= MAX_MEMBERS {
         return Err(Refusal::NoVacancy.into());
     }
+
     let mut member =
         build_member(ctx, access.community(), "", new_member, &stored_term.term.members)?;
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut member))?;

@@ -63,7 +63,8 @@ pub(super) fn apply_event(
         Announcement { title_and_text, days: days.value, corrects: None },
     )?;
     if let Some(recorded_event) = stored_term.term.events.last_mut() {
-        (recorded_event.notice, recorded_event.posted_on) = (Some(notice), Some(today));
+        recorded_event.notice = Some(notice);
+        recorded_event.posted_on = Some(today);
     }
 
     if event.kind.is_departure() {
@@ -86,7 +87,7 @@ pub(super) fn apply_event(
     )
 }
 
-/// Builds an event that staff typed in. `day` is by default today.
+/// Builds a manually entered event. `day` defaults to today.
 pub(super) fn build_typed_event(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,

@@ -1,5 +1,4 @@
-//! Who hands over (交接) to whom: for the sheet that both sides sign, and for those whose roles
-//! have ended.
+//! Identifies the parties to a handover (交接), for the form that both sign and for outgoing staff.
 
 use jiff::civil::Date;
 use yepiao_assembly::convener::Convener;
@@ -10,9 +9,9 @@ use crate::accounts::committee::{self, StoredTerm};
 use crate::voting::polls;
 use crate::{Context, Result};
 
-/// Only operators and the staff of offices have worked in more estates, and they keep their desk
-/// after a hand-over.
-const MAX_ESTATES: usize = 20;
+/// Maximum number of communities to search. Only operators and office staff work in more, and they
+/// keep access to the staff console after a handover.
+const MAX_COMMUNITIES: usize = 20;
 
 /// The two sides of a hand-over. A name is missing if the service does not know it.
 pub struct HandOverParties {
@@ -43,7 +42,7 @@ fn list_names<'a>(
     Ok(names)
 }
 
-fn name_predecessor(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<&'static str> {
+fn find_predecessor_name(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<&'static str> {
     const EARLIER_COMMITTEE: &str = "上一届业主委员会";
     if stored_term.number > 1 {
         return Ok(EARLIER_COMMITTEE);
@@ -55,7 +54,8 @@ fn name_predecessor(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<&
     Ok(if convener == Convener::OwnersCommittee { EARLIER_COMMITTEE } else { convener.name() })
 }
 
-/// During a term the hand-over is to its committee, and after its end to the caretaker.
+/// Loads the parties to a handover. The committee takes over during its term, and the caretaker
+/// afterwards.
 pub fn load_hand_over_parties(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
@@ -79,13 +79,13 @@ pub fn load_hand_over_parties(
         ("业主委员会", "临时负责人", list_names(ctx, caretaker)?.pop())
     } else {
         (
-            name_predecessor(ctx, stored_term)?,
+            find_predecessor_name(ctx, stored_term)?,
             "本届业主委员会",
             term.director().map(|director| director.name.clone()),
         )
     };
     let taker = match done {
-        Some(hand_over) => name_taker(ctx, stored_term, &hand_over.taker)?,
+        Some(hand_over) => find_successor_name(ctx, stored_term, &hand_over.taker)?,
         None => expected_taker,
     };
 
@@ -98,9 +98,9 @@ pub fn load_hand_over_parties(
     })
 }
 
-/// A member is named as on the committee's list, because people choose the names of their accounts
-/// freely.
-fn name_taker(
+/// Returns the successor's name, preferring the committee's member list because account names can
+/// be chosen freely.
+fn find_successor_name(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
     taker: &str,
@@ -111,16 +111,16 @@ fn name_taker(
     }
 }
 
-/// The caller's last hand-over in each estate in which they no longer have a role.
+/// The caller's last hand-over in each community in which they no longer have a role.
 pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<OwnHandOver>> {
     let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
     // Joining a community adds an entry to its audit log.
-    let mut estates = audit::chains_by_account(ctx.conn, &caller.account)?;
-    estates.retain(|id| memberships.iter().all(|held| held.community_id != *id));
-    estates.sort();
+    let mut community_ids = audit::chains_by_account(ctx.conn, &caller.account)?;
+    community_ids.retain(|id| memberships.iter().all(|held| held.community_id != *id));
+    community_ids.sort();
 
     let mut found = Vec::new();
-    for id in estates.iter().take(MAX_ESTATES) {
+    for id in community_ids.iter().take(MAX_COMMUNITIES) {
         let terms = committee::list_terms(ctx, id, i64::MAX, 2)?;
         let newest = terms.iter().find_map(|stored_term| {
             let own = stored_term
@@ -132,7 +132,7 @@ pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec
         });
         if let Some((stored_term, hand_over)) = newest
             && let Some(estate) = community::by_id(ctx.conn, id)?
-            && let Some(taker) = name_taker(ctx, stored_term, &hand_over.taker)?
+            && let Some(taker) = find_successor_name(ctx, stored_term, &hand_over.taker)?
         {
             found.push(OwnHandOver { estate, day: hand_over.day, taker });
         }

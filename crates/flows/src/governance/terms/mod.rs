@@ -1,4 +1,4 @@
-//! Changes the terms of an estate's committees. The rules are in [`yepiao_assembly::term`], and
+//! Changes the terms of a community's committees. The rules are in [`yepiao_assembly::term`], and
 //! [`committee`](crate::accounts::committee) loads and stores a term.
 
 mod elected;
@@ -42,7 +42,8 @@ struct Announcement {
     corrects: Option<String>,
 }
 
-/// Posts a notice on the estate's board, and returns its id. `actor` is the account that caused it.
+/// Posts a notice on the community's board, and returns its id. `actor` is the account that caused
+/// it.
 fn post_announcement(
     ctx: &mut Context<'_>,
     community: &str,
@@ -53,7 +54,8 @@ fn post_announcement(
     let (_, today) = load_law_and_today(ctx, community)?;
     let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &estate.rules)?)?;
-    // Like a poll's periods, it does not end on a rest day (民法典 203).
+
+    // As with a poll's periods, the display period cannot end on a non-working day (民法典 203).
     let until =
         Planner::new(rules.rules()).last_day(today, Period { count: days, unit: DayUnit::Days });
     let until = until.or_fault("a day beyond the calendar")?;

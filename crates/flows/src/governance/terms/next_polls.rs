@@ -38,7 +38,7 @@ pub enum CommitteePollRequest {
     Renewal,
 }
 
-/// Creates the poll's draft, copying the settings of the estate's latest poll if there is one.
+/// Creates the poll's draft, copying the settings of the community's latest poll if there is one.
 pub fn create_poll_draft(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -144,7 +144,7 @@ pub fn create_poll_draft(
     }
 }
 
-/// The id of the petition for a recall that the committee has to answer first.
+/// Returns the id of the recall petition that the committee must answer first.
 fn find_recall_petition(ctx: &mut Context<'_>, community: &Community) -> Result<Option<String>> {
     let handed_in = petition::list_handed_in(ctx.conn, &community.id)?;
     let is_recall =

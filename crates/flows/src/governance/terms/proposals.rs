@@ -17,7 +17,7 @@ use crate::accounts::committee::{
 use crate::governance::terms::{entry, events};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
 
-/// What became of a typed change.
+/// The outcome of submitting a manually entered change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Submission {
     InForce,
@@ -39,7 +39,8 @@ fn preview(term: &Term, change: &Change) -> Result<Term> {
         Change::Settings(settings) => entry::set_settings(&mut after, settings)?,
         Change::Details(details) => {
             let member = after.find_member_mut(&details.member).ok_or(Refusal::NotSitting)?;
-            (member.name, member.holding) = (details.name.clone(), details.holding.clone());
+            member.name.clone_from(&details.name);
+            member.holding.clone_from(&details.holding);
             member.account = details.account.clone().or(member.account.take());
         }
         Change::Event(event) => after.apply(event.clone()).map_err(events::convert_fault)?,
@@ -53,14 +54,14 @@ fn preview(term: &Term, change: &Change) -> Result<Term> {
     Ok(after)
 }
 
-/// A change of a term that stays the current one.
+/// The current term before and after a change.
 struct Effect<'t> {
     before: &'t Term,
     after: &'t Term,
 }
 
 impl Effect<'_> {
-    /// The sitting members, each with what they are afterwards if they still sit.
+    /// Pairs each sitting member with their updated entry, or `None` if they lose their seat.
     fn pairs(&self) -> impl Iterator<Item = (&Member, Option<&Member>)> {
         self.before.sitting().map(|old| (old, self.after.sitting().find(|new| new.id == old.id)))
     }
@@ -79,8 +80,8 @@ impl Effect<'_> {
         self.pairs().any(|(old, new)| old.office == Office::Director && new.is_none())
     }
 
-    /// Whether somebody is said to have been elected, which the service cannot check.
-    fn seats_winner(&self) -> bool {
+    /// Whether the change records an election win, which the service cannot verify.
+    fn adds_elected_member(&self) -> bool {
         self.after
             .events
             .iter()
@@ -104,9 +105,9 @@ impl Effect<'_> {
         })
     }
 
-    /// Whether the dates change, other than by fitting a new term to the estate's rules of
-    /// procedure.
-    fn moves_dates(&self, footing: Footing, today: Date) -> bool {
+    /// Whether the term's dates change, other than by shortening a new term to match the
+    /// community's rules of procedure.
+    fn changes_dates(&self, footing: Footing, today: Date) -> bool {
         let before = self.before;
         let after = self.after;
         let is_fitted = footing == Footing::Interim
@@ -130,7 +131,7 @@ fn needs_committee(
     let after = effect.after;
     if effect.unseats_director()
         || after.has_too_few(law)
-        || (!is_own_entry && effect.moves_dates(footing, today))
+        || (!is_own_entry && effect.changes_dates(footing, today))
     {
         return Ok(true);
     }
@@ -138,7 +139,7 @@ fn needs_committee(
         return Ok(false);
     }
 
-    let names_director = match (before.director(), after.director()) {
+    let appoints_director = match (before.director(), after.director()) {
         (Some(old), Some(new)) if old.id == new.id => match &new.account {
             // Linking the chair to their own seat grants no new rights.
             Some(account) if old.account.is_none() => {
@@ -149,14 +150,14 @@ fn needs_committee(
         (old, new) => old.is_some() || (new.is_some() && after.events.len() == before.events.len()),
     };
 
-    Ok(names_director
-        || effect.seats_winner()
+    Ok(appoints_director
+        || effect.adds_elected_member()
         || effect.renamed().next().is_some()
         || effect.moves_seat_to_other_account())
 }
 
 /// The side that has to confirm a change, if any. `after` is its result.
-fn find_second_party(
+fn find_second_approver(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored_term: &StoredTerm,
@@ -195,6 +196,7 @@ fn find_second_party(
             return Ok(Some(Side::Committee));
         }
     }
+
     if side == Side::Street {
         return Ok(needs_committee(ctx, community, &effect, footing, law, today, is_own_entry)?
             .then_some(Side::Committee));
@@ -205,7 +207,7 @@ fn find_second_party(
     let extends = !is_own_entry && after.ends_on > latest_end;
     let replaces_member =
         !is_own_entry && effect.renamed().any(|(old, new)| !old.may_be_same_person(new));
-    Ok((extends || replaces_member || effect.seats_winner()).then_some(Side::Street))
+    Ok((extends || replaces_member || effect.adds_elected_member()).then_some(Side::Street))
 }
 
 /// Applies a change that the account `by` entered, and saves the term. If the change starts a new
@@ -247,7 +249,7 @@ fn apply(
     }
 }
 
-/// Applies a change that no supervisor has seen. The owners are told so, until one confirms it.
+/// Applies a change without a supervisor's approval. Owners see it marked as unconfirmed.
 fn apply_unconfirmed(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
@@ -282,7 +284,7 @@ pub(super) fn submit(
     let by = access.caller().account.as_str();
     let after = preview(&stored_term.term, &change)?;
 
-    match find_second_party(ctx, access, stored_term, &change, &after)? {
+    match find_second_approver(ctx, access, stored_term, &change, &after)? {
         None => apply(ctx, stored_term, by, change, false)?,
         Some(Side::Street) if !sides::has_supervisor(ctx, access.community(), None)? => {
             apply_unconfirmed(ctx, stored_term, by, change)?;
@@ -335,6 +337,7 @@ pub fn list_open_proposals(
     if stored_term.term.proposals.is_empty() {
         return Ok(Vec::new());
     }
+
     let (_, today) = load_law_and_today(ctx, access.community())?;
     stored_term
         .term
@@ -343,8 +346,8 @@ pub fn list_open_proposals(
         .collect()
 }
 
-/// Refuses a caller without this right. The operator has no rights in a term, but is the second
-/// party if nobody else can be.
+/// Requires the given right or the operator role. The operator has no rights over a term, but acts
+/// as second approver if nobody else can.
 fn check_right_or_operator(access: &CommunityAccess, right: Right) -> Result<()> {
     if access.has_right(right) || access.caller().is_operator {
         Ok(())
@@ -371,6 +374,7 @@ fn take_proposal(
     check_right_or_operator(access, Right::KeepTerm)?;
     let mut stored_term = lock_current(ctx, access.community())?.ok_or(Error::NotFound)?;
     guards::check_no_own_recall(ctx, access, &stored_term)?;
+
     let open = list_open_proposals(ctx, access, &stored_term)?
         .into_iter()
         .find(|open| open.proposal.id == id);
@@ -386,6 +390,7 @@ pub fn confirm_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &st
     if !may_confirm {
         return Err(Refusal::NotSecondParty.into());
     }
+
     audit::record_in_community(
         ctx,
         access,
@@ -393,9 +398,10 @@ pub fn confirm_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &st
         &stored_term.id,
         &[("proposal", id.into())],
     )?;
+
     let Proposal { by, waits_for, change, .. } = proposal;
-    // The operator can stand in for a missing supervisor, but the owners are not told that the
-    // street has agreed.
+    // The operator can stand in for a missing supervisor, but the change is not shown as approved
+    // by the subdistrict office.
     if waits_for == Side::Street && !roles::is_supervisor(access) {
         apply_unconfirmed(ctx, &mut stored_term, &by, change)
     } else {
@@ -409,6 +415,7 @@ pub fn reject_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str
     if !open.may_reject {
         return Err(Refusal::NotSecondParty.into());
     }
+
     audit::record_in_community(
         ctx,
         access,

@@ -42,6 +42,7 @@ pub(super) fn match_flats_by_name(
     if names.is_empty() {
         return Ok(());
     }
+
     let number = roll::latest_version_number(ctx.conn, community)?;
     let units = holders::list_units(ctx, community, number, |holder| names.contains(&holder.name))?;
     for member in members.iter_mut().filter(|member| member.holding.is_none()) {
@@ -75,6 +76,7 @@ pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &str, actor: &
         return Ok(());
     }
     let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
+
     let before = stored_term.term.members.clone();
     if roll::latest_version_number(ctx.conn, community)? == 1 {
         match_flats_by_name(ctx, community, &mut stored_term.term.members)?;

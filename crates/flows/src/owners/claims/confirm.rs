@@ -128,6 +128,7 @@ pub fn confirm(
             latest.id
         }
     };
+
     let confirmed = late::Confirmed { claim: &claim, changed_area: area, has_title_document };
     let objection_count = late::report_to_polls(ctx, access, &frozen_polls, &confirmed)?;
     messages::notify_of_decision(
@@ -137,6 +138,7 @@ pub fn confirm(
         &person.phone,
         &[],
     )?;
+
     let decision = Decision {
         state: ClaimStatus::Confirmed,
         decided_at: ctx.now,
@@ -147,6 +149,7 @@ pub fn confirm(
     };
     save_decision(ctx, &claim, &decision)?;
     claim::set_holder(ctx.conn, id, &holder)?;
+
     let details: [(&str, Value); 3] = [
         ("becomes", roll_change.as_str().into()),
         ("roll", roll_id.into()),
@@ -187,6 +190,7 @@ fn build_unit_content(
         if !(1..=MAX_AREA).contains(area) {
             return Err(field_error("unit/area_centi_m2", FieldFault::Unknown).into());
         }
+
         let owner = build_owner(ctx, community, person, document)?;
         let holder = owner.key(ctx.vault, community, unit);
         let content = UnitContent {

@@ -1,4 +1,4 @@
-//! What a confirmed claim means for the polls whose roll is already frozen.
+//! Handles claims that are confirmed after a poll's roll was frozen.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::spelling::name;
@@ -14,11 +14,11 @@ use crate::{CommunityAccess, Context, Result, reactions};
 /// Why a confirmed claim becomes an objection to a poll's roll.
 #[derive(Clone, Copy)]
 pub(crate) enum LateClaim {
-    /// The frozen roll does not have the claimant.
+    /// The claimant is not on the frozen roll.
     NotOnRoll,
     /// The claimant can vote for a flat whose owner was unknown, but may have another vote already.
     MayCountTwice,
-    /// The second person did not let the claimant vote.
+    /// The second approver did not allow the claimant to vote.
     Declined,
 }
 

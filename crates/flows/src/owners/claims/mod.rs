@@ -6,9 +6,9 @@
 //! ([`own`]), or by the secret that filing returns. Claims are decided manually. A confirmed claim
 //! creates a new version of the roll ([`confirm()`]) and never changes an existing one.
 //!
-//! Personal data is sealed, and each access by staff is logged. A withdrawn claim is erased at
-//! once. A decided claim is kept for a year, the period in which an owner can challenge decisions
-//! based on this roll in court (建筑物区分所有权司法解释 12).
+//! Personal data is encrypted, and each access by staff is logged. A withdrawn claim is
+//! erased at once. A decided claim is kept for a year, the period in which an owner can
+//! challenge decisions based on this roll in court (建筑物区分所有权司法解释 12).
 
 mod confirm;
 mod late;
@@ -41,7 +41,7 @@ use crate::base::submission_limits::Submitter;
 use crate::base::{expiry, fields, token};
 use crate::{Context, Error, Refusal, Result, StorageLocation};
 
-/// The column that stores a claimant's sealed personal data.
+/// The column that stores a claimant's encrypted personal data.
 const PERSON_COLUMN: &str = "claims.person";
 /// How long a decided claim is kept, in milliseconds.
 const RETENTION_MS: Millis = expiry::CLAIM_RETENTION_DAYS * DAY_MS;
@@ -63,16 +63,17 @@ pub struct ClaimInput {
     pub basis: Basis,
     /// Further remarks.
     pub note: Option<Zeroizing<String>>,
-    /// Whether the claimant asks for nothing but another phone number.
+    /// Whether the claim only asks to change the phone number.
     pub is_phone_change: bool,
-    /// A pass for `phone`. One that has ended, or is for another phone, proves nothing.
+    /// A token that proves access to `phone`. It is ignored if expired or issued for another
+    /// number.
     pub phone_pass: Option<Zeroizing<String>>,
-    /// The claimant's pass as an owner, which puts the claim into their 我家. One that has ended is
+    /// The claimant's owner token, which links the claim to their My Home page. An expired token is
     /// ignored.
     pub owner_pass: Zeroizing<String>,
 }
 
-/// A claim's personal data, which are stored sealed.
+/// A claim's personal data, which are stored encrypted.
 #[derive(Serialize, Deserialize)]
 pub struct PersonalData {
     /// The name as the claimant entered it.
@@ -115,7 +116,7 @@ pub struct ClaimCredentials {
     pub secret: Zeroizing<String>,
 }
 
-/// Validates a unit address. Building, stair and room are kept as entered, because only the roll
+/// Validates a unit address. Building, stairwell and room stay as entered, because only the roll
 /// shows how to split them.
 pub(crate) fn validate_unit(address: &UnitAddress) -> Result<UnitAddress, Refusal> {
     let part = |field, text: &str| {
@@ -127,6 +128,7 @@ pub(crate) fn validate_unit(address: &UnitAddress) -> Result<UnitAddress, Refusa
         stair: part("unit/stair", stair)?,
         room: part("unit/room", room)?,
     };
+
     // Only a villa may have an empty room number.
     if typed::full_address(&unit).room.is_empty() {
         fields::line("unit/room", room, 40)?;
@@ -207,11 +209,13 @@ pub fn add_document(
     if !claim::lock(ctx.conn, &claim.id)? {
         return Err(Refusal::ClaimDecided.into());
     }
+
     let pending_sizes = claim::undecided_file_sizes(ctx.conn, &claim.community_id)?;
     let size = i64::try_from(document.content().len()).unwrap_or(i64::MAX);
     if pending_sizes.into_iter().fold(size, i64::saturating_add) > MAX_PENDING_BYTES {
         return Err(Refusal::ClaimFilesFull.into());
     }
+
     files::save(ctx, &claim.community_id, Owner(Kind::Claim, &claim.id), document, None)
 }
 
@@ -238,6 +242,7 @@ pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
         // tell these cases apart.
         return Err(StoreError::Conflict.into());
     }
+
     erase(ctx, &claim.id)?;
     audit::record(ctx, &claim.community_id, None, audit::Action::ClaimWithdrawn, &claim.id, &[])
 }

@@ -1,5 +1,5 @@
-//! How claimants find their claims again: in 我家, or by a code to the phone that they gave.
-//! Neither way reads the roll's flats.
+//! Lets claimants look up their claims, either on My Home or with a code sent to the phone number
+//! that they gave. Neither method searches the roll's flats.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -20,10 +20,10 @@ use crate::owners::pass::{self, Owner, PASS_TTL_MS};
 use crate::owners::rolls;
 use crate::{Context, Error, Refusal, Result};
 
-/// The staff answer a change of number within three days.
+/// Staff have three days to answer a request to change a phone number.
 const PHONE_CHANGE_DUE_MS: Millis = 3 * DAY_MS;
-/// The most claims that are listed for one person. A stranger can file any number with somebody's
-/// phone.
+/// Maximum number of claims listed for one person. The limit is needed because a stranger can file
+/// many claims with someone else's phone number.
 const MAX_LISTED: u8 = 50;
 
 /// A claim with the staff's answer.
@@ -33,7 +33,7 @@ pub struct OwnClaim {
     pub answer: Option<Zeroizing<String>>,
 }
 
-/// What a code to a typed phone gives.
+/// The token and claims returned after a visitor verifies their phone number.
 pub struct PhonePass {
     pub secret: Zeroizing<String>,
     /// The claims that were filed with this phone, newest first.
@@ -44,17 +44,17 @@ pub(super) fn digest_phone(ctx: &Context<'_>, community: &str, phone: &str) -> S
     ctx.vault.keyed_digest("claim_phone", &[community, phone])
 }
 
-fn name_pass_scope(community: &str) -> String {
+fn phone_pass_scope(community: &str) -> String {
     format!("claims|{community}")
 }
 
-/// Whether `secret` is a pass for this phone that has not ended.
+/// Whether `secret` is an unexpired token for this phone number.
 pub(super) fn proves_phone(ctx: &Context<'_>, community: &str, secret: &str, phone: &str) -> bool {
-    pass::read_pass::<String>(ctx, &name_pass_scope(community), secret)
+    pass::read_pass::<String>(ctx, &phone_pass_scope(community), secret)
         .is_ok_and(|key| key == digest_phone(ctx, community, phone))
 }
 
-/// The owner whose pass this is. `None` if it is no owner's pass, or has ended.
+/// Returns the owner that a token identifies, or `None` if the token is invalid or expired.
 pub(super) fn find_pass_owner(
     ctx: &mut Context<'_>,
     community: &str,
@@ -67,7 +67,7 @@ pub(super) fn find_pass_owner(
     }
 }
 
-/// Sends a code to a phone that the visitor at `address` has typed, whether or not a claim has it.
+/// Sends a code to the number that a visitor entered, whether or not any claim uses it.
 pub fn send_code(
     ctx: &mut Context<'_>,
     community: &str,
@@ -81,7 +81,7 @@ pub fn send_code(
         subject: &digest_phone(ctx, community, &phone),
     };
     codes::send_to_typed_number(ctx, scope, &phone, address).map_err(|error| match error {
-        // Its text is about petitions.
+        // The original error message refers to petitions.
         Error::Refused(Refusal::TypedCodesSpent { .. }) => Refusal::ClaimCodesSpent.into(),
         other => other,
     })
@@ -102,12 +102,14 @@ pub fn issue_pass(
     if let Err(refusal) = codes::check_sent_to(ctx, scope, Some(&phone), challenge, code)? {
         return Ok(Err(refusal));
     }
+
     let mut rows = claim::list_by_phone(ctx.conn, community, &key, MAX_LISTED.into())?;
     rows.extend(claim::list_without_phone_key(ctx.conn, community)?);
     let claims = select_own(ctx, rows, |_, person| person.phone == phone)?;
+
     let secret = pass::write_pass(
         ctx,
-        &name_pass_scope(community),
+        &phone_pass_scope(community),
         &key,
         ctx.now.saturating_add(PASS_TTL_MS),
     )?;
@@ -125,8 +127,9 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
     select_own(ctx, rows, |holder, person| belongs_to(holder, person, owner, phone.as_ref()))
 }
 
-/// A family or an agent shares one number, so the name must agree too. A co-owner's phone opens
-/// only what was filed with it.
+/// Whether a claim belongs to this owner. Families and agents share phone numbers, so the name must
+/// match too. An owner who signed in with a co-owner's phone sees only the claims filed with that
+/// phone.
 fn belongs_to(
     holder: Option<&str>,
     person: &PersonalData,
@@ -144,7 +147,7 @@ fn belongs_to(
     )
 }
 
-/// `is_own` takes a claim's right holder and its personal data.
+/// Loads the claims whose holder key and personal data satisfy `is_own`, newest first.
 fn select_own(
     ctx: &mut Context<'_>,
     holders: Holders,
@@ -154,6 +157,7 @@ fn select_own(
     let ids: Vec<&str> = holders.keys().map(String::as_str).collect();
     let mut rows = claim::by_ids(ctx.conn, &ids)?;
     rows.sort_by(|one, other| other.id.cmp(&one.id));
+
     let mut claims = Vec::new();
     for claim in rows {
         let holder = holders.get(&claim.id).and_then(Option::as_deref);
@@ -163,12 +167,13 @@ fn select_own(
             claims.push(OwnClaim { claim, answer: person.answer, was_signed_in: holder.is_some() });
         }
     }
+
     claims.truncate(MAX_LISTED.into());
     Ok(claims)
 }
 
-/// Returns the claim with this number. `secret` is the claim's own, a pass for its phone, or its
-/// owner's pass. A wrong one gives the same error as an unknown number.
+/// Returns the claim with this number. `secret` may be the claim's secret, a phone token or an
+/// owner token. A wrong secret gives the same error as an unknown number.
 pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
     let number = Serial::parse(number).map_err(|_| Refusal::ClaimUnknown)?.to_string();
     let claim = claim::by_number(ctx.conn, &number)?.ok_or(Refusal::ClaimUnknown)?;
@@ -191,8 +196,8 @@ pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Resu
     }
 }
 
-/// Like [`find_by_secret`], for erasing the claim or a document. An owner's pass is not enough: the
-/// chair can get one, and so can whoever holds a remembered phone.
+/// Like [`find_by_secret`], for erasing the claim or a document. Owner tokens are rejected, because
+/// the chair or anyone holding a signed-in phone could obtain one.
 pub fn find_to_erase(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
     let claim = find_by_secret(ctx, number, secret)?;
     if find_pass_owner(ctx, &claim.community_id, secret)?.is_some() {
@@ -202,18 +207,18 @@ pub fn find_to_erase(ctx: &mut Context<'_>, number: &str, secret: &str) -> Resul
     }
 }
 
-/// The day by which a change of number is answered if it is asked for at this time.
+/// Returns the deadline for answering a phone number change requested at `filed_at`.
 pub fn to_due_day(filed_at: Millis) -> Option<Date> {
     to_beijing_time(filed_at.saturating_add(PHONE_CHANGE_DUE_MS)).map(DateTime::date)
 }
 
-/// The day by which the claimant was promised an answer. Only a waiting change of number has one.
+/// Returns the deadline for answering a claim. Only pending phone number changes have one.
 pub fn find_due_day(claim: &Claim) -> Option<Date> {
     to_due_day(claim.created_at)
         .filter(|_| claim.is_phone_change && claim.state == ClaimStatus::Open)
 }
 
-/// The earliest such day of a community.
+/// Returns the earliest deadline among a community's pending phone number changes.
 pub(crate) fn find_earliest_due_day(
     ctx: &mut Context<'_>,
     community: &str,

@@ -65,6 +65,7 @@ pub fn get_details(
 ) -> Result<ClaimDetails> {
     let claim = get(ctx, access, id)?;
     audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[])?;
+
     let (person, files) = super::load_private_data(ctx, &claim)?;
     let base = rolls::latest(ctx, access.community())?.map(|version| version.id);
     let unit = amend::find_unit(ctx, access.community(), &address(&claim))?;
@@ -97,6 +98,7 @@ pub(super) fn load_undecided_claim(
         return Err(Refusal::Stale.into());
     }
     super::check_undecided(&claim)?;
+
     let person = PersonalData::unseal(ctx, &claim)?
         .ok_or(Fault::Impossible("an open claim without its claimant"))?;
     Ok((claim, person))

@@ -63,14 +63,15 @@ const SUBJECT_RATE_LIMIT: RateLimit =
 /// Maximum time that a code may wait until it can be sent to the phone, in milliseconds. Users
 /// would not wait longer.
 const MAX_SEND_DELAY_MS: Millis = 5 * 60_000;
-/// Maximum number of codes that one phone gets in a day from callers without a slip. Carriers pass
-/// on ten.
+/// Maximum number of codes per phone per day for callers without a slip. Carriers deliver at most
+/// ten a day.
 const MAX_DAILY_CODES_WITHOUT_SLIP: usize = 7;
 
-/// How many of a phone's codes may stay unentered in a day before it gets no more of this kind. A
-/// petition's are counted apart, because staff must not learn of them. Both limits together stay
-/// below ten, so a stranger who knows a voter's name cannot use up the codes for voting.
-const fn max_unentered_codes(purpose: Purpose) -> Option<usize> {
+/// Maximum number of unused codes per phone per day for this purpose.
+///
+/// Petition codes are counted separately, because staff must not learn of them. The two limits add
+/// up to less than ten, so a stranger who knows a voter's name cannot use up the codes for voting.
+const fn max_unused_codes(purpose: Purpose) -> Option<usize> {
     match purpose {
         Purpose::Cast | Purpose::Release => None,
         Purpose::SelfNomination | Purpose::Consent | Purpose::Record | Purpose::Owner => Some(5),
@@ -78,7 +79,7 @@ const fn max_unentered_codes(purpose: Purpose) -> Option<usize> {
     }
 }
 
-/// The share of the budget from which the code is paid, unless its number was typed.
+/// The SMS allocation that a code is charged to, unless the visitor entered the number.
 const fn budget_share(purpose: Purpose) -> Share {
     match purpose {
         Purpose::Cast | Purpose::Release => Share::VotingCodes,
@@ -95,9 +96,9 @@ const fn requires_slip(purpose: Purpose) -> bool {
     matches!(purpose, Purpose::Cast | Purpose::Release)
 }
 
-/// Whether the code goes to the number on the newest roll. The others go to a number that was
-/// frozen or typed.
-const fn follows_roll(purpose: Purpose) -> bool {
+/// Whether the code is sent to the number on the newest roll, rather than to a frozen number or one
+/// that the visitor entered.
+const fn uses_current_roll_number(purpose: Purpose) -> bool {
     matches!(purpose, Purpose::SelfNomination | Purpose::Consent | Purpose::Record | Purpose::Owner)
 }
 
@@ -113,7 +114,7 @@ const fn display_name(purpose: Purpose) -> &'static str {
     }
 }
 
-/// Who asks for a code. Anybody can use up the limits of visitors.
+/// The kind of caller that requests a code. Anonymous visitors share limits that anyone can use up.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Requester {
     Visitor,
@@ -178,8 +179,8 @@ pub fn send(
     Ok(send_from_share(ctx, scope, phone, budget_share(scope.purpose), Requester::Visitor)?.0)
 }
 
-/// Sends a petition's code to a number that the visitor at `address` has typed. No roll is
-/// involved, so limits can be reported.
+/// Sends a code to a number that the visitor at `address` entered. The roll is not involved, so it
+/// is safe to report that a limit was reached.
 pub(crate) fn send_to_typed_number(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
@@ -191,6 +192,7 @@ pub(crate) fn send_to_typed_number(
     if !sms_budget::has_room(ctx, &community, Share::TypedCodes)? {
         return Err(Refusal::TypedCodesSpent { until: sms_budget::next_day_at(ctx.now) }.into());
     }
+
     let (sent, is_queued) =
         send_from_share(ctx, scope, Some(phone), Share::TypedCodes, Requester::Visitor)?;
     if is_queued {
@@ -319,9 +321,10 @@ pub fn check(
     check_with_condition(ctx, scope, challenge, input, |_| Ok(Ok(())))
 }
 
-/// Like [`check`], for a code that went to the number on the newest roll. `phone` is the number
-/// that the roll has now. A code that went to another number is simply wrong, because a refusal of
-/// its own would reveal that the person is on the roll.
+/// Like [`check`], for a code sent to the number on the newest roll. `phone` is the current number.
+///
+/// A code sent to any other number is reported as wrong, because a distinct error would reveal that
+/// the person is on the roll.
 pub(crate) fn check_sent_to(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
@@ -425,7 +428,7 @@ fn code_digest(
     phone: Option<&str>,
     code: &str,
 ) -> String {
-    match phone.filter(|_| follows_roll(purpose)) {
+    match phone.filter(|_| uses_current_roll_number(purpose)) {
         Some(phone) => ctx.vault.keyed_digest("code", &[id, code, phone]),
         None => ctx.vault.keyed_digest("code", &[id, code]),
     }
@@ -450,7 +453,7 @@ fn consume_rate_limit(
 /// A phone number and the time at which a code can be sent to it.
 type SendSlot = (Zeroizing<String>, Millis);
 
-/// When the codes that a counter knows went out or will go out, in ascending order.
+/// Returns the past and scheduled send times stored in a counter, in ascending order.
 fn read_send_times(counter: Option<&PhoneCodeCounter>) -> Result<Vec<Millis>, Error> {
     Ok(match counter.map(|row| (&row.turns, row.last_at)) {
         Some((Some(slots), _)) => column::from_json("code_limits.turns", slots)?,
@@ -480,8 +483,8 @@ fn add_time(
 /// Reserves the next time at which a code can be sent to the phone. `None` if it cannot get SMS,
 /// the wait is too long or the budget is spent.
 ///
-/// A petition's code waits for the others, but none waits for it. Whoever holds a slip is told of
-/// a delay, and could infer that the owner has just asked for a petition's code.
+/// Petition codes are delayed by other codes, but never delay them. Otherwise anyone holding the
+/// slip could infer from the reported delay that the owner had just requested a petition code.
 fn reserve_slot(
     ctx: &mut Context<'_>,
     scope: CodeScope<'_>,
@@ -518,15 +521,16 @@ fn reserve_slot(
     let previous = code::find_phone_counter(ctx.conn, &key)?;
     let send_times = read_send_times(previous.as_ref())?;
 
-    if let Some(max_unentered) = max_unentered_codes(scope.purpose) {
+    if let Some(max_unused) = max_unused_codes(scope.purpose) {
         let entered_key = derive_entered_key(ctx, scope.purpose, &phone);
         let entered_times =
             read_send_times(code::find_phone_counter(ctx.conn, &entered_key)?.as_ref())?;
-        let [sent, entered] =
-            [&send_times, &entered_times].map(|times| count_last_day(times, ctx.now));
-        let has_too_many_unentered =
-            requester == Requester::Visitor && sent.saturating_sub(entered) >= max_unentered;
-        if sent >= MAX_DAILY_CODES_WITHOUT_SLIP || has_too_many_unentered {
+        let sent = count_last_day(&send_times, ctx.now);
+        let entered = count_last_day(&entered_times, ctx.now);
+
+        let has_too_many_unused =
+            requester == Requester::Visitor && sent.saturating_sub(entered) >= max_unused;
+        if sent >= MAX_DAILY_CODES_WITHOUT_SLIP || has_too_many_unused {
             return Ok(None);
         }
     }

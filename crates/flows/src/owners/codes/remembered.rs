@@ -41,7 +41,7 @@ pub(in crate::owners) fn has_budget(ctx: &mut Context<'_>, scope: CodeScope<'_>)
     sms_budget::has_room(ctx, &community, budget_share(scope.purpose))
 }
 
-/// When the phone can get its next code, if it has had too many to get one now.
+/// Returns when the phone can receive another code, or `None` if it is not rate-limited.
 pub(in crate::owners) fn find_limit_end(
     ctx: &mut Context<'_>,
     phone: &str,

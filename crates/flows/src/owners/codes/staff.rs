@@ -1,9 +1,9 @@
-//! One-time codes of staff accounts, for the [`second_factor`]. They have the form, life and
-//! attempts of the owners' codes.
+//! One-time codes for the [`second_factor`] of staff accounts. They have the same format, lifetime
+//! and attempt limit as owners' codes.
 //!
-//! They belong to no estate, so they go past the queue: the caller sends one once its transaction
-//! is committed. They need no challenge, because only somebody with the password or a session can
-//! ask for one or try it.
+//! They belong to no community, so they bypass the queue and the caller sends them after
+//! committing. They need no challenge, because requesting or entering one requires the password or
+//! a session.
 
 use subtle::ConstantTimeEq as _;
 use yepiao_election::serial::typed_characters;
@@ -22,27 +22,27 @@ use crate::accounts::second_factor::{self, CodeRecipient, EnteredCode};
 use crate::owners::sms_budget::{self, Share};
 use crate::{Context, Refusal, Result};
 
-/// Codes of one account to one phone. Carriers pass no more.
+/// Limits the codes from one account to one phone. Carriers would drop any further codes.
 const PHONE_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
-/// Codes of one account to numbers that it types.
+/// Limits the codes that one account can send to manually entered numbers.
 const TYPED_LIMIT: RateLimit = RateLimit { max: 5, period: DAY_MS, min_interval: 0 };
-/// Codes of one [`Group`]. A chair can make any number of accounts, and must not use up the
-/// messages with which everybody else signs in. The interval is negative, so that a request that is
-/// overtaken by a later one still counts.
+/// Limits the codes for one [`Group`], so that a chair who creates many accounts cannot use up
+/// everyone else's sign-in messages. The interval is negative to allow for requests that are
+/// processed out of order.
 const GROUP_LIMIT: RateLimit = RateLimit { max: 600, period: DAY_MS, min_interval: -DAY_MS };
-/// Those of them that go to numbers that nobody has proved.
-const UNPROVED_LIMIT: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
-/// Notices of reset links to one account.
+/// Limits the codes that one [`Group`] can send to unverified numbers.
+const UNVERIFIED_LIMIT: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
+/// Limits the password reset notices sent to one account.
 const RESET_NOTICE_LIMIT: RateLimit = RateLimit { max: 3, period: DAY_MS, min_interval: 0 };
-/// How long a code of the operator is valid, in minutes. It is passed on by a call.
+/// Lifetime of an operator-issued code, in minutes. It allows time to pass the code on by phone.
 pub const OPERATOR_CODE_MINUTES: i64 = 30;
-/// Stands for the phone in a code of the operator.
+/// The placeholder used instead of a phone number for operator-issued codes.
 const OPERATOR: &str = "operator";
 
 /// A code that is stored, with the phone to send it to.
 pub struct IssuedCode {
     id: String,
-    /// The rate limits that it was counted in.
+    /// The keys of the rate limits that this code counts against.
     limit_keys: Vec<String>,
     share: Share,
     pub phone: Zeroizing<String>,
@@ -78,50 +78,50 @@ fn store_code(
     Ok((row.id, code))
 }
 
-/// The accounts that share a day's messages. Whom a chair cannot appoint is in no group with those
-/// whom a chair can.
+/// Accounts that share a daily message quota. Accounts that a chair can create never share a group
+/// with operators, offices or supervisors.
 struct Group {
     /// The key of [`GROUP_LIMIT`].
     key: String,
-    /// The key of [`UNPROVED_LIMIT`].
-    unproved_key: String,
-    /// No budget stops an operator, who has to sign in to raise it.
+    /// The key of [`UNVERIFIED_LIMIT`].
+    unverified_key: String,
+    /// The SMS allocation to charge. Operators have no limit, since they must sign in to raise it.
     share: Share,
 }
 
 fn find_group(ctx: &mut Context<'_>, id: &str) -> Result<Group> {
     let roles = membership::list_by_account(ctx.conn, id)?;
-    let (kind, place, share) = if account::by_id(ctx.conn, id)?.is_some_and(|row| row.operator) {
+    let (kind, scope_id, share) = if account::by_id(ctx.conn, id)?.is_some_and(|row| row.operator) {
         ("operators", String::new(), Share::Operator)
     } else if let Some(office) = office::list_by_account(ctx.conn, id)?.into_iter().next() {
         ("office", office.id, Share::SignIn)
     } else if let Some(row) = roles.iter().find(|row| row.role == Role::Supervisor) {
         ("supervisors", row.community_id.clone(), Share::SignIn)
     } else {
-        // Accounts without an estate are one group.
-        let mut estates = roles
+        // All accounts without a community share one group.
+        let mut communities = roles
             .into_iter()
             .map(|row| row.community_id)
             .chain(company_staff::list_communities(ctx.conn, id)?);
-        ("staff", estates.next().unwrap_or_default(), Share::SignIn)
+        ("staff", communities.next().unwrap_or_default(), Share::SignIn)
     };
 
-    let [key, unproved_key] = ["staff_code_group", "staff_code_unproved"]
-        .map(|purpose| ctx.vault.keyed_digest(purpose, &[kind, place.as_str()]));
-    Ok(Group { key, unproved_key, share })
+    let key = ctx.vault.keyed_digest("staff_code_group", &[kind, scope_id.as_str()]);
+    let unverified_key = ctx.vault.keyed_digest("staff_code_unproved", &[kind, scope_id.as_str()]);
+    Ok(Group { key, unverified_key, share })
 }
 
 pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<IssuedCode> {
     let account = recipient.account.as_str();
     let recipient_digest = digest_recipient(ctx, account, &recipient.phone);
-    let Group { key, unproved_key, share } = find_group(ctx, account)?;
+    let Group { key, unverified_key, share } = find_group(ctx, account)?;
 
     let mut limits = vec![(recipient_digest.clone(), PHONE_LIMIT)];
     if recipient.is_typed {
         limits.push((ctx.vault.keyed_digest("staff_code_typed", &[account]), TYPED_LIMIT));
     }
     if recipient.is_typed || !sign_in::has_event(ctx.conn, account, SignInEvent::Code)? {
-        limits.push((unproved_key, UNPROVED_LIMIT));
+        limits.push((unverified_key, UNVERIFIED_LIMIT));
     }
     limits.push((key, GROUP_LIMIT));
 
@@ -135,6 +135,7 @@ pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<Issued
     let resend_at = ctx.now.saturating_add(MIN_INTERVAL_MS);
     let (id, code) = store_code(ctx, recipient_digest, expires_at)?;
     sms_budget::spend(ctx, share)?;
+
     let limit_keys = limits.into_iter().map(|(key, _)| key).collect();
     Ok(IssuedCode {
         id,
@@ -147,20 +148,21 @@ pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<Issued
     })
 }
 
-/// Takes back a code that could not be sent, so that asking while SMS are out does not use up the
-/// day's codes. One that was guessed at meanwhile stays counted.
+/// Cancels a code that could not be sent, so that requests during an SMS outage do not use up the
+/// daily limit. The code still counts if someone has already tried to guess it.
 pub fn cancel(ctx: &mut Context<'_>, issued: &IssuedCode) -> Result<()> {
     if staff_code::delete_untried(ctx.conn, &issued.id)? {
         for key in &issued.limit_keys {
             staff_code::refund_rate_limit(ctx.conn, key)?;
         }
     }
-    // Otherwise one account, with a number that the provider refuses, could spend everybody's
-    // share.
+
+    // Always refund the SMS quota, or one account with a number that the provider rejects could use
+    // it up for everyone.
     sms_budget::refund(ctx, issued.share, issued.expires_at.saturating_sub(CODE_TTL_MS))
 }
 
-/// Makes a code that the operator passes on, for somebody whom no SMS reaches.
+/// Creates a code for the operator to give to someone who cannot receive SMS.
 pub fn create_from_cli(ctx: &mut Context<'_>, account: &str) -> Result<Zeroizing<String>> {
     let recipient_digest = digest_recipient(ctx, account, OPERATOR);
     let expires_at = ctx.now.saturating_add(OPERATOR_CODE_MINUTES.saturating_mul(60_000));
@@ -192,6 +194,7 @@ pub(crate) fn check(
         if candidates.is_empty() {
             return Ok(Err(Refusal::CodeWorthless));
         }
+
         let is_match = |id: &str, digest: &str| {
             bool::from(digest.as_bytes().ct_eq(digest_code(ctx, id, &input).as_bytes()))
         };
@@ -209,24 +212,27 @@ pub(crate) fn check(
     Ok(Ok(()))
 }
 
-/// The phone to tell that a reset link was made for an account. `None` if it has none, or was told
-/// often enough today.
+/// Returns the phone number to notify about an account's password reset link. Returns `None` if the
+/// account has no number or a daily limit has been reached.
 pub fn reserve_reset_notice(
     ctx: &mut Context<'_>,
     account: &str,
 ) -> Result<Option<Zeroizing<String>>> {
     let Some(phone) = second_factor::find_phone(ctx, account)? else { return Ok(None) };
-    let Group { key, unproved_key, share } = find_group(ctx, account)?;
+    let Group { key, unverified_key, share } = find_group(ctx, account)?;
+
     let mut limits = vec![(ctx.vault.keyed_digest("reset_notice", &[account]), RESET_NOTICE_LIMIT)];
     if !sign_in::has_event(ctx.conn, account, SignInEvent::Code)? {
-        limits.push((unproved_key, UNPROVED_LIMIT));
+        limits.push((unverified_key, UNVERIFIED_LIMIT));
     }
     limits.push((key, GROUP_LIMIT));
+
     for (key, limit) in limits {
         if code::consume_rate_limit(ctx.conn, &key, ctx.now, limit)?.is_some() {
             return Ok(None);
         }
     }
+
     sms_budget::spend(ctx, share)?;
     Ok(Some(phone))
 }

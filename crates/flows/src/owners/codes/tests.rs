@@ -20,7 +20,7 @@ const SCOPE: CodeScope<'static> = CodeScope {
     subject: "poll|3栋2单元501|王小明",
 };
 
-/// A database with one community, a clock, a vault.
+/// An in-memory database with two communities, plus a clock and a vault.
 struct Fixture {
     conn: Connection,
     now: Millis,
@@ -116,7 +116,7 @@ fn expect_refusal<T>(result: Result<T, Error>) -> Refusal {
     }
 }
 
-/// Another code than this one.
+/// Returns a code that differs from `code` in its last digit.
 fn wrong_code(code: &str) -> String {
     let last = if code.ends_with('0') { '1' } else { '0' };
     format!("{}{last}", &code[..5])
@@ -127,10 +127,11 @@ fn a_code_can_be_used_only_once() {
     let mut fixture = Fixture::new();
     let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
     assert_eq!((sent.expires_at - fixture.now, sent.resend_at - fixture.now), (600_000, 60_000));
+
     let code = fixture.codes().remove(0);
     assert!(code.len() == 6 && code.bytes().all(|b| b.is_ascii_digit()), "{code}");
     assert_eq!(fixture.check(SCOPE, &sent, &wrong_code(&code)), Err(Refusal::CodeWrong));
-    // People type it in two groups.
+    // People often type the code as two groups of three digits.
     assert_eq!(fixture.check(SCOPE, &sent, &format!(" {} {} ", &code[..3], &code[3..])), Ok(()));
     assert_eq!(fixture.check(SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
 }
@@ -156,6 +157,7 @@ fn a_code_is_bound_to_the_number_it_was_sent_to() {
     let mut fixture = Fixture::new();
     let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);
+
     for phone in [Some("13904310000"), None] {
         let checked = fixture
             .in_transaction(|work| check_sent_to(work, SCOPE, phone, &sent.challenge, &code));
@@ -165,13 +167,14 @@ fn a_code_is_bound_to_the_number_it_was_sent_to() {
 }
 
 #[test]
-fn a_code_of_a_petition_waits_for_others_but_delays_none() {
+fn petition_codes_wait_for_other_codes_but_never_delay_them() {
     let mut fixture = Fixture::new();
     let petition = CodeScope { purpose: Purpose::Petition, ..SCOPE };
     fixture.send(petition, Some(PHONE)).unwrap();
     fixture.advance(30);
     assert_eq!(fixture.send(voter("1"), Some(PHONE)).unwrap().delay_ms, 0);
     assert_eq!(fixture.codes().len(), 2);
+
     fixture.advance(35);
     fixture.send(petition, Some(PHONE)).unwrap();
     assert!(fixture.codes().is_empty(), "a carrier would drop it");
@@ -188,6 +191,7 @@ fn even_the_correct_code_is_refused_after_five_wrong_attempts() {
         assert_eq!(fixture.check(SCOPE, &sent, &wrong_code(&code)), Err(Refusal::CodeWrong));
     }
     assert_eq!(fixture.check(SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
+
     // No second code is sent, because nobody could use it.
     fixture.advance(60);
     assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeWorthless);
@@ -195,7 +199,7 @@ fn even_the_correct_code_is_refused_after_five_wrong_attempts() {
 }
 
 #[test]
-fn without_the_challenge_every_valid_code_of_the_subject_counts_once() {
+fn each_valid_code_is_accepted_once_when_checked_without_a_challenge() {
     let mut fixture = Fixture::new();
     let mut codes = Vec::new();
     for scope in [voter("1"), voter("1"), voter("2")] {
@@ -203,13 +207,15 @@ fn without_the_challenge_every_valid_code_of_the_subject_counts_once() {
         codes.append(&mut fixture.codes());
         fixture.advance(180);
     }
+
     let try_any = |fixture: &mut Fixture, input: &str| {
         fixture.in_transaction(|work| check_without_challenge(work, voter("1"), input)).unwrap()
     };
     assert_eq!(try_any(&mut fixture, &codes[2]), Err(Refusal::CodeWrong), "somebody else's");
-    // The first one came late, after another had been asked for.
+    // The first code arrives late, after a second one was requested.
     assert_eq!(try_any(&mut fixture, &codes[0]), Ok(()));
     assert_eq!(try_any(&mut fixture, &codes[0]), Err(Refusal::CodeWrong), "it is used up");
+
     for _ in 0..MAX_ATTEMPTS {
         let _ = try_any(&mut fixture, &wrong_code(&codes[1]));
     }
@@ -236,20 +242,23 @@ fn one_resend_is_allowed_after_a_minute_and_either_code_works() {
         let mut fixture = Fixture::new();
         let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
         let first = fixture.codes().remove(0);
+
         fixture.advance(59);
         assert_eq!(
             expect_refusal(fixture.resend(&sent, Some(PHONE))),
             Refusal::CodeTooSoon { until: sent.resend_at }
         );
+
         fixture.advance(1);
         let resent = fixture.resend(&sent, Some(PHONE)).unwrap();
         assert_eq!(
             (resent.expires_at, resent.challenge.as_str()),
             (sent.expires_at, sent.challenge.as_str())
         );
-        // The first one may have been on its way a little longer.
+        // The second code is delayed by two seconds, in case the first one was slow.
         fixture.advance(2);
         let second = fixture.codes().remove(0);
+
         fixture.advance(58);
         assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeSentTwice);
         assert!(fixture.codes().is_empty(), "a refusal sends nothing");
@@ -261,7 +270,7 @@ fn one_resend_is_allowed_after_a_minute_and_either_code_works() {
     }
 }
 
-/// Everything that can be seen from outside, for somebody with a phone on the roll or without.
+/// Collects every response that a visitor can observe, with or without a phone on the roll.
 fn observe(phone: Option<&str>) -> Vec<String> {
     let mut fixture = Fixture::new();
     let mut observations = Vec::new();
@@ -296,7 +305,7 @@ fn responses_do_not_reveal_whether_a_phone_number_exists() {
     assert!(with_phone.last().unwrap().contains("CodeTooSoon"), "{with_phone:?}");
 }
 
-/// Somebody with a slip, who shares a phone with others.
+/// The scope of a voting code, which requires a slip.
 const fn voter(subject: &str) -> CodeScope<'_> {
     CodeScope { community: COMMUNITY, purpose: Purpose::Cast, subject }
 }
@@ -311,17 +320,18 @@ fn a_second_code_to_a_shared_phone_is_delayed_and_the_delay_is_reported() {
         (0, 62_000, 62_000)
     );
     assert_eq!(fixture.codes().len(), 1);
+
     fixture.advance(61);
     assert!(fixture.codes().is_empty(), "a carrier would drop it");
     fixture.advance(1);
     let code = fixture.codes().remove(0);
-    // It is good for ten minutes from when it came.
+    // The code is valid for ten minutes from when it was sent.
     fixture.advance(599);
     assert_eq!(fixture.check(voter("2"), &second, &code), Ok(()));
 }
 
 #[test]
-fn one_phone_gets_five_codes_an_hour_and_ten_a_day_and_voters_are_told_when_the_next_can_come() {
+fn voters_are_told_when_to_retry_after_a_phone_reaches_its_code_limit() {
     let mut fixture = Fixture::new();
     let mut sent = 0;
     let mut subject = 0;
@@ -339,6 +349,7 @@ fn one_phone_gets_five_codes_an_hour_and_ten_a_day_and_voters_are_told_when_the_
             }
         }
     }
+
     assert_eq!(sent, 10);
     assert_eq!(fixture.now, start + 24 * 3_600_000 + 2_000, "a day after the first");
     fixture.send(voter("the next day"), Some(PHONE)).unwrap();
@@ -355,12 +366,13 @@ fn requesting_a_code_by_name_does_not_reveal_other_messages_to_the_phone() {
             (0, fixture.now, fixture.now + 600_000)
         );
     }
+
     fixture.advance(300);
     assert_eq!(fixture.codes().len(), 5);
 }
 
 #[test]
-fn every_purpose_has_a_text_of_its_own() {
+fn each_purpose_selects_its_own_sms_template() {
     let mut names = Vec::new();
     for purpose in [
         Purpose::SelfNomination,
@@ -375,6 +387,7 @@ fn every_purpose_has_a_text_of_its_own() {
             values.map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).into();
         names.push(Text::of(Kind::Code, &values).unwrap().0.name);
     }
+
     assert_eq!(
         names,
         ["code_nomination", "code_consent", "code_vote", "code_slip", "code_record", "code_estate"]

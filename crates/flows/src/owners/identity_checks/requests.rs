@@ -2,7 +2,7 @@
 //!
 //! Making a request does not read the roll, so the response reveals nothing about it. Requests do
 //! not replace each other and have no quota per flat or community, which a stranger could use up.
-//! Their short life limits the space that they take.
+//! They expire quickly, which limits the storage that they use.
 
 use rand_core::Rng as _;
 use yepiao_assembly::roll_import::typed;
@@ -44,7 +44,7 @@ fn digest_serial(ctx: &Context<'_>, community: &str, serial: &str) -> String {
     ctx.vault.keyed_digest("check_serial", &[community, &digits])
 }
 
-fn draw_unused_serial(ctx: &mut Context<'_>, community: &str) -> Result<String> {
+fn generate_unused_serial(ctx: &mut Context<'_>, community: &str) -> Result<String> {
     loop {
         let serial = format!("{:012}", ctx.rng.next_u64().rem_euclid(SERIAL_RANGE));
         let digest = digest_serial(ctx, community, &serial);
@@ -59,12 +59,12 @@ pub fn create(
     community: &str,
     identity: &ClaimedIdentity,
 ) -> Result<NewRequest> {
-    pass::check_estate(ctx, community)?;
+    pass::check_community_exists(ctx, community)?;
     let ClaimedIdentity { unit, name } = identity.validate()?;
     check_request::delete_expired(ctx.conn, ctx.now)?;
 
     let id = ctx.new_id();
-    let serial = draw_unused_serial(ctx, community)?;
+    let serial = generate_unused_serial(ctx, community)?;
     let location = StorageLocation(CLAIMED_PERSON_COLUMN, &id);
     let person = ctx.vault.seal_json(ctx.rng, location, &(unit, name))?;
     let row = CheckRequest {
@@ -99,7 +99,7 @@ pub(crate) fn load_by_serial(
 
 /// Returns the owner's pass, or `None` while the request is waiting for a witness.
 pub fn collect(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<Option<IssuedPass>> {
-    pass::check_estate(ctx, community)?;
+    pass::check_community_exists(ctx, community)?;
     let Ok(id) = pass::read_pass::<String>(ctx, &secret_scope(community), secret) else {
         return Err(Refusal::CheckRequestEnded.into());
     };

@@ -1,5 +1,5 @@
-//! Decides for some hundred right holders whether their number changes. It reads and writes them
-//! together, because an import can change the numbers of a whole estate.
+//! Applies phone number updates to a few hundred right holders at a time, because one import can
+//! change every number in a community.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -45,7 +45,7 @@ pub(super) struct Batch<'c> {
 }
 
 impl<'c> Batch<'c> {
-    /// Loads the rows of these right holders, and of those whose place they take.
+    /// Loads the rows of these right holders and their predecessors.
     pub(super) fn load(
         ctx: &mut Context<'_>,
         community: &'c str,
@@ -59,6 +59,7 @@ impl<'c> Batch<'c> {
             .chain(predecessors)
             .map(str::to_owned)
             .collect();
+
         let mut records = BTreeMap::new();
         for holders in holders.chunks(BATCH_SIZE) {
             for contact in roll_contact::list_by_holders(ctx.conn, community, holders)? {
@@ -86,8 +87,8 @@ impl<'c> Batch<'c> {
         }
     }
 
-    /// The right holder's record with the given numbers. Somebody who only got another key keeps
-    /// their numbers.
+    /// Returns the holder's record with the new numbers added. A holder whose lookup key changed
+    /// keeps their existing numbers.
     fn with_new_numbers(&self, update: &PhoneUpdate) -> Record {
         let mut record = self.get(&update.holder);
         for arrival in &update.arrivals {
@@ -108,8 +109,8 @@ impl<'c> Batch<'c> {
         self.set(&update.holder, record);
     }
 
-    /// Compares the new number with each one that it follows: the holder's own, and that of each
-    /// predecessor in a flat.
+    /// Applies an update, comparing the new number with the holder's previous number and with those
+    /// of the previous owners of their flats.
     pub(super) fn apply(&mut self, ctx: &Context<'_>, update: &PhoneUpdate, outcome: &mut Outcome) {
         let own = self.get(&update.holder);
         let mut record = self.with_new_numbers(update);
@@ -117,21 +118,23 @@ impl<'c> Batch<'c> {
             |arrival: &Arrival| arrival.predecessor().map(|key| self.get(key)).unwrap_or_default();
         let mut earlier: Vec<Record> = update.arrivals.iter().map(load_predecessor).collect();
         let departed = own.old_number().filter(|_| update.has_left);
-        // A new key has no past of its own: it is compared only with its predecessors.
+        // A new holder has no history, so only their predecessors are compared.
         if !update.is_newcomer || own.phones.sms_number().is_some() {
             earlier.push(own);
         }
+
         let phones = record.phones.clone();
         let differs = |other: &Record| other.phones.sms_number() != phones.sms_number();
         let is_changed = earlier.iter().any(differs);
-        // The past is inherited, so that another key does not clear the mark of a change. A
-        // neighbour who comes to a flat does not take on its earlier numbers, which would cast
-        // doubt on the lines for their other flats.
-        let lends_history =
+
+        // History is inherited, so that changing a holder's key cannot hide a number change. An
+        // existing owner who acquires another flat does not inherit its numbers, because that would
+        // flag the responses for their other flats.
+        let inherits_history =
             |arrival: &Arrival| update.is_newcomer || matches!(arrival, Arrival::Continues(_));
         for (index, other) in earlier.iter().enumerate() {
             record.changed_at = record.changed_at.max(other.changed_at);
-            if !update.arrivals.get(index).is_none_or(lends_history) {
+            if !update.arrivals.get(index).is_none_or(inherits_history) {
                 continue;
             }
             record.history.inherit(&other.history);
@@ -143,18 +146,21 @@ impl<'c> Batch<'c> {
                 );
             }
         }
+
         if is_changed {
             record.changed_at = record.changed_at.max(Some(ctx.now));
             record.version = record.version.saturating_add(1);
         }
         self.set(&update.holder, record);
+
         for arrival in &update.arrivals {
             if let Arrival::Continues(key) = arrival
                 && differs(&self.get(key))
             {
-                self.end_passes(key);
+                self.revoke_passes(key);
             }
         }
+
         outcome.changed =
             outcome.changed.saturating_add(usize::from(is_changed || departed.is_some()));
         outcome.old_numbers.extend(
@@ -166,7 +172,7 @@ impl<'c> Batch<'c> {
         );
     }
 
-    fn end_passes(&mut self, holder: &str) {
+    fn revoke_passes(&mut self, holder: &str) {
         let record = self.get(holder);
         if record.id.is_some() {
             self.set(holder, Record { version: record.version.saturating_add(1), ..record });
@@ -194,6 +200,7 @@ impl<'c> Batch<'c> {
                 number_history: record.history.to_column()?,
             });
         }
+
         roll_contact::delete(ctx.conn, &old_ids)?;
         Ok(roll_contact::add(ctx.conn, &rows)?)
     }

@@ -1,4 +1,4 @@
-//! Which numbers got a right holder's codes in the past. Only their keyed digests are kept.
+//! The history of a right holder's SMS numbers. Only keyed digests of the numbers are stored.
 
 use std::ops::Range;
 
@@ -13,18 +13,17 @@ const HISTORY_COLUMN: &str = "roll_contacts.number_history";
 /// Maximum number of periods of one right holder.
 const MAX_PERIODS: usize = 24;
 
-/// A time in which a number got the codes: after `from`, up to and including `until`.
+/// The period during which a number was in use, from `from` (exclusive) to `until` (inclusive).
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct Period {
-    /// `None`: from the beginning.
+    /// `None` if the number was in use from the start.
     from: Option<Millis>,
     until: Millis,
-    /// `None` if there was no number, or if it is forgotten.
+    /// The number's digest, or `None` if there was no number or the history was collapsed.
     number: Option<String>,
 }
 
-/// The periods of a right holder's own numbers, and of those who had the holder's flats before.
-/// They can overlap.
+/// The number history of a right holder and of their flats' previous owners. Periods can overlap.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct History(Vec<Period>);
 
@@ -60,20 +59,21 @@ impl History {
         if !self.0.contains(&period) {
             self.0.push(period);
         }
-        // Dropping the oldest would let many changes hide one. So all of the past then counts as
-        // another number's.
+
+        // Dropping the oldest period would let staff hide a change by making many more. Instead,
+        // collapse the history into one period with an unknown number.
         if self.0.len() > MAX_PERIODS {
             let until = self.0.iter().map(|period| period.until).max().unwrap_or_default();
             self.0 = vec![Period { from: None, until, number: None }];
         }
     }
 
-    /// Whether one of its periods ended in this time.
+    /// Whether the number changed during this time range.
     pub(super) fn changed_during(&self, time: &Range<Millis>) -> bool {
         self.0.iter().any(|period| time.contains(&period.until))
     }
 
-    /// Whether the codes went elsewhere than to the number with this digest at the time `at`.
+    /// Whether a number other than the one with this digest was in use at the time `at`.
     pub(super) fn had_other_number(&self, at: Millis, number: Option<&str>) -> bool {
         let covers =
             |period: &&Period| period.from.is_none_or(|from| from < at) && at <= period.until;
@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_that_was_changed_back_is_the_earlier_one() {
+    fn a_restored_number_differs_only_for_the_period_when_it_was_replaced() {
         let mut history = History::default();
         history.add(None, 10, Some("own".into()));
         history.add(Some(10), 20, Some("other".into()));
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn many_changes_do_not_hide_the_first() {
+    fn the_first_change_is_still_detected_after_the_history_overflows() {
         let mut history = History::default();
         history.add(None, 10, Some("own".into()));
         for at in 10..100 {

@@ -1,13 +1,13 @@
-//! Changes of the number at which an owner gets SMS. Whoever has that number can act as the owner,
-//! and staff can set it.
+//! Tracks changes to an owner's SMS number. Staff can set the number, and whoever controls it can
+//! act as the owner.
 //!
-//! So [`save`] is the only function that gives a number; an owner can only take their own away
-//! ([`removal`]). It logs each change, tells the old number ([`notices`]), ends the owner's passes,
-//! and remembers the change, so that lists, petitions, nominations and polls can mark what it may
-//! have decided.
+//! Numbers are therefore only set through [`save`], although owners can remove their own
+//! ([`removal`]). It logs each change, notifies the old number ([`notices`]) and revokes the
+//! owner's tokens. It also records the change, so that consultations, petitions, nominations and
+//! polls can flag anything that it may have affected.
 //!
-//! A number also changes when nobody types one: a flat gets a right holder with another key, who
-//! has another number. The roll reports that as an [`Arrival`].
+//! A flat's number also changes when the flat passes to a holder with a different key and number.
+//! The roll reports that as an [`Arrival`].
 
 mod batch;
 mod history;
@@ -27,17 +27,17 @@ use crate::owners::phone_changes::history::History;
 use crate::owners::rolls::contact::{BATCH_SIZE, GivenNumbers, Phones};
 use crate::{CommunityAccess, Context, Result};
 
-/// How long after a change a nomination or a poll's voter list is marked for it: 90 days.
+/// How long a number change is flagged on nominations and voter lists.
 pub(crate) const MARKED_FOR_MS: Millis = 90 * DAY_MS;
 
-/// How a right holder came to a flat that the roll already knew. The strings are the keys of those
-/// who left it.
+/// How a right holder was added to an existing flat. Each string is the previous holder's key.
 pub enum Arrival {
-    /// Nobody left.
+    /// The holder was added without replacing anyone.
     Joins,
-    /// In the place of somebody with another name: a sale, or a corrected name.
+    /// The holder replaces someone with a different name, after a sale or a name correction.
     Replaces(String),
-    /// In the place of somebody with the same name: an ID number was added, corrected or removed.
+    /// The holder has the same name but a new key, because their ID number was added, corrected or
+    /// removed.
     Continues(String),
 }
 
@@ -50,23 +50,23 @@ impl Arrival {
     }
 }
 
-/// Everything in one act that can change a right holder's number.
+/// All changes from one operation that can affect a right holder's number.
 #[derive(Default)]
 pub struct PhoneUpdate {
     /// The right holder's lookup key.
     pub(crate) holder: String,
     pub given: Option<GivenNumbers>,
     pub(crate) arrivals: Vec<Arrival>,
-    /// Whether the holder arrives without having been on the previous version of the roll.
+    /// Whether the holder was absent from the previous version of the roll.
     pub(crate) is_newcomer: bool,
     /// Whether the holder was taken off a flat, with nobody in their place.
     pub(crate) has_left: bool,
 }
 
-/// The act that changes numbers, with the id that the audit log names.
+/// The operation that changes numbers, with the id to record in the audit log.
 #[derive(Clone, Copy)]
 pub enum Cause<'c> {
-    /// The estate's first roll. Its numbers are no change.
+    /// The community's first roll, whose numbers do not count as changes.
     FirstRoll,
     /// An import, or the restoration of a version.
     WholeRoll(&'c str),
@@ -96,6 +96,7 @@ pub(super) fn save(
         }
         batch.write(ctx)?;
     }
+
     let (action, object) = match cause {
         Cause::WholeRoll(id) => (Action::RollPhonesChanged, id),
         Cause::Correction(id) => (Action::UnitPhoneChanged, id),
@@ -105,13 +106,14 @@ pub(super) fn save(
     if outcome.changed == 0 {
         return Ok(());
     }
-    let told = notices::tell_old_numbers(ctx, community, cause, &outcome.old_numbers)?;
+
+    let notified_count = notices::notify_old_numbers(ctx, community, cause, &outcome.old_numbers)?;
     audit::record_in_community(
         ctx,
         access,
         action,
         object,
-        &[("owners", outcome.changed.into()), ("told", told.into())],
+        &[("owners", outcome.changed.into()), ("told", notified_count.into())],
     )
 }
 
@@ -131,7 +133,7 @@ pub(super) fn count_changes(
     Ok(outcome.changed)
 }
 
-/// When the staff last changed or first gave this right holder's number.
+/// Returns when staff last set or changed this right holder's number.
 pub(crate) fn find_last_change(
     ctx: &mut Context<'_>,
     community: &str,
@@ -141,8 +143,8 @@ pub(crate) fn find_last_change(
         .and_then(|contact| contact.number_changed_at))
 }
 
-/// The right holders whose number was changed at `since` or later, each with the last change. It
-/// takes one statement.
+/// Returns the time of the last number change for each holder with a change at or after `since`,
+/// using a single query.
 pub(crate) fn list_changes_since(
     ctx: &mut Context<'_>,
     community: &str,
@@ -151,7 +153,7 @@ pub(crate) fn list_changes_since(
     Ok(roll_contact::list_changed_since(ctx.conn, community, since)?.into_iter().collect())
 }
 
-/// The right holders whose number was changed in this time, even if it was changed again later.
+/// Returns the holders whose number changed during `time`, even if it changed again later.
 pub(crate) fn list_changed_during(
     ctx: &mut Context<'_>,
     community: &str,
@@ -166,6 +168,7 @@ pub(crate) fn list_changed_during(
             changed_later.push(holder);
         }
     }
+
     for batch in changed_later.chunks(BATCH_SIZE) {
         for contact in roll_contact::list_by_holders(ctx.conn, community, batch)? {
             if History::read(&contact)?.changed_during(time) {
@@ -176,8 +179,8 @@ pub(crate) fn list_changed_during(
     Ok(holders)
 }
 
-/// Whether the right holder's number is another than at the time `at`. It is not, if it was changed
-/// and changed back. A change in the same millisecond counts as later.
+/// Whether the holder's current number differs from their number at the time `at`. A change in the
+/// same millisecond counts as later.
 pub(crate) fn differs_from_number_at(
     ctx: &mut Context<'_>,
     community: &str,
@@ -189,8 +192,8 @@ pub(crate) fn differs_from_number_at(
     Ok(History::read(&contact)?.had_other_number(at, number.as_deref()))
 }
 
-/// A count that grows with each change of the right holder's number, also with one that is undone
-/// later.
+/// Returns a counter that increases with every change of the holder's number, even if the change is
+/// later reverted.
 pub(super) fn find_number_version(
     ctx: &mut Context<'_>,
     community: &str,

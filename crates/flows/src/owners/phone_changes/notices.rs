@@ -1,9 +1,9 @@
-//! Tells a number that it no longer stands for an owner.
+//! Notifies a phone number that it has been replaced on the roll.
 //!
-//! Each SMS costs the operator money, and one file can name any numbers. So a number is told once a
-//! day at most, and an estate has daily quotas. There are four, so that using one up does not
-//! silence the others: acts on the whole roll and on one flat count apart, and so do numbers that
-//! the staff entered lately, of which they can invent any amount.
+//! Each SMS costs money, and an imported file can contain any numbers. Each number is therefore
+//! notified at most once a day, and each community has four daily quotas, so that exhausting one
+//! does not block all notices. Whole-roll changes are counted separately from single-flat changes,
+//! and recently entered numbers, which staff could invent, separately from older ones.
 
 use std::collections::BTreeMap;
 
@@ -18,12 +18,12 @@ use crate::owners::phone_changes::Cause;
 use crate::{Context, Result};
 
 const TOPIC: Topic = Topic::Alert(Alert::PhoneChanged);
-/// Each of an estate's quotas. The interval is negative, so that an instance whose clock is behind
-/// still sends.
+/// The size of each of a community's quotas. The interval is negative to tolerate clock skew
+/// between instances.
 const QUOTA: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
 const ONCE_A_DAY: RateLimit = RateLimit { max: 1, period: DAY_MS, min_interval: 0 };
 /// For this long after it was entered, a number counts against the quotas of new numbers.
-const NEW_FOR_MS: Millis = 30 * DAY_MS;
+const NEW_NUMBER_PERIOD_MS: Millis = 30 * DAY_MS;
 
 /// A number that no longer gets an owner's codes.
 pub(super) struct OldNumber {
@@ -32,14 +32,14 @@ pub(super) struct OldNumber {
     pub(super) since: Option<Millis>,
 }
 
-/// The size of each daily quota. 0 if the provider or the registered templates cannot carry the
+/// Returns the size of each daily quota, or 0 if the provider or templates do not support the
 /// notice.
 pub const fn daily_quota(coverage: Coverage) -> i64 {
     if coverage.includes(TOPIC) { QUOTA.max } else { 0 }
 }
 
 /// Queues the notices that the limits allow, and returns how many.
-pub(super) fn tell_old_numbers(
+pub(super) fn notify_old_numbers(
     ctx: &mut Context<'_>,
     community: &str,
     cause: Cause<'_>,
@@ -48,19 +48,22 @@ pub(super) fn tell_old_numbers(
     if !ctx.sms.includes(TOPIC) {
         return Ok(0);
     }
-    let new_since = ctx.now.saturating_sub(NEW_FOR_MS);
+
+    let new_since = ctx.now.saturating_sub(NEW_NUMBER_PERIOD_MS);
     let mut is_new_by_number: BTreeMap<&str, bool> = BTreeMap::new();
     for old in old_numbers {
         *is_new_by_number.entry(old.number.as_str()).or_insert(true) &=
             old.since.is_some_and(|since| since > new_since);
     }
+
     let extent = if matches!(cause, Cause::WholeRoll(_)) { "roll" } else { "flat" };
     let mut notices = Vec::new();
     for (age, wants_new) in [("settled", false), ("new", true)] {
         let quota_key = ctx.vault.keyed_digest("phone_change_quota", &[community, extent, age]);
         for (&number, _) in is_new_by_number.iter().filter(|(_, is_new)| **is_new == wants_new) {
             let key = ctx.vault.keyed_digest("phone_change_notice", &[community, number]);
-            // Only look first: a number that the quota leaves out must still get a later notice.
+            // Check the limit without consuming it, so that a number skipped because of the quota
+            // can still be notified later.
             let last_notice = code::find_phone_counter(ctx.conn, &key)?;
             if last_notice
                 .is_some_and(|counter| counter.last_at > ctx.now.saturating_sub(ONCE_A_DAY.period))
@@ -70,6 +73,7 @@ pub(super) fn tell_old_numbers(
             if code::consume_rate_limit(ctx.conn, &quota_key, ctx.now, QUOTA)?.is_some() {
                 break;
             }
+
             code::consume_rate_limit(ctx.conn, &key, ctx.now, ONCE_A_DAY)?;
             notices.push(NewMessage {
                 kind: TOPIC,
@@ -81,5 +85,6 @@ pub(super) fn tell_old_numbers(
             });
         }
     }
+
     Ok(messages::queue_all(ctx, community, &notices)?.len())
 }

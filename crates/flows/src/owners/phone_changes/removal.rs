@@ -10,15 +10,18 @@ use crate::owners::rolls;
 use crate::owners::rolls::contact::GivenNumbers;
 use crate::{Context, Refusal, Result};
 
-/// It is remembered like a change by the staff, because the owner's codes go to a co-owner
-/// afterwards, and because the staff could do it with a number of their own. The old number is not
-/// told: it has just got the code. The roll must be locked.
+/// Removes an owner's number at their own request. The roll must be locked.
+///
+/// This is recorded like a change by staff, because codes then go to a co-owner, and because staff
+/// could trigger it using a number that they control. The old number is not notified, since it has
+/// just received the code.
 pub fn remove_own_number(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
     let update = PhoneUpdate {
         holder: owner.holder.clone(),
         given: Some(GivenNumbers::Removed),
         ..PhoneUpdate::default()
     };
+
     let mut batch = Batch::load(ctx, community, std::slice::from_ref(&update))?;
     let mut outcome = Outcome::default();
     batch.apply(ctx, &update, &mut outcome);
@@ -26,6 +29,7 @@ pub fn remove_own_number(ctx: &mut Context<'_>, community: &str, owner: &Owner) 
         return Ok(());
     }
     batch.write(ctx)?;
+
     let version = rolls::latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
     let unit =
         roll_unit::find_in_version(ctx.conn, community, version.number, &owner.unit.sort_key())?;

@@ -54,6 +54,7 @@ pub(super) fn apply_change(
     if parts.into_iter().any(|part| part.chars().count() > 40) || address.room.is_empty() {
         return Err(Refusal::Field { field: "unit", reason: FieldFault::Characters }.into());
     }
+
     let units = Unit::list_by_version(ctx, &base.community_id, base.number)?
         .into_iter()
         .map(|(_, unit)| unit);

@@ -51,6 +51,7 @@ pub fn check_import(
     let counting =
         parking_as_area.map_or(draft.counting, |parking_as_area| Counting { parking_as_area });
     draft.counting = counting;
+
     let preview = draft.preview()?;
     if !preview.waiting.is_empty() || !preview.held.is_empty() {
         return Err(Refusal::RowsWait);
@@ -89,8 +90,8 @@ pub(super) fn collect_phones(
     phones.into_iter().map(|(holder, numbers)| (holder, GivenNumbers::Imported(numbers))).collect()
 }
 
-/// Adds those units of the version `base` that `units` lacks and that `is_kept` accepts by their
-/// sort key.
+/// Adds the units of version `base` that are missing from `units` and whose sort key satisfies
+/// `is_kept`.
 pub(super) fn add_other_units(
     ctx: &mut Context<'_>,
     base: &Version,
@@ -188,9 +189,10 @@ fn lock_base_version(
     }
 }
 
-/// Writes one batch of a large import. Batches are numbered from 0. The new version stays hidden
-/// and the roll stays locked until [`complete_import`] is called. Phone numbers count at once, so
-/// each batch logs those that it changes.
+/// Writes one batch of a large import. Batches are numbered from 0.
+///
+/// The new version stays hidden and the roll stays locked until [`complete_import`] is called.
+/// Phone numbers take effect immediately, so each batch logs its own changes.
 pub fn write_batch(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -12,7 +12,7 @@ use zeroize::Zeroizing;
 use crate::base::fields;
 use crate::{Context, Fault, Refusal, Result, StorageLocation};
 
-/// Column in which phone numbers are sealed.
+/// Column in which phone numbers are encrypted.
 const PHONES_COLUMN: &str = "roll_contacts.phones";
 /// Maximum number of right holders in one database query.
 pub(in crate::owners) const BATCH_SIZE: usize = 500;
@@ -34,16 +34,16 @@ struct Phone {
     source: PhoneSource,
 }
 
-/// Numbers that an act gives to a right holder.
+/// An update to a right holder's phone numbers.
 pub enum GivenNumbers {
-    /// Those that a roll file lists.
+    /// The numbers listed in a roll file.
     Imported(Vec<String>),
-    /// One that the holder provided and staff verified. It becomes the preferred one.
+    /// A number that the holder provided and staff verified. It becomes the preferred number.
     Verified(Zeroizing<String>),
-    /// The same, in the place of the holder's mobile numbers. Landlines stay.
+    /// A verified number that replaces the holder's mobile numbers. Landlines are kept.
     Replacing(Zeroizing<String>),
-    /// The staff remove the holder's mobile numbers, because they have changed hands. Landlines
-    /// stay: no form could enter them again.
+    /// Removes the holder's mobile numbers, for example after they were reassigned. Landlines are
+    /// kept, because no form allows entering them again.
     Removed,
 }
 
@@ -53,7 +53,7 @@ impl GivenNumbers {
     }
 }
 
-/// The numbers that an act gives, by the right holder's lookup key.
+/// Phone number updates, keyed by the right holder's lookup key.
 pub type GivenPhones = BTreeMap<String, GivenNumbers>;
 
 /// A right holder's numbers, sorted by preference.

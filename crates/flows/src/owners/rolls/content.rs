@@ -1,4 +1,4 @@
-//! The sealed content of a unit, which is all of its data except the address.
+//! The encrypted content of a unit, which is all of its data except the address.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::roll::{
@@ -12,8 +12,8 @@ use crate::{Context, Result};
 
 const CONTENT_COLUMN: &str = "roll_units.content";
 
-/// Number of rows per query. A large roll has thousands, and a sealed row needs twice the memory of
-/// its content.
+/// Number of rows per query. A large roll has thousands, and an encrypted row needs twice the
+/// memory of its content.
 const BATCH_SIZE: i64 = 500;
 
 /// All data of a unit except its address.
@@ -30,7 +30,7 @@ pub struct UnitContent {
     pub developer: Option<DeveloperHolding>,
     /// The owners' voting representative (表决代表).
     pub representative: Option<String>,
-    /// The right holders, sorted before sealing.
+    /// The right holders, sorted before encryption.
     pub owners: Vec<Owner>,
 }
 

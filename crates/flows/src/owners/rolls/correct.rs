@@ -39,7 +39,7 @@ pub struct CorrectedOwner {
     pub id_number: Option<Zeroizing<String>>,
     /// Phone number; `None` keeps the stored numbers, and an empty one removes the mobile ones.
     pub phone: Option<Zeroizing<String>>,
-    /// Whether `phone` takes the place of the stored mobile numbers. Otherwise it only comes before
+    /// Whether `phone` replaces the stored mobile numbers, rather than being added in front of
     /// them.
     pub replaces_phones: bool,
 }
@@ -75,7 +75,7 @@ pub fn correct(
     amend(ctx, access, &base.id, amendment, Cause::Correction(id), reason)
 }
 
-/// What [`correct`] would do to the owners. Writes nothing.
+/// Predicts how [`correct`] would affect the owners, without writing anything.
 pub fn predict_correction(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -136,6 +136,7 @@ fn build_amendment(
             }
             new_content.owners.push(owner);
         }
+
         // If an owner was removed, the unit counts as sold. Clear the developer flag and the
         // owners' voting representative.
         let is_still_owner = |owner: &Owner| {
@@ -170,6 +171,7 @@ fn build_corrected_owner(
             .cloned()
             .unwrap_or_else(|| Owner::new(ctx.vault, community, name, None)));
     };
+
     let number =
         typed::number(number).ok_or(field_refusal("owners/id_number", FieldFault::Characters))?;
     let owner = Owner::new(ctx.vault, community, name, Some(&number));

@@ -29,8 +29,8 @@ use crate::{
     StorageLocation, reactions,
 };
 
-/// Number of units sealed and written per batch. A new roll has thousands, and sealing doubles the
-/// memory that each needs.
+/// Number of units encrypted and written per batch. A new roll has thousands, and encryption
+/// doubles the memory that each needs.
 const SEAL_BATCH_SIZE: usize = 500;
 /// Number of rows written per transaction. Larger transactions would block other writers.
 pub(super) const ROWS_PER_BATCH: usize = 2000;
@@ -168,8 +168,8 @@ fn missing_units_error<'u>(units: impl ExactSizeIterator<Item = &'u UnitAddress>
     Error::Explained(Refusal::UnitsVanish, Box::new(Explanation { messages, latest: None, fields }))
 }
 
-/// Creates and stores the version that follows `new.previous`, with the phone numbers that change
-/// by it.
+/// Creates and stores the version after `new.previous`, and saves the resulting phone number
+/// changes.
 pub(super) fn create_version(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -229,8 +229,8 @@ pub(super) fn compare_units(
         added_units.push(unit);
     }
 
-    // A flat that comes back is compared with what it was, so that leaving it out first hides
-    // nothing.
+    // Compare a re-added flat with its last known state, so that removing it first cannot hide a
+    // change of owner.
     let ended_rows = roll_unit::list_ended(
         ctx.conn,
         community,
@@ -283,8 +283,8 @@ pub(super) fn prepare_version(
         return Ok((NextVersion::Unchanged(previous), phones));
     }
 
-    let row =
-        build_row(ctx, access, (new.id, number, new.origin, new.reason), &roll, new.counting)?;
+    let header = VersionHeader { id: new.id, number, origin: new.origin, reason: new.reason };
+    let row = build_row(ctx, access, header, &roll, new.counting)?;
     Ok((NextVersion::New(PreparedVersion { row, ended_row_ids, added_units }), phones))
 }
 
@@ -324,6 +324,7 @@ impl PreparedVersion {
                 .map(|unit| unit.clone().seal(ctx, community, number))
                 .collect::<Result<Vec<_>, _>>()?;
             roll_unit::add(ctx.conn, community, &sealed)?;
+
             let lookups: Vec<_> = units
                 .iter()
                 .zip(&sealed)
@@ -334,8 +335,8 @@ impl PreparedVersion {
         Ok(())
     }
 
-    /// Makes the version visible after all its rows are written, and returns it. A member of the
-    /// committee may lose the seat by it.
+    /// Makes the version visible after all its rows are written, and returns it. This may remove a
+    /// committee member who no longer owns a flat.
     pub(super) fn publish(&self, ctx: &mut Context<'_>) -> Result<Version> {
         let made_at = ctx.now;
         if !roll::record_heartbeat(ctx.conn, &self.row.id, made_at)?
@@ -343,6 +344,7 @@ impl PreparedVersion {
         {
             return Err(StoreError::Busy.into());
         }
+
         roll_unit::keep_buildings(ctx.conn, &self.row.community_id, self.row.number)?;
         reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by)?;
         Ok(Version { made_at, complete: true, ..self.row.clone() })
@@ -371,11 +373,19 @@ pub fn roll_back_batch(ctx: &mut Context<'_>, version: &Version) -> Result<()> {
     Ok(())
 }
 
-/// The row of a new version, with its digests.
+/// The fields of a new version that do not depend on its units.
+struct VersionHeader<'r> {
+    id: String,
+    number: i64,
+    origin: RollOrigin,
+    reason: Option<&'r str>,
+}
+
+/// Builds the row of a new version, with its digests.
 fn build_row(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (id, number, origin, reason): (String, i64, RollOrigin, Option<&str>),
+    VersionHeader { id, number, origin, reason }: VersionHeader<'_>,
     roll: &Roll,
     counting: Counting,
 ) -> Result<Version> {

@@ -20,6 +20,7 @@ pub fn parse_mapping(columns: Vec<(String, String)>) -> Result<Mapping, Refusal>
     if columns.len() > MAX_COLUMNS {
         return Err(fault(FieldFault::Long));
     }
+
     let mut mapping = Mapping::default();
     for (column, field) in columns {
         let field = Field::named(&field).ok_or(fault(FieldFault::Unknown))?;
@@ -179,6 +180,7 @@ pub fn save(
     if checked.version != version {
         return Err(Refusal::Stale.into());
     }
+
     save_decisions(ctx, id, version, &checked.decisions)?;
     audit::record_in_community(
         ctx,

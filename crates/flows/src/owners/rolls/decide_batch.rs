@@ -35,13 +35,13 @@ pub struct NewBatchDecision {
     pub reason: String,
 }
 
-/// The choice of an answer that a question offers.
+/// The suggested answer that staff selected for a question.
 pub struct ChosenOffer {
     pub cause: String,
     /// The row that identifies the question.
     pub at: RowPosition,
     pub offer: String,
-    /// Whether it also answers the cause's other questions that it fits.
+    /// Whether to apply the answer to all similar questions with the same cause.
     pub alike: bool,
     /// If empty, the offer's own reason is recorded.
     pub reason: String,
@@ -177,7 +177,7 @@ pub fn check_offer(
     let batch =
         check_batch(draft, requested, DecisionMeta { id, by, at, reason }, |_| BTreeSet::new())?;
 
-    // Only an answer for all rows says what their word means.
+    // Save a word replacement only if the answer covers all rows.
     let actions: Vec<roll_import::Action> =
         offer.decisions.iter().map(|decision| decision.action.clone()).collect();
     let is_for_all = alike.len().saturating_add(1) == questions.len();
@@ -199,6 +199,7 @@ pub fn check_answers(
     for waiting_row in &preview.waiting {
         codes_by_row.entry(waiting_row.at).or_default().push(waiting_row.code);
     }
+
     // If staff have already resolved a row with a manual correction, the workbook's answer must not
     // overwrite it.
     let manual_fixes: BTreeSet<(RowPosition, roll_import::Field)> =
@@ -220,6 +221,7 @@ pub fn check_answers(
                     .then_some(Decision { at, action: roll_import::Action::Fix { column, text } }),
             );
         }
+
         let confirmed = codes.into_iter().flatten().copied().filter(|code| code.may_be_confirmed());
         if answer.verdict == Some(true) {
             requested.extend(
@@ -247,13 +249,12 @@ fn manual_fix_target(recorded: &RecordedDecision) -> Option<(RowPosition, roll_i
 }
 
 /// Checks the combined effect of decisions and drops those that have no effect. Also drops
-/// decisions about rows that stay unresolved; the `unsettled` callback finds those rows in the
-/// resulting preview.
+/// decisions about the rows that `find_unresolved_rows` finds in the resulting preview.
 fn check_batch(
     draft: &ImportDraft,
     requested: Vec<Decision>,
     DecisionMeta { id, by, at, reason }: DecisionMeta,
-    unsettled: impl FnOnce(&Preview) -> BTreeSet<RowPosition>,
+    find_unresolved_rows: impl FnOnce(&Preview) -> BTreeSet<RowPosition>,
 ) -> Result<CheckedBatch, Refusal> {
     let old_count = draft.decisions.len();
     if old_count.saturating_add(requested.len()) > MAX_DECISIONS {
@@ -277,7 +278,7 @@ fn check_batch(
     decisions.extend(requested.into_iter().map(record));
 
     let preview = draft.preview_with(&draft.mapping, decisions.iter())?;
-    let unresolved_rows = unsettled(&preview);
+    let unresolved_rows = find_unresolved_rows(&preview);
     let unused: BTreeSet<usize> = preview.unused.iter().copied().collect();
     let mut position = 0_usize;
     decisions.retain(|recorded| {
@@ -316,10 +317,12 @@ pub fn save(
     if batch.version != version {
         return Err(Refusal::Stale.into());
     }
+
     save_decisions(ctx, id, version, &batch.decisions)?;
     if let Some(word) = &batch.replacement {
         super::words::save(ctx, access, id, &batch.id, word)?;
     }
+
     let added: Vec<&RecordedDecision> =
         batch.decisions.iter().filter(|recorded| recorded.matches_id(&batch.id)).collect();
     audit::record_in_community(ctx, access, Action::RowsDecided, id, &audit_details(&added))
@@ -370,6 +373,7 @@ fn format_row_ranges(rows: &BTreeSet<RowPosition>) -> String {
             _ => ranges.push((table, line, line)),
         }
     }
+
     let range = |(table, first, last): (usize, u32, u32)| {
         let sheet = if table == 0 { String::new() } else { format!("{table}:") };
         if first == last { format!("{sheet}{first}") } else { format!("{sheet}{first}-{last}") }
@@ -382,7 +386,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_are_named_by_ranges() {
+    fn consecutive_rows_are_formatted_as_ranges() {
         let at = |table, line| RowPosition { table, line };
         let rows = [at(0, 2), at(0, 3), at(0, 4), at(0, 9), at(1, 10), at(1, 11)];
         assert_eq!(format_row_ranges(&rows.into()), "2-4,9,1:10-11");

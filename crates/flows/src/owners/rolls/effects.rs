@@ -1,4 +1,4 @@
-//! What a change of the roll would do to the owners. Staff see it before they make the change.
+//! Predicts how a roll change would affect the owners, so that staff can review it first.
 
 use yepiao_election::roll::Counting;
 
@@ -10,13 +10,13 @@ use crate::owners::rolls::version::{Version, compute_holder_keys};
 use crate::{Context, Refusal, Result, reactions};
 
 pub struct Effects {
-    /// The answers in running surveys and signed votes that would stop counting.
+    /// The number of responses to open surveys and recorded votes that would stop counting.
     pub lapsing_lines: u64,
-    /// The right holders whose number for SMS would be given, changed or removed.
+    /// The number of right holders whose SMS number would be added, changed or removed.
     pub changed_phones: usize,
 }
 
-/// The effects of a version with these units and numbers that follows `base`. Writes nothing.
+/// Predicts the effects of replacing `base` with these units and numbers. Writes nothing.
 pub(super) fn predict(
     ctx: &mut Context<'_>,
     base: &Version,
@@ -29,6 +29,7 @@ pub(super) fn predict(
     let holder_keys = compute_holder_keys(ctx, community, &roll);
     let lapsing_lines = reactions::count_lapsing_lines(ctx, community, &roll, &holder_keys)?;
     drop(roll);
+
     let updates = compare_units(ctx, community, Some(base), units, phones)?.phones;
     Ok(Effects {
         lapsing_lines,

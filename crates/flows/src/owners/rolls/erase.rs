@@ -23,6 +23,7 @@ pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &str) -> Resu
         .filter(|version| !erased_ids.contains(&version.id))
         .map(|version| version.number)
         .collect();
+
     let mut holders = HashSet::new();
     let mut after = String::new();
     loop {

@@ -1,5 +1,5 @@
-//! The addresses on the newest roll, from which an owner picks theirs. They are on the doors;
-//! nothing sealed is opened.
+//! Lists the addresses on the newest roll for the owner's flat picker. Addresses are public
+//! knowledge, and nothing is decrypted.
 
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::owners::roll_unit;
@@ -8,11 +8,11 @@ use crate::accounts::buildings::list_building_names;
 use crate::owners::pass;
 use crate::{Context, Result};
 
-/// More than any tower has. Flats beyond it, as on a roll that names no buildings, can still be
-/// typed.
+/// Maximum number of flats listed per building. It is only reached in cases such as a roll without
+/// building names, and owners can still type an unlisted address.
 const MAX_FLATS: i64 = 2000;
-/// What follows the building in the sort key of an address without stair and room: three ends of a
-/// part, and a digest.
+/// Length of the sort key's suffix after the building name, when stairwell and room are empty. The
+/// suffix holds three terminators and a digest.
 const KEY_TAIL_LEN: usize = 2 * (3 + 8);
 
 fn to_sort_key(building: &str) -> String {
@@ -20,15 +20,15 @@ fn to_sort_key(building: &str) -> String {
         .sort_key()
 }
 
-/// The buildings, in the order in which people count them.
+/// Lists the buildings in natural sort order.
 pub fn list_buildings(ctx: &mut Context<'_>, community: &str) -> Result<Vec<String>> {
-    pass::check_estate(ctx, community)?;
+    pass::check_community_exists(ctx, community)?;
     let mut names = list_building_names(ctx, community)?;
     names.sort_by_cached_key(|name| to_sort_key(name));
     Ok(names)
 }
 
-/// The flats of one of [`list_buildings`].
+/// Lists the flats in a building returned by [`list_buildings`].
 pub fn list_flats(
     ctx: &mut Context<'_>,
     community: &str,
@@ -36,6 +36,7 @@ pub fn list_flats(
 ) -> Result<Vec<UnitAddress>> {
     let mut prefix = to_sort_key(building);
     prefix.truncate(prefix.len().saturating_sub(KEY_TAIL_LEN));
+
     let rooms = roll_unit::list_rooms(
         ctx.conn,
         community,

@@ -27,7 +27,7 @@ pub(crate) fn find_unit(
     row.map(|row| Unit::open(ctx.vault, &row).map(to_owned_unit)).transpose()
 }
 
-/// The units of a version that have such a right holder. This decrypts the whole roll.
+/// Lists a version's units that have a holder matching `is_wanted`. This decrypts the whole roll.
 pub fn list_units(
     ctx: &mut Context<'_>,
     community: &str,

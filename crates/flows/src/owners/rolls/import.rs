@@ -14,9 +14,9 @@ use crate::accounts::{communities, estate_rules};
 use crate::base::column;
 use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
 
-/// Column in which the file's cells are sealed.
+/// Column in which the file's cells are encrypted.
 pub(super) const CELLS_COLUMN: &str = "roll_imports.cells";
-/// Column in which the decisions are sealed.
+/// Column in which the decisions are encrypted.
 pub(super) const DECISIONS_COLUMN: &str = "roll_imports.decisions";
 /// Database column that holds the file's column mapping, as JSON.
 const MAPPING_COLUMN: &str = "roll_imports.mapping";

@@ -1,4 +1,4 @@
-//! What an import would change in the roll.
+//! Previews the changes that an import would make to the roll.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ pub struct ImportChanges {
     pub base: Option<Version>,
     /// Number of units in the newest version.
     pub units_before: usize,
-    /// The changes, ordered by building, stair and room. A unit with an undecided row does not
+    /// The changes, ordered by building, stairwell and room. A unit with an undecided row does not
     /// count as removed.
     pub changes: Vec<Change>,
 }
@@ -61,8 +61,8 @@ fn list_waiting_units(preview: &Preview) -> BTreeSet<String> {
     preview.rows.iter().map(|row| row.unit.sort_key()).collect()
 }
 
-/// What an import's accepted rows would do to the owners on the version `base`. A unit with an
-/// undecided row stays as it is. `None` if the rows contradict the units that are kept.
+/// Predicts how an import's accepted rows would affect the owners in version `base`. Units with
+/// undecided rows stay unchanged. Returns `None` if the rows conflict with the retained units.
 pub fn predict_import(
     ctx: &mut Context<'_>,
     base: &Version,

@@ -1,12 +1,12 @@
-//! Finds single voters by an index, without opening the roll.
+//! An index for finding individual voters without decrypting the whole roll.
 //!
-//! A voter is all units with the same right holders, or all units of the developer. So each unit is
-//! indexed under the voter key of its right holders together, under the key that each of them would
-//! have alone, and under a word for the developer. The index belongs to the unit's row, which
-//! serves many versions, so a new version adds only to what it changes.
+//! A voter consists of all units with the same right holders, or all of the developer's units. Each
+//! unit is therefore indexed under its holders' joint voter key, under each holder's individual key
+//! and, if applicable, under a fixed developer key. Index entries belong to unit rows, which
+//! versions share, so a new version only indexes the units that it changes.
 //!
-//! The index only says which units to decrypt. A list is counted by the whole roll, checked against
-//! its digest.
+//! The index only selects which units to decrypt. Consultations are always counted against the
+//! whole roll, which is checked against its digest.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,15 +25,15 @@ use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::version::{compute_holder_keys, latest, load_part};
 use crate::{Context, Error, Faults, Result, ResultExt as _};
 
-/// Stands for the developer's voter key, which depends on the version and on the extent.
+/// A placeholder for the developer's voter key, which varies with the version and the scope.
 const DEVELOPER: &str = "developer";
-/// 80 bits. Two voters with the same digest would only cost a decryption, because what is found is
-/// compared afterwards.
+/// Digest length in hex digits (80 bits). A collision only costs an extra decryption, because
+/// matches are verified afterwards.
 const DIGEST_LEN: usize = 20;
-/// So many addresses of an older roll are indexed in one transaction.
-const PLACES_PER_BATCH: i64 = 1000;
+/// Number of addresses indexed per transaction when backfilling an older roll.
+const ADDRESSES_PER_BATCH: i64 = 1000;
 
-/// What is known of the voters who are looked for.
+/// The criteria for finding voters.
 #[derive(Clone, Copy)]
 pub enum Wanted<'w> {
     /// The voters to whom this right holder belongs.
@@ -52,8 +52,8 @@ pub(crate) fn derive_voter_key(vault: &Vault, holders: &[&str]) -> String {
     vault.keyed_digest("list_voter", &holders)
 }
 
-/// A list stores the voter's key beside each line, and a unit its address. So the index must not
-/// show the key, or whoever reads the database could tell which flats have signed.
+/// Hashes a voter key for the index. Consultation responses store the plain key, so using it here
+/// would let anyone with database access link responses to flats.
 fn digest_key(vault: &Vault, community: &str, voter_key: &str) -> String {
     let mut digest = vault.keyed_digest("roll_lookup", &[community, voter_key]);
     digest.truncate(DIGEST_LEN);
@@ -65,8 +65,8 @@ impl Unit {
         self.content.owners.iter().map(|owner| owner.key(vault, community, &self.address)).collect()
     }
 
-    /// The key of the voter that this unit's right holders are together, unless the developer votes
-    /// for it.
+    /// Derives the joint voter key of this unit's right holders. It does not apply if the developer
+    /// votes for the unit.
     pub(crate) fn derive_voter_key(&self, vault: &Vault, community: &str) -> String {
         derive_voter_key(
             vault,
@@ -88,6 +88,7 @@ impl Unit {
             keys.insert(derive_voter_key(vault, &holders));
         }
         keys.extend(self.content.developer.map(|_| DEVELOPER.to_owned()));
+
         keys.iter()
             .map(|key| Lookup {
                 unit_id: row.id.clone(),
@@ -97,13 +98,13 @@ impl Unit {
     }
 }
 
-/// Collects whole voters of one version and extent.
+/// Collects all units of the requested voters within one roll version and scope.
 struct Search<'s> {
     community: &'s str,
     number: i64,
     extent: &'s [Part],
-    asked_keys: BTreeSet<String>,
-    /// By the id of their row.
+    queried_keys: BTreeSet<String>,
+    /// The units found so far, keyed by row id.
     units: BTreeMap<String, Unit>,
 }
 
@@ -123,9 +124,9 @@ impl Search<'_> {
         Ok(())
     }
 
-    /// Adds the units under these keys, unless they were asked for before.
+    /// Adds the units indexed under these keys, skipping keys that were already queried.
     fn add_keys(&mut self, ctx: &mut Context<'_>, mut keys: Vec<String>) -> Result<()> {
-        keys.retain(|key| self.asked_keys.insert(key.clone()));
+        keys.retain(|key| self.queried_keys.insert(key.clone()));
         let digests: Vec<String> =
             keys.iter().map(|key| digest_key(ctx.vault, self.community, key)).collect();
         let rows = roll_lookup::list_units(ctx.conn, &digests)?;
@@ -153,10 +154,10 @@ impl Search<'_> {
                     !self.list_voter_keys(vault, |_| true).iter().any(|found| found == key);
             }
             Wanted::Units(addresses) => {
-                let places: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
+                let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
                 self.add_rows(
                     vault,
-                    roll_unit::list_by_places(ctx.conn, self.community, &places)?,
+                    roll_unit::list_by_places(ctx.conn, self.community, &sort_keys)?,
                 )?;
                 let keys = self.list_voter_keys(vault, |_| true);
                 self.add_keys(ctx, keys)?;
@@ -165,7 +166,7 @@ impl Search<'_> {
 
         if may_be_developer || self.units.values().any(|unit| unit.content.developer.is_some()) {
             self.add_keys(ctx, vec![DEVELOPER.to_owned()])?;
-            // The developer's units without the mark.
+            // Also add the developer's units that are not marked as developer-held.
             let keys = self.list_voter_keys(vault, Unit::is_unsold);
             self.add_keys(ctx, keys)?;
         }
@@ -173,9 +174,10 @@ impl Search<'_> {
     }
 }
 
-/// Builds a roll that has the wanted voters of an extent, and returns it with the lookup keys of
-/// its right holders. It may have other voters too. Each has all of its units and its true area,
-/// but the numbers and the totals mean nothing.
+/// Builds a partial roll with the requested voters, and returns it with its holders' lookup keys.
+///
+/// It may include other voters. Each voter has all of their units within the scope and the correct
+/// area, but voter numbers and totals are meaningless.
 pub(crate) fn load_voters(
     ctx: &mut Context<'_>,
     community: &str,
@@ -190,7 +192,7 @@ pub(crate) fn load_voters(
             community,
             number: version.number,
             extent,
-            asked_keys: BTreeSet::new(),
+            queried_keys: BTreeSet::new(),
             units: BTreeMap::new(),
         };
         search.add_voters(ctx, wanted)?;
@@ -220,7 +222,7 @@ pub(crate) fn list_held_units(
             community,
             number,
             extent: &[],
-            asked_keys: BTreeSet::new(),
+            queried_keys: BTreeSet::new(),
             units: BTreeMap::new(),
         };
         search.add_keys(ctx, vec![derive_voter_key(vault, &[holder])])?;
@@ -233,22 +235,22 @@ pub(crate) fn list_held_units(
     Ok(units)
 }
 
-/// What these addresses have been in any version that is kept.
+/// Returns the units at these addresses from every retained version.
 pub(crate) fn list_history(
     ctx: &mut Context<'_>,
     community: &str,
     addresses: &[UnitAddress],
 ) -> Result<Vec<Unit>> {
-    let places: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
-    roll_unit::list_by_places(ctx.conn, community, &places)?
+    let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
+    roll_unit::list_by_places(ctx.conn, community, &sort_keys)?
         .iter()
         .map(|row| Unit::open(ctx.vault, row))
         .collect()
 }
 
-/// Whether a right holder of these units with one of these names has had unsold units in any
-/// version that is kept, also under an ID number that was corrected since. True also while that is
-/// unknown.
+/// Whether a holder of these units with one of these names held unsold units in any retained
+/// version, even under an ID number that was later corrected. Returns true if the roll is not
+/// indexed yet.
 pub(crate) fn may_have_been_developer(
     ctx: &mut Context<'_>,
     community: &str,
@@ -283,12 +285,13 @@ pub(crate) fn may_have_been_developer(
 }
 
 fn is_indexed(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
-    Ok(roll_lookup::find_unindexed_place(ctx.conn, community)?.is_none() && has_right_key(ctx)?)
+    Ok(roll_lookup::find_unindexed_place(ctx.conn, community)?.is_none()
+        && has_correct_lookup_key(ctx)?)
 }
 
-/// A service also starts with a wrong lookup key. Its digests must not be trusted, or owners would
-/// stay lost when the key is back.
-fn has_right_key(ctx: &mut Context<'_>) -> Result<bool> {
+/// Whether the service is running with the correct lookup key. It can start with a wrong one, and
+/// owners indexed with that key could not be found once the correct key is restored.
+fn has_correct_lookup_key(ctx: &mut Context<'_>) -> Result<bool> {
     let mut keys =
         known_key::list(ctx.conn)?.into_iter().filter(|key| key.id.starts_with(LOOKUP_PREFIX));
     Ok(keys.all(|key| {
@@ -296,41 +299,43 @@ fn has_right_key(ctx: &mut Context<'_>) -> Result<bool> {
     }))
 }
 
-/// Records that a new version is written with its digests. With a wrong key, it is indexed later
-/// like an older roll.
+/// Marks a new version as indexed. If the lookup key is wrong, the version is left to be indexed
+/// later.
 pub(super) fn mark_indexed(ctx: &mut Context<'_>, version: &str) -> Result<()> {
-    if has_right_key(ctx)? {
+    if has_correct_lookup_key(ctx)? {
         roll_lookup::mark_indexed(ctx.conn, version)?;
     }
     Ok(())
 }
 
-/// The first community with an id greater than `after` that has a roll from before the index.
+/// Finds the first community with an id greater than `after` whose roll is not indexed yet.
 pub fn find_unindexed_community(ctx: &mut Context<'_>, after: &str) -> Result<Option<String>> {
     let Some(community) = roll_lookup::find_unindexed_community(ctx.conn, after)? else {
         return Ok(None);
     };
-    Ok(has_right_key(ctx)?.then_some(community))
+    Ok(has_correct_lookup_key(ctx)?.then_some(community))
 }
 
-/// Indexes the next units of a roll from before the index. Until all are done, a request opens that
-/// roll.
+/// Indexes the next batch of units of an older roll. Until indexing finishes, requests decrypt the
+/// whole roll.
 pub fn index_next_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     community::lock(ctx.conn, community)?;
     let Some(after) = roll_lookup::find_unindexed_place(ctx.conn, community)? else {
         return Ok(());
     };
 
-    let places = roll_unit::page_places(ctx.conn, community, &after, PLACES_PER_BATCH)?;
-    let rows = roll_unit::list_by_places(ctx.conn, community, &places)?;
+    let sort_keys = roll_unit::page_places(ctx.conn, community, &after, ADDRESSES_PER_BATCH)?;
+    let rows = roll_unit::list_by_places(ctx.conn, community, &sort_keys)?;
     let mut lookups = Vec::new();
     for row in &rows {
         lookups.extend(Unit::open(ctx.vault, row)?.list_lookups(ctx.vault, row));
     }
+
     roll_lookup::delete(ctx.conn, &rows.iter().map(|row| row.id.as_str()).collect::<Vec<_>>())?;
     roll_lookup::add(ctx.conn, &lookups)?;
 
-    let last_place = places.last().filter(|_| i64::try_from(places.len()) == Ok(PLACES_PER_BATCH));
+    let last_place =
+        sort_keys.last().filter(|_| i64::try_from(sort_keys.len()) == Ok(ADDRESSES_PER_BATCH));
     if last_place.is_none() {
         let number = roll::latest_version_number(ctx.conn, community)?;
         roll_unit::keep_buildings(ctx.conn, community, number)?;

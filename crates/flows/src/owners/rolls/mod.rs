@@ -1,12 +1,12 @@
 //! The owner roll (业主名册): imports files, and creates and loads versions.
 //!
-//! A version never changes. It is stored unit by unit ([`content`]). Each unit is sealed and
+//! A version never changes. It is stored unit by unit ([`content`]). Each unit is encrypted and
 //! contains keyed digests instead of ID numbers, so right holders can be told apart although the
 //! database holds no ID numbers. [`version::open`] rebuilds the roll, its digest and the public
 //! list byte for byte, and fails if a byte differs.
 //!
 //! Rotating the vault's keys does not change these digests, because they are computed before
-//! sealing. The key for hashing ID numbers never changes ([`crate::base::secrets`]), because the
+//! encryption. The key for hashing ID numbers never changes ([`crate::base::secrets`]), because the
 //! numbers are not stored and could not be hashed again.
 //!
 //! Phone numbers are not part of a version, because they may change while a roll is frozen

@@ -74,24 +74,24 @@ pub fn page(
     offset: usize,
     limit: usize,
 ) -> Result<Vec<Overlap>> {
-    let found = load_found(ctx, access.community(), id, &[])?;
+    let found = load_cached_overlaps(ctx, access.community(), id, &[])?;
     add_decisions(ctx, access, found.0.iter().skip(offset).take(limit).cloned().collect())
 }
 
-/// How many overlaps keep a version from being published for an extent.
+/// Counts the undecided overlaps in a scope, which block publication of the roll.
 pub(crate) fn count_undecided(
     ctx: &mut Context<'_>,
     community: &str,
     id: &str,
     extent: &[Part],
 ) -> Result<usize> {
-    let found = load_found(ctx, community, id, extent)?;
+    let found = load_cached_overlaps(ctx, community, id, extent)?;
     let decided: BTreeSet<String> =
         roll_overlap::all(ctx.conn, community)?.into_iter().map(|row| row.pair).collect();
     Ok(found.0.iter().filter(|overlap| !decided.contains(&overlap.pair)).count())
 }
 
-fn load_found(
+fn load_cached_overlaps(
     ctx: &mut Context<'_>,
     community: &str,
     id: &str,
@@ -99,6 +99,7 @@ fn load_found(
 ) -> Result<Arc<FoundOverlaps>> {
     roll::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, id)?;
+
     let cache: &Cache = ctx.cache;
     cache.get_or_load(&format!("{id} {extent:?}"), || {
         let _slot = ROLL_LOADS.wait();

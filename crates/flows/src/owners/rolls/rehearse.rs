@@ -54,6 +54,7 @@ pub(crate) fn copy_for_rehearsal(
             let kind = owner.identity().map_or(IdentityKind::Person, |identity| identity.kind);
             let name = fake_name(kind, number);
             names.insert(owner.name.clone(), name.clone());
+
             let fake_id = Identity { kind, number: format!("{number:018}") };
             let mut fake_owner = Owner::new(ctx.vault, to.community(), name, Some(&fake_id));
             fake_owner.share.clone_from(&owner.share);
@@ -65,6 +66,7 @@ pub(crate) fn copy_for_rehearsal(
             }
             owners.push(fake_owner);
         }
+
         owners.sort();
         let representative =
             content.representative.as_ref().and_then(|name| names.get(name).cloned());

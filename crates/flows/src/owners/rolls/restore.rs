@@ -53,7 +53,7 @@ pub fn restore(
     Ok(saved)
 }
 
-/// What [`restore`] would do to the owners. Writes nothing.
+/// Predicts how [`restore`] would affect the owners, without writing anything.
 pub fn predict_restoration(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -9,7 +9,7 @@ use yepiao_store::owners::roll_unit;
 use crate::accounts::buildings::{list_building_names, normalize_buildings};
 use crate::{Context, Result};
 
-/// Whether the roll's buildings are in more than one zone of the estate, according to their names.
+/// Whether the building names on the roll refer to more than one zone of the community.
 pub(super) fn has_multiple_zones(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
     let zones: BTreeSet<String> = list_building_names(ctx, community)?
         .iter()
@@ -28,6 +28,7 @@ pub fn normalize_address(
     if let Some(address) = first_existing_address(ctx, community, address::exact_addresses(unit))? {
         return Ok(address);
     }
+
     if let [building] = list_building_names(ctx, community)?.as_slice()
         && let Some(address) = first_existing_address(
             ctx,
@@ -37,6 +38,7 @@ pub fn normalize_address(
     {
         return Ok(address);
     }
+
     let mut full = address::full_address(unit);
     full.building = normalize_buildings(ctx, community, &[full.building])?.concat();
     Ok(full)

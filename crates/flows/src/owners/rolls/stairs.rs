@@ -1,4 +1,4 @@
-//! The stairs of the newest roll with their voters, from which staff choose the extent of a poll.
+//! Lists the newest roll's stairwells and their voters, so that staff can choose a poll's scope.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,18 +7,18 @@ use yepiao_election::roll::UnitAddress;
 use crate::owners::rolls::version;
 use crate::{CommunityAccess, Context, Result};
 
-/// The units of one stair that give a vote. A building without stairs has one with an empty name.
+/// The voting units in one stairwell. A building without stairwells has a single unnamed entry.
 #[derive(Default)]
 pub struct Stair {
     pub building: String,
     pub name: String,
-    /// In 0.01 m².
+    /// The total area in 0.01 m².
     pub area: u64,
-    /// The numbers of their voters. Who owns units in several stairs has the same number in each.
+    /// The voter numbers. An owner with units in several stairwells has the same number in each.
     pub voters: BTreeSet<u32>,
 }
 
-/// Lists the stairs in the order of the roll. The list is empty if there is no roll.
+/// Lists the stairwells in the order of the roll. The list is empty if there is no roll.
 pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Stair>> {
     let Some(latest) = version::latest(ctx, access.community())? else { return Ok(Vec::new()) };
     let mut stairs: BTreeMap<(String, String), Stair> = BTreeMap::new();

@@ -1,5 +1,5 @@
-//! Finds who takes whose place in a flat between two versions of the roll. The flat's codes then go
-//! to another right holder's number, although no stored number may have changed.
+//! Detects changes of ownership between two roll versions. These redirect a flat's codes to another
+//! holder's phone, even if no stored number changes.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -39,7 +39,7 @@ impl<'s> Successions<'s> {
     /// The key and name of each right holder.
     fn list_holders(&self, unit: &Unit) -> BTreeMap<String, String> {
         let key_and_name = |owner: &Owner| {
-            (owner.key(self.vault, self.community, &unit.address), compared_name(owner))
+            (owner.key(self.vault, self.community, &unit.address), normalized_name(owner))
         };
         unit.content.owners.iter().map(key_and_name).collect()
     }
@@ -57,31 +57,31 @@ impl<'s> Successions<'s> {
         update.arrivals.push(arrival);
     }
 
-    /// Pairs those who left a flat with those who came: first by name, then in order.
+    /// Pairs a flat's outgoing holders with its incoming ones, first by name and then in order.
     pub(super) fn compare(&mut self, old: &Unit, new: &Unit) {
-        // Parking spaces and storage rooms often change hands among neighbours, and nobody answers
-        // for them alone.
+        // Skip parking spaces and storage rooms. Neighbours often trade them, and they carry no
+        // response of their own.
         let is_flat =
             |unit: &Unit| matches!(unit.content.purpose, UnitUse::Residential | UnitUse::Shop);
         if !is_flat(old) && !is_flat(new) {
             return;
         }
 
-        // So if one becomes a flat, all its holders count as new. Otherwise calling a flat a
-        // parking space would hide a change.
-        let mut left = if is_flat(old) { self.list_holders(old) } else { BTreeMap::new() };
-        let mut arrived = self.list_holders(new);
-        arrived.retain(|key, _| left.remove(key).is_none());
+        // If such a unit becomes a flat, all its holders count as new. Otherwise staff could hide a
+        // change by temporarily relabelling a flat as a parking space.
+        let mut outgoing = if is_flat(old) { self.list_holders(old) } else { BTreeMap::new() };
+        let mut incoming = self.list_holders(new);
+        incoming.retain(|key, _| outgoing.remove(key).is_none());
 
         let mut newcomers = Vec::new();
-        for (key, name) in arrived {
-            match left
+        for (key, name) in incoming {
+            match outgoing
                 .iter()
                 .find(|(_, old_name)| **old_name == name)
                 .map(|(old_key, _)| old_key.clone())
             {
                 Some(old_key) => {
-                    left.remove(&old_key);
+                    outgoing.remove(&old_key);
                     // After a mistaken merge, the phone number may be the other person's.
                     let arrival = if is_merge_undone(old, new, &name) {
                         Arrival::Replaces(old_key)
@@ -94,11 +94,11 @@ impl<'s> Successions<'s> {
             }
         }
 
-        let mut left = left.into_keys();
+        let mut outgoing = outgoing.into_keys();
         for key in newcomers {
-            self.add_arrival(&key, left.next().map_or(Arrival::Joins, Arrival::Replaces));
+            self.add_arrival(&key, outgoing.next().map_or(Arrival::Joins, Arrival::Replaces));
         }
-        for key in left {
+        for key in outgoing {
             self.update(&key).has_left = true;
         }
     }
@@ -113,13 +113,13 @@ impl<'s> Successions<'s> {
 }
 
 /// A merge can change a name's script, as from 陳國華 to 陈国华.
-fn compared_name(owner: &Owner) -> String {
+fn normalized_name(owner: &Owner) -> String {
     name::to_key(&typed::name(&owner.name))
 }
 
 /// Whether the owner with this name was merged with a namesake, and now has no identity.
 fn is_merge_undone(old: &Unit, new: &Unit, name: &str) -> bool {
-    let has_name = |owner: &Owner| compared_name(owner) == name;
+    let has_name = |owner: &Owner| normalized_name(owner) == name;
     old.content.owners.iter().any(|owner| owner.is_merged() && has_name(owner))
         && new.content.owners.iter().any(|owner| owner.identity().is_none() && has_name(owner))
 }

@@ -56,6 +56,7 @@ pub fn page(
             Some(visible.into_iter().filter(|name| *name == building).collect())
         }
     };
+
     let rows = roll_unit::page(ctx.conn, access.community(), filter.as_deref(), after, limit)?;
     rows.into_iter().map(|row| summarize_unit(ctx, access, row)).collect()
 }
@@ -130,6 +131,7 @@ pub fn buildings(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<
     let mut buildings = roll_unit::buildings(ctx.conn, access.community())?;
     buildings
         .retain(|(building, _)| visible.as_ref().is_none_or(|visible| visible.contains(building)));
+
     let sort_key = |building: &str| {
         UnitAddress { building: building.to_owned(), stair: String::new(), room: String::new() }
             .sort_key()
@@ -138,7 +140,7 @@ pub fn buildings(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<
     Ok(buildings)
 }
 
-/// How many units the pages have in all, without a filter by building.
+/// Counts the units in all buildings that the caller may see.
 pub fn count(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<i64> {
     Ok(buildings(ctx, access)?.iter().fold(0, |sum: i64, (_, count)| sum.saturating_add(*count)))
 }
@@ -164,8 +166,7 @@ pub struct OwnerDetails {
     pub last_four: Option<String>,
     /// Phone numbers, the preferred one first. Empty if the caller is a canvasser.
     pub phones: Vec<Zeroizing<String>>,
-    /// When the staff last changed or first gave the number for SMS. `None` also if the caller is a
-    /// canvasser.
+    /// When staff last set or changed the SMS number. Always `None` if the caller is a canvasser.
     pub phone_changed_at: Option<Millis>,
 }
 

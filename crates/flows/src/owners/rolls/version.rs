@@ -26,14 +26,14 @@ use crate::{
 };
 
 pub(super) const SALT_COLUMN: &str = "rolls.salt";
-/// Column in which the reason of an amendment is sealed.
+/// Column in which the reason of an amendment is encrypted.
 pub(super) const REASON_COLUMN: &str = "rolls.reason";
 
 pub fn read_totals(version: &Version) -> Result<VersionTotals> {
     Ok(column::from_json("rolls.totals", &version.totals)?)
 }
 
-/// All voters, by people and area.
+/// Returns the total number of voters and their total area.
 pub fn read_total(version: &Version) -> Result<Weight> {
     let totals = read_totals(version)?;
     Ok(if version.parking_as_area { totals.with_parking } else { totals.without_parking })
@@ -176,7 +176,7 @@ pub(crate) fn load_masked_roll(
     })
 }
 
-/// Like [`load_masked_roll`], for the units of an extent.
+/// Like [`load_masked_roll`], for the units of a scope.
 pub(crate) fn load_masked_part(
     ctx: &mut Context<'_>,
     community: &str,
@@ -202,12 +202,11 @@ pub fn open(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<Sto
     open_part(ctx, community, version, &[])
 }
 
-/// Like [`open`], but derives the roll of an extent from the version. An empty extent is the whole
-/// estate.
+/// Like [`open`], but restricts the roll to a scope. An empty scope means the whole community.
 ///
-/// Units are filtered before their owners are merged, so a voter weighs only what they own inside.
-/// The derived roll is not stored: version and extent always give the same bytes, and it can never
-/// be taken for the community's newest roll.
+/// Units are filtered before their owners are merged, so a voter's weight includes only units
+/// within the scope. The result is deterministic and is not stored, so it can never be mistaken for
+/// the community's newest roll.
 pub(crate) fn open_part(
     ctx: &mut Context<'_>,
     community: &str,
@@ -220,6 +219,7 @@ pub(crate) fn open_part(
     if extent.is_empty() && masked_digest.to_string() != version.masked_digest {
         return Err(DIGEST_MISMATCH.into());
     }
+
     let holder_keys = compute_holder_keys(ctx, community, &roll);
     Ok(StoredRoll { version, roll, digest, masked, masked_digest, holder_keys })
 }
@@ -230,7 +230,7 @@ pub fn load_roll(ctx: &mut Context<'_>, community: &str, version: &str) -> Resul
     load_with_digest(ctx, community, version, &[]).map(|(version, roll, _)| (version, roll))
 }
 
-/// Like [`load_roll`], for the units of an extent.
+/// Like [`load_roll`], for the units of a scope.
 pub(crate) fn load_part(
     ctx: &mut Context<'_>,
     community: &str,
@@ -240,7 +240,7 @@ pub(crate) fn load_part(
     load_with_digest(ctx, community, version, extent).map(|(_, roll, _)| roll)
 }
 
-/// Checks the whole version against its stored digest, and returns the roll of the extent with its
+/// Checks the whole version against its stored digest, and returns the roll of the scope with its
 /// own digest.
 fn load_with_digest(
     ctx: &mut Context<'_>,
@@ -274,8 +274,8 @@ fn load_with_digest(
     }
 
     let Some(part) = part else { return Ok((version, whole, digest)) };
-    // A court may be shown a poll's roll with its salt. That must not allow guesses about the rest
-    // of the estate.
+    // Derive a separate salt, so that disclosing a poll's roll and salt to a court does not allow
+    // guesses about the rest of the community.
     let parts = to_jcs(&extent).or_fault("an extent without JSON")?;
     let part_salt =
         Zeroizing::new(Digest::of_parts(&[b"yepiao/part-salt/v1|", salt.as_slice(), &parts]).0);
@@ -319,7 +319,7 @@ pub(crate) fn find_typed_unit(
         .transpose()
 }
 
-/// What a unit has been in the versions before the newest that are not erased, the latest first.
+/// Returns a unit's earlier states from all retained versions, newest first.
 pub(crate) fn list_former_units(
     ctx: &mut Context<'_>,
     community: &str,
@@ -334,7 +334,7 @@ pub(crate) fn list_former_units(
         .collect()
 }
 
-/// A right holder's lookup key, and their name as the roll has it.
+/// A right holder's lookup key and their name as it appears on the roll.
 pub struct NamedHolder {
     pub key: String,
     pub name: String,

@@ -1,5 +1,5 @@
-//! Lists the voters of a roll version for staff, and what the version has changed. Both are kept in
-//! memory between two pages.
+//! Lists a roll version's voters and changes for staff. Both lists are cached between page
+//! requests.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -41,6 +41,7 @@ impl VoterPager {
         if !is_name_search || !access.has_right(Right::LookAtOwners) {
             return Ok(Self { list, names: HashMap::new() });
         }
+
         let (_, roll) = version::load_roll(ctx, access.community(), version)?;
         let name = |holder: &usize| Some(Zeroizing::new(roll.holders().get(*holder)?.name.clone()));
         let names = roll
@@ -70,7 +71,7 @@ pub struct Changes(pub Vec<Change>);
 
 impl Cached for Changes {
     fn size_in_bytes(&self) -> usize {
-        // An address has three texts, and each side its names.
+        // Allow for the three address strings and the names before and after the change.
         self.0
             .len()
             .saturating_mul(size_of::<Change>().saturating_add(SHORT_TEXT_BYTES.saturating_mul(6)))
@@ -94,6 +95,7 @@ pub fn load_changes(
     let older_id = older.map(|older| older.id).unwrap_or_default();
     expiry::check_not_erased(ctx, id)?;
     expiry::check_not_erased(ctx, &older_id)?;
+
     let cache: &Cache = ctx.cache;
     cache.get_or_load(&format!("{older_id}..{id}"), || {
         let _slot = ROLL_LOADS.wait();

@@ -27,6 +27,7 @@ pub(super) fn save(
     if list(ctx, access)?.len() >= MAX_REPLACEMENTS {
         return Ok(());
     }
+
     let word = WordReplacement {
         id: decision.to_owned(),
         community_id: access.community().to_owned(),
@@ -48,7 +49,7 @@ pub fn delete(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Resu
     Ok(existed)
 }
 
-/// Loads the saved word replacements and other estate data that help to interpret an import. Skips
+/// Loads the saved word replacements and other data that help to interpret an import. Skips
 /// replacements that were chosen in this import, because the import already holds them as decisions
 /// that can be undone row by row.
 pub(super) fn load_estate(
@@ -61,6 +62,7 @@ pub(super) fn load_estate(
             .ok_or(Fault::Impossible("a remembered word of an unknown column"))?;
         Ok(WordMeaning { column, word: row.word, meaning: row.meaning })
     };
+
     let words = list(ctx, access)?
         .into_iter()
         .filter(|row| row.import_id != import)

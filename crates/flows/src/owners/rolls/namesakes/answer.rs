@@ -32,7 +32,7 @@ const DIFFERENT_ID_NUMBERS: Text = [
     "Owners with different ID numbers cannot be one person. If a number is wrong, correct it first",
 ];
 
-/// What staff found out about the owners with one name.
+/// The staff's decision on whether owners with the same name are the same person.
 pub enum Verdict {
     Same,
     Different,
@@ -54,10 +54,10 @@ enum Edit {
     Separate,
 }
 
-/// What a request does to the roll and the audit log.
+/// The roll edits and audit entries that a request produces.
 #[derive(Default)]
 struct Plan {
-    /// By the right holder's current key.
+    /// The edits, keyed by the right holder's current key.
     edits: HashMap<String, Edit>,
     /// Each action with the units that it concerns.
     entries: Vec<(Action, String)>,

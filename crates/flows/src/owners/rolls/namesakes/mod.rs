@@ -3,8 +3,8 @@
 //! One person has one vote however many flats they own (建筑物区分所有权司法解释 9), but merging
 //! automatically could take a namesake's vote. Staff are therefore asked one question per name.
 //!
-//! A merge is a new version of the roll, in which the owners share an identity. That the remaining
-//! owners are different people is stored beside the roll, because it changes nothing in it.
+//! A merge creates a new roll version in which the owners share an identity. A decision that owners
+//! are different people does not change the roll, so it is stored separately.
 
 mod answer;
 mod carry;
@@ -40,11 +40,11 @@ impl StoredAnswers {
     }
 }
 
-/// A question with what staff need to answer it.
+/// A question, with the details that staff need to answer it.
 pub struct QuestionDetails {
     pub question: Question,
     pub is_answered: bool,
-    /// For each owner, the group of those who have the same phone number, counted from 1.
+    /// A group number for each owner, starting at 1. Owners in a group share a phone number.
     pub phone_groups: Vec<Option<usize>>,
 }
 
@@ -98,7 +98,7 @@ fn group_by_phone(owners: &[Namesake], phones: &contact::NumbersByHolder) -> Vec
     owners.iter().map(find_group).collect()
 }
 
-/// How the namesakes in a poll's extent are counted. Each inner list holds the units of one person
+/// How the namesakes in a poll's scope are counted. Each inner list holds the units of one person
 /// or one name.
 #[derive(Default)]
 pub(crate) struct Summary {
