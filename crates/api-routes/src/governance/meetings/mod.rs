@@ -189,7 +189,7 @@ fn list_meetings(
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
         let limit = page.fetch_limit()?;
         let [day, id] = page.after_key()?;
-        let rows = meetings::list_meetings(ctx, &access, (&day, &id), limit)?;
+        let rows = meetings::list_meetings(ctx, &access, &day, &id, limit)?;
         let key = |meeting: &Meeting| [meeting.row.day.clone(), meeting.row.id.clone()];
         reply::json(200, &Page::new(rows, limit, key, |meeting| MeetingSummary::from(&meeting)))
     })

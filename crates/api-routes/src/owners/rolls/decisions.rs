@@ -146,12 +146,14 @@ pub(super) async fn check_change<T, F>(
 ) -> Result<CheckedChange<T>, Problem>
 where
     T: Send + 'static,
-    F: FnOnce(ImportDraft, (String, String, i64)) -> Result<T> + Send + 'static,
+    F: FnOnce(ImportDraft, decide::DecisionOrigin) -> Result<T> + Send + 'static,
 {
     let loaded_import = call.query_signed_in_value(move |ctx, caller: &Caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let (_, draft) = import::load(ctx, &access, &path.import)?;
-        Ok((draft, (ctx.new_id(), caller.account.clone(), ctx.now)))
+        let origin =
+            decide::DecisionOrigin { id: ctx.new_id(), by: caller.account.clone(), at: ctx.now };
+        Ok((draft, origin))
     });
     let (draft, meta) = loaded_import.await?;
     let Some(draft) = draft.filter(|draft| version.is_ok_and(|version| version == draft.version))

@@ -90,7 +90,7 @@ pub fn pack_and_log_access(
     let mut files = evidence::load_board_files(ctx, community, entry)?;
     let digests_in_notice = board::load_entry(ctx, community, entry)?
         .content
-        .map(|content| content.digests_in_notice)
+        .map(|content| content.names)
         .unwrap_or_default();
     if !digests_in_notice.is_empty() {
         files.attachments.push((

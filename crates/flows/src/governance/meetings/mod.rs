@@ -93,7 +93,8 @@ pub fn load_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -
 pub fn list_meetings(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    (day, id): (&str, &str),
+    day: &str,
+    id: &str,
     limit: i64,
 ) -> Result<Vec<Meeting>> {
     let day = if day.is_empty() { "9999-12-31" } else { day };

@@ -133,6 +133,13 @@ impl NewDecision {
     }
 }
 
+/// The id, author and time of a new decision or batch.
+pub struct DecisionOrigin {
+    pub id: String,
+    pub by: String,
+    pub at: i64,
+}
+
 /// A validated decision, ready to be stored.
 pub struct CheckedDecision {
     version: i64,
@@ -141,19 +148,13 @@ pub struct CheckedDecision {
 }
 
 /// Checks what a decision does to an import. Slow, so it is called without a database connection.
-/// `id`, `author` and `at` identify the decision.
 pub fn check_decision(
     draft: &ImportDraft,
     new: &NewDecision,
-    (id, author, at): (String, String, i64),
+    DecisionOrigin { id, by, at }: DecisionOrigin,
 ) -> Result<CheckedDecision, Refusal> {
-    let added = RecordedDecision {
-        id,
-        by: author,
-        at,
-        reason: new.reason.clone(),
-        decision: new.decision.clone(),
-    };
+    let added =
+        RecordedDecision { id, by, at, reason: new.reason.clone(), decision: new.decision.clone() };
     let mut decisions: Vec<RecordedDecision> =
         draft.decisions.iter().filter(|other| !new.replaces(other)).cloned().collect();
     if decisions.len() >= MAX_DECISIONS {

@@ -14,7 +14,7 @@ use yepiao_assembly::roll_import::{
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
-use crate::owners::rolls::decide::{MAX_DECISIONS, NewDecision, save_decisions};
+use crate::owners::rolls::decide::{DecisionOrigin, MAX_DECISIONS, NewDecision, save_decisions};
 use crate::owners::rolls::import::{ImportDraft, RecordedDecision};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -91,7 +91,7 @@ struct DecisionMeta {
 pub fn check_batch_decision(
     draft: &ImportDraft,
     new: NewBatchDecision,
-    (id, by, at): (String, String, i64),
+    DecisionOrigin { id, by, at }: DecisionOrigin,
 ) -> Result<CheckedBatch, Refusal> {
     let NewBatchDecision { cause, actions, selected_rows: only_rows, reason } = new;
     let causes = draft.preview()?.causes();
@@ -143,7 +143,7 @@ pub fn count_room(draft: &ImportDraft) -> usize {
 pub fn check_offer(
     draft: &ImportDraft,
     chosen: &ChosenOffer,
-    (id, by, at): (String, String, i64),
+    DecisionOrigin { id, by, at }: DecisionOrigin,
 ) -> Result<CheckedBatch, Refusal> {
     let preview = draft.preview()?;
     let cause = preview
@@ -189,7 +189,7 @@ pub fn check_offer(
 pub fn check_answers(
     draft: &ImportDraft,
     bytes: &[u8],
-    (id, by, at): (String, String, i64),
+    DecisionOrigin { id, by, at }: DecisionOrigin,
 ) -> Result<CheckedBatch, Refusal> {
     let workbook = roll_import::read(bytes).map_err(Refusal::RollFile)?;
     let answers = roll_import::answers(&workbook, &draft.file_digest).map_err(Refusal::Answers)?;
