@@ -122,11 +122,9 @@ impl AgendaProblem {
                 "must be more than 0 and at most 10 billion yuan",
             ),
             Self::EmptyAnnex => ("empty_annex", "附件是空文件", "the attachment is empty"),
-            Self::Overlap => (
-                "overlap",
-                "与前面的楼栋或单元重复",
-                "overlaps an earlier building or stairwellwell",
-            ),
+            Self::Overlap => {
+                ("overlap", "与前面的楼栋或单元重复", "overlaps an earlier building or stairwell")
+            }
             Self::WholeEstateOnly => (
                 "whole_estate_only",
                 "业委会、物业公司、议事规则和管理规约要由全小区表决，不能只由部分楼栋表决",

@@ -104,7 +104,7 @@ export function checkPoll({ extent, annexes, follows, items }: Content): void {
     checkLine(`${path}.building`, part.building, NAME);
     if (part.stair !== undefined) checkLine(`${path}.stair`, part.stair, NAME);
     const isDisjoint = !extent.slice(0, index).some((earlier) => covers([earlier], part) || covers([part], earlier));
-    ensure(isDisjoint, path, '与前面的楼栋或单元重复', 'overlaps an earlier building or stairwellwell');
+    ensure(isDisjoint, path, '与前面的楼栋或单元重复', 'overlaps an earlier building or stairwell');
   });
 
   ensure(

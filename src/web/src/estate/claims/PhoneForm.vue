@@ -47,7 +47,7 @@ const T = {
 };
 const dueDay = estate.phone_change_due && short(dayNamed(estate.phone_change_due));
 const DOCUMENTS = [
-  { kind: 'deed', missing: said('拍房产证', 'Title deed'), taken: said('房产证已拍', 'VisitChange added') },
+  { kind: 'deed', missing: said('拍房产证', 'Title deed'), taken: said('房产证已拍', 'Deed added') },
   { kind: 'card', missing: said('拍身份证', 'ID card'), taken: said('身份证已拍', 'ID card added') },
 ];
 
