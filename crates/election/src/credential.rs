@@ -127,7 +127,7 @@ pub enum CredentialsFault {
     TooShort,
     /// An entry is not a point in 64 lower-case hexadecimal digits, with or without a comma and a
     /// weight.
-    #[error("[{index}]: not of the form <point> or <point>,<weight>")]
+    #[error("[{index}]: expected <point> or <point>,<weight>")]
     Form {
         /// Position in the list, from 0.
         index: usize,
@@ -147,19 +147,19 @@ pub enum CredentialsFault {
         fault: NotAPoint,
     },
     /// An entry is the identity, whose secret key everybody knows.
-    #[error("[{index}]: the identity, for which anybody can vote")]
+    #[error("[{index}]: must not be the identity element, which anyone could vote with")]
     Identity {
         /// Position in the list, from 0.
         index: usize,
     },
     /// The same credential is listed twice.
-    #[error("[{index}]: the same credential as an entry before")]
+    #[error("[{index}]: duplicate of an earlier credential")]
     Duplicate {
         /// The zero-based position of the duplicate.
         index: usize,
     },
     /// The total weight is too large.
-    #[error("the weights together exceed 2^63 − 1")]
+    #[error("the total weight exceeds 2^63 − 1")]
     TotalTooLarge,
 }
 

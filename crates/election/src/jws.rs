@@ -80,7 +80,7 @@ pub enum JwsFault {
         part: &'static str,
     },
     /// The header differs from the expected one.
-    #[error("the header is not the only one of this purpose and key ({member})")]
+    #[error("the header does not match this purpose and key ({member})")]
     Header {
         /// The first of `alg`, `typ` and `kid` that differs, or `.` if members are added, missing
         /// or encoded differently.

@@ -96,16 +96,16 @@ pub enum ParametersFault {
     #[error("group: `{0}` is not supported, only `Ed25519`")]
     Group(String),
     /// The uuid is not a Base58 string of at least 14 characters.
-    #[error("uuid: not at least 14 characters of Base58")]
+    #[error("uuid: expected at least 14 Base58 characters")]
     Uuid,
     /// The public key is not a point of the group.
     #[error("public_key: {0}")]
     PublicKey(#[from] NotAPoint),
     /// The public key is the identity: every ballot could be read by everybody.
-    #[error("public_key: the identity")]
+    #[error("public_key: must not be the identity element")]
     PublicKeyIdentity,
     /// A ballot would exceed [`MAX_BALLOT`].
-    #[error("questions: {0} answers and numbers of answers together, more than {MAX_BALLOT}")]
+    #[error("questions: the answers and allowed selection counts total {0}, but the limit is {MAX_BALLOT}")]
     TooLarge(u64),
     /// A question's minimum number of selections exceeds its maximum.
     #[error("questions[{0}]: min is greater than max")]

@@ -22,7 +22,7 @@ pub enum ShapeFault {
     #[error("the threshold must be below the number of members")]
     TooHigh,
     /// Two groups of members could decrypt without having a member in common.
-    #[error("the threshold must be above half the number of members")]
+    #[error("the threshold must be more than half the number of members")]
     TooLow,
 }
 

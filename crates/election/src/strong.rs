@@ -82,7 +82,7 @@ pub enum StrongFault {
     },
     /// The proof is invalid. Either a factor was not computed from the tally with the trustee's
     /// key, or the proof is for a different statement.
-    #[error("the proof is false")]
+    #[error("the proof is invalid")]
     Proof,
 }
 

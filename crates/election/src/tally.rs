@@ -41,7 +41,7 @@ pub struct ElectionResult {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ShareFault {
     /// The factors or proofs do not match the tally's ciphertexts one to one.
-    #[error("not one factor and one proof for each ciphertext of the tally")]
+    #[error("expected one factor and one proof for each ciphertext of the tally")]
     Shape,
     /// A factor is not a point of the group.
     #[error("decryption_factors[{question}][{answer}]: {fault}")]
@@ -54,7 +54,7 @@ pub enum ShareFault {
         fault: NotAPoint,
     },
     /// A factor is not the one that the other members of the joint key imply.
-    #[error("decryption_factors[{question}][{answer}]: does not fit the other trustees' shares")]
+    #[error("decryption_factors[{question}][{answer}]: is inconsistent with the other partial decryptions")]
     Differs {
         /// Index of the question.
         question: usize,
@@ -62,7 +62,7 @@ pub enum ShareFault {
         answer: usize,
     },
     /// A factor was not made with the trustee's key.
-    #[error("decryption_proofs[{question}][{answer}]: the proof is false")]
+    #[error("decryption_proofs[{question}][{answer}]: the proof is invalid")]
     Proof {
         /// Index of the question.
         question: usize,
@@ -128,11 +128,12 @@ pub fn make_share<R: rand_core::CryptoRng + ?Sized>(
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum QuorumFault {
     /// A required trustee has not provided a valid share.
-    #[error("trustee {0} must take part, and gave no valid share")]
+    #[error("trustee {0} is required but submitted no valid partial decryption")]
     Missing(usize),
     /// Too few members of a joint key gave a valid share.
     #[error(
-        "of trustees {first} to {last} only {present} gave a valid share, {threshold} are needed"
+        "among trustees {first} to {last}, only {present} submitted a valid partial decryption, \
+         but {threshold} are required"
     )]
     BelowThreshold {
         /// Number of the first member.
@@ -269,10 +270,10 @@ pub fn solve(decrypted: &[Vec<Point>], bound: u64) -> Option<ElectionResult> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ResultFault {
     /// The numbers do not match the tally's ciphertexts one to one.
-    #[error("not one number for each answer")]
+    #[error("expected one number for each answer")]
     Shape,
     /// A number differs from the decrypted total.
-    #[error("result[{question}][{answer}]: not what the trustees' shares open")]
+    #[error("result[{question}][{answer}]: does not match the decrypted tally")]
     Number {
         /// Index of the question.
         question: usize,

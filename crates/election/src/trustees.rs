@@ -122,7 +122,7 @@ pub enum TrusteesFault {
     #[error("{0}")]
     Json(JsonFault),
     /// The list is empty.
-    #[error("there is no trustee")]
+    #[error("there are no trustees")]
     Empty,
     /// A public key is not a point of the group.
     #[error("trustee {owner}: public key: {fault}")]
@@ -133,25 +133,25 @@ pub enum TrusteesFault {
         fault: NotAPoint,
     },
     /// A public key is the identity, whose secret everybody knows.
-    #[error("trustee {owner}: public key: the identity")]
+    #[error("trustee {owner}: public key: must not be the identity element")]
     Identity {
         /// The trustee's number.
         owner: usize,
     },
     /// The proof of knowledge of the secret key is invalid.
-    #[error("trustee {owner}: the proof of knowing the key is false")]
+    #[error("trustee {owner}: the proof of knowledge of the key is invalid")]
     Knowledge {
         /// The trustee's number.
         owner: usize,
     },
     /// A Single trustee has a signature, which no key could verify.
-    #[error("trustee {owner}: a signature where none belongs")]
+    #[error("trustee {owner}: unexpected signature")]
     StraySignature {
         /// The trustee's number.
         owner: usize,
     },
     /// The threshold is outside 1 to n − 1, or a list does not have exactly one entry per member.
-    #[error("joint key {item}: the threshold or the number of entries does not fit")]
+    #[error("joint key {item}: the threshold or the number of entries is invalid")]
     Shape {
         /// The item's position.
         item: usize,
@@ -182,7 +182,7 @@ pub enum TrusteesFault {
         member: usize,
     },
     /// A member's key does not follow from the polynomials.
-    #[error("trustee {owner}: the key does not follow from the polynomials")]
+    #[error("trustee {owner}: the key does not match the polynomials")]
     VerificationKey {
         /// The trustee's number.
         owner: usize,

@@ -45,7 +45,7 @@ pub enum ArchiveFault {
         member: u64,
     },
     /// The file ends after the payloads of an event, before the event.
-    #[error("byte {offset}: the file ends after {members} data members that no event follows")]
+    #[error("byte {offset}: the file ends after {members} data members with no event after them")]
     EndsInsideGroup {
         /// Length of the file.
         offset: u64,
@@ -54,7 +54,7 @@ pub enum ArchiveFault {
     },
     /// A block of zeros was found instead of a member. Ordinary tar files end this way, but
     /// election archives never do. Reading stops.
-    #[error("byte {offset}: a block of zeros stands where a member would begin")]
+    #[error("byte {offset}: expected a member, found a block of zeros")]
     Zeros {
         /// Offset of the block.
         offset: u64,
@@ -69,7 +69,7 @@ pub enum ArchiveFault {
         name: String,
     },
     /// A member is larger than [`MAX_MEMBER`]. Reading stops.
-    #[error("byte {offset}: member \"{name}\" has {size} bytes, more than {MAX_MEMBER}")]
+    #[error("byte {offset}: member \"{name}\" is {size} bytes, but the limit is {MAX_MEMBER}")]
     TooBig {
         /// Offset of the member.
         offset: u64,
@@ -81,7 +81,7 @@ pub enum ArchiveFault {
     /// A header differs from the canonical header for its name, size and time. The checksum is
     /// reported only if no other field is wrong. A corrupted name or size shows up as a checksum
     /// mismatch, followed by further faults.
-    #[error("byte {offset}: wrong byte in the header of member \"{name}\" ({field})")]
+    #[error("byte {offset}: invalid byte in the header of member \"{name}\" ({field})")]
     Header {
         /// The first wrong byte.
         offset: u64,
@@ -91,7 +91,7 @@ pub enum ArchiveFault {
         field: HeaderField,
     },
     /// A name that no member can have at this position.
-    #[error("byte {offset}: \"{name}\" is not the name of a member here")]
+    #[error("byte {offset}: \"{name}\" is not a valid member name at this position")]
     Name {
         /// Offset of the member.
         offset: u64,
@@ -99,7 +99,7 @@ pub enum ArchiveFault {
         name: String,
     },
     /// The padding after a body contains a non-zero byte.
-    #[error("byte {offset}: not zero, after the body of member \"{name}\"")]
+    #[error("byte {offset}: non-zero padding after the body of member \"{name}\"")]
     Padding {
         /// The first such byte.
         offset: u64,
@@ -115,7 +115,7 @@ pub enum ArchiveFault {
         fault: JsonFault,
     },
     /// A version of the format other than 1.
-    #[error("byte {offset}: version {found} of the archive format instead of 1")]
+    #[error("byte {offset}: version {found} of the archive format is not supported; expected version 1")]
     Version {
         /// Offset of the first member's body.
         offset: u64,
@@ -124,7 +124,8 @@ pub enum ArchiveFault {
     },
     /// The time in the first member's body is not the one in its header.
     #[error(
-        "byte {offset}: the header of BELENIOS does not carry the time in its body, {timestamp}"
+        "byte {offset}: the time in the BELENIOS header does not match the time in its body, \
+         {timestamp}"
     )]
     HeadTime {
         /// Offset of the time in the header.
@@ -164,7 +165,7 @@ pub enum ArchiveFault {
         digest: Digest,
     },
     /// An event that must refer to a payload and does not.
-    #[error("byte {offset}: event {height} ({kind}) refers to no payload")]
+    #[error("byte {offset}: event {height} ({kind}) has no payload")]
     NoReference {
         /// Offset of the event.
         offset: u64,
@@ -174,7 +175,7 @@ pub enum ArchiveFault {
         kind: EventKind,
     },
     /// An `EndBallots` event that refers to a payload.
-    #[error("byte {offset}: event {height} ({kind}) must not refer to a payload")]
+    #[error("byte {offset}: event {height} ({kind}) must not have a payload")]
     StrayReference {
         /// Offset of the event.
         offset: u64,
@@ -199,7 +200,7 @@ pub enum ArchiveFault {
     /// `setup_data` with the optional field `credentials_certificate` of the independent tool 3.3.
     /// It is refused: older releases cannot read it, and what it certifies is not checked here.
     #[error(
-        "byte {offset}: setup_data has the field credentials_certificate, which is not admitted"
+        "byte {offset}: setup_data has the field credentials_certificate, which is not supported"
     )]
     CredentialsCertificate {
         /// Offset of the payload's member.
@@ -217,7 +218,7 @@ pub enum ArchiveFault {
         fault: JsonFault,
     },
     /// An event whose number does not follow the one before.
-    #[error("byte {offset}: event {found} stands where event {expected} should")]
+    #[error("byte {offset}: found event {found}, expected event {expected}")]
     Height {
         /// Offset of the event.
         offset: u64,
@@ -244,7 +245,7 @@ pub enum ArchiveFault {
     },
 
     /// An event out of order.
-    #[error("byte {offset}: event {height}: {kind} may not follow {}", or_nothing(.after))]
+    #[error("byte {offset}: event {height}: {kind} cannot follow {}", or_nothing(.after))]
     Order {
         /// Offset of the event.
         offset: u64,
@@ -257,7 +258,7 @@ pub enum ArchiveFault {
     },
     /// An event's payloads are not in the order that the format requires.
     #[error(
-        "byte {offset}: event {height}: its {role} stands in the wrong place among its payloads"
+        "byte {offset}: event {height}: its {role} is out of order among its payloads"
     )]
     MemberOrder {
         /// Offset of the payload's member.
@@ -268,7 +269,7 @@ pub enum ArchiveFault {
         role: Role,
     },
     /// The archive has no event at all, so no Setup.
-    #[error("byte {offset}: the file ends without any event")]
+    #[error("byte {offset}: the file contains no events")]
     NoSetup {
         /// Length of the file.
         offset: u64,
@@ -312,5 +313,5 @@ fn or_none(digest: &Option<Digest>) -> String {
 }
 
 fn or_nothing(kind: &Option<EventKind>) -> String {
-    kind.map_or_else(|| "nothing: an archive begins with Setup".into(), |kind| kind.to_string())
+    kind.map_or_else(|| "the header; the first event must be Setup".into(), |kind| kind.to_string())
 }

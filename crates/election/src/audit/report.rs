@@ -115,7 +115,7 @@ pub enum Fault {
     #[error("trustees: {0}")]
     Trustees(#[from] TrusteesFault),
     /// The election key is not the sum of the trustees' keys.
-    #[error("election: public_key: not the sum of the trustees' keys")]
+    #[error("election: public_key: does not match the sum of the trustees' keys")]
     ElectionKey,
     /// The credential list is invalid.
     #[error("credentials: {0}")]
@@ -127,7 +127,7 @@ pub enum Fault {
     #[error("ballot: credential {0} is not listed")]
     NotListed(Encoding),
     /// The same ballot appears twice.
-    #[error("ballot: the same bytes as event {first}")]
+    #[error("ballot: duplicate of event {first}")]
     Copy {
         /// The height of the first occurrence.
         first: u64,
@@ -136,11 +136,12 @@ pub enum Fault {
     #[error("encrypted tally: {0}")]
     TallyJson(JsonFault),
     /// The encrypted tally does not fit the questions.
-    #[error("encrypted tally: not one ciphertext for each answer")]
+    #[error("encrypted tally: expected one ciphertext for each answer")]
     TallyShape,
     /// The encrypted tally is not the sum of the ballots.
     #[error(
-        "encrypted tally: [{question}][{answer}]: not the weighted sum of the ballots that count"
+        "encrypted tally: [{question}][{answer}]: does not match the weighted sum of the counted \
+         ballots"
     )]
     TallyDiffers {
         /// Index of the question.
@@ -149,7 +150,7 @@ pub enum Fault {
         answer: usize,
     },
     /// The stated number of voters is wrong.
-    #[error("num_tallied: {stated} stated, {counted} counted")]
+    #[error("num_tallied: the archive states {stated}, but the recount gives {counted}")]
     NumTallied {
         /// The number stated in the archive.
         stated: u64,
@@ -157,7 +158,7 @@ pub enum Fault {
         counted: u64,
     },
     /// The stated total weight is wrong.
-    #[error("total_weight: {stated} stated, {counted} counted")]
+    #[error("total_weight: the archive states {stated}, but the recount gives {counted}")]
     TotalWeight {
         /// The weight stated in the archive.
         stated: u64,
@@ -174,7 +175,7 @@ pub enum Fault {
         owner: usize,
     },
     /// A second share of the same trustee.
-    #[error("partial decryption: a second one of trustee {owner}")]
+    #[error("partial decryption: trustee {owner} submitted more than one")]
     ShareTwice {
         /// The trustee.
         owner: usize,

@@ -164,13 +164,13 @@ pub enum BallotFault {
     #[error("{0}")]
     Json(#[from] JsonFault),
     /// Made for another election.
-    #[error("election_uuid: of another election")]
+    #[error("election_uuid: belongs to another election")]
     OtherUuid,
     /// Made for other questions or another key.
-    #[error("election_hash: of another election")]
+    #[error("election_hash: belongs to another election")]
     OtherFingerprint,
     /// The number of answers differs from the number of questions.
-    #[error("answers: {found} instead of {expected}")]
+    #[error("answers: found {found}, expected {expected}")]
     AnswerCount {
         /// Answers in the ballot.
         found: usize,
@@ -178,7 +178,7 @@ pub enum BallotFault {
         expected: usize,
     },
     /// The number of ciphertexts differs from the number of options, including blank.
-    #[error("answers[{question}].choices: {found} instead of {expected}")]
+    #[error("answers[{question}].choices: found {found}, expected {expected}")]
     ChoiceCount {
         /// Index of the question.
         question: usize,
@@ -188,7 +188,7 @@ pub enum BallotFault {
         expected: usize,
     },
     /// A proof is missing or superfluous, or has the wrong number of branches.
-    #[error("answers[{question}]: a proof is missing, too many, or has another number of branches")]
+    #[error("answers[{question}]: wrong number of proofs or proof branches")]
     ProofCount {
         /// Index of the question.
         question: usize,
@@ -204,7 +204,7 @@ pub enum BallotFault {
         fault: NotAPoint,
     },
     /// A ciphertext with randomness 0: everybody could read it.
-    #[error("answers[{question}].choices[{choice}].alpha: the identity, which hides nothing")]
+    #[error("answers[{question}].choices[{choice}].alpha: must not be the identity element, which would reveal the choice")]
     NotHidden {
         /// Index of the question.
         question: usize,
@@ -212,19 +212,19 @@ pub enum BallotFault {
         choice: usize,
     },
     /// A proof does not hold.
-    #[error("{0}: the proof is false")]
+    #[error("{0}: the proof is invalid")]
     Proof(Place),
     /// The credential is not a point of the group.
     #[error("credential: {0}")]
     Credential(NotAPoint),
     /// The credential is the identity, whose secret key everybody knows.
-    #[error("credential: the identity")]
+    #[error("credential: must not be the identity element")]
     CredentialIdentity,
     /// The signature is over another ballot.
-    #[error("signature.hash: not the hash of this ballot")]
+    #[error("signature.hash: does not match the hash of this ballot")]
     SignatureHash,
     /// The signature was not made with the credential's key.
-    #[error("signature: not by the credential")]
+    #[error("signature: does not match the credential")]
     Signature,
 }
 

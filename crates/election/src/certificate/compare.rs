@@ -7,7 +7,7 @@ use crate::json::shown;
 /// The first field, in canonical order, where a certificate differs from the one computed from the
 /// record.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{path}: the record says {expected}, the certificate {found}")]
+#[error("{path}: the record says {expected}, but the certificate says {found}")]
 pub struct Difference {
     /// The field's path, such as `items[0].options[1].paper.people`, or `.` for the root.
     pub path: String,

@@ -74,7 +74,7 @@ pub struct Totals<'a> {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DecideFault {
     /// The questions do not match the items, or a result or the tally sheet has the wrong shape.
-    #[error("items[{item}]: the questions or totals are not those of the item")]
+    #[error("items[{item}]: the questions or totals do not match the agenda item")]
     Shape {
         /// Position of the item.
         item: usize,

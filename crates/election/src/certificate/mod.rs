@@ -107,10 +107,10 @@ pub struct Sources<'a> {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CertificateFault {
     /// The paper tally sheet has not been logged yet.
-    #[error("the log has no sheet of the paper ballots")]
+    #[error("the log has no paper tally sheet")]
     NotCounted,
     /// The masked roll's totals differ from those of the credential lists.
-    #[error("the roll's totals are not those of the lists of credentials")]
+    #[error("the roll's totals do not match the credential lists")]
     Roll,
     /// The totals are inconsistent with the agenda items.
     #[error("{0}")]

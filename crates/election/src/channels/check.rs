@@ -13,13 +13,13 @@ use crate::rules::Identification;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ChannelsFault {
     /// An electronic or paper ballot in the log has no line in `ballots.jsonl`.
-    #[error("entry {index}: it has no line")]
+    #[error("entry {index}: its line is missing")]
     Missing {
         /// The index of the log entry.
         index: u64,
     },
     /// A line refers to a log entry that does not exist or is not a ballot.
-    #[error("entry {index}: the log has no ballot and no paper there")]
+    #[error("entry {index}: the log has no online or paper ballot at this index")]
     NoSuchEntry {
         /// The index of the log entry.
         index: u64,
@@ -31,7 +31,7 @@ pub enum ChannelsFault {
         index: u64,
     },
     /// The minute differs from the leaf's.
-    #[error("entry {index}: the time is not the one in the log")]
+    #[error("entry {index}: the time does not match the log")]
     Time {
         /// The index of the log entry.
         index: u64,

@@ -89,7 +89,7 @@ pub enum LineProblem {
     #[error("does not end with a line feed")]
     NoEnd,
     /// The index is not greater than the previous line's.
-    #[error("index {0} is not above the one before")]
+    #[error("index {0} must be greater than the previous index")]
     Order(u64),
     /// The time is not a whole minute.
     #[error("time: not a whole minute")]

@@ -46,7 +46,7 @@ pub enum CheckpointFault {
     Origin(String),
     /// The log is shorter than when the checkpoint was signed: entries were removed, or this is an
     /// earlier copy.
-    #[error("the checkpoint counts {size} entries, the log has only {length}")]
+    #[error("the checkpoint covers {size} entries, but the log has only {length}")]
     Shortened {
         /// The number of entries that the checkpoint covers.
         size: u64,

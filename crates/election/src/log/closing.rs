@@ -147,10 +147,10 @@ pub enum ClosingFault {
     #[error("the statement is not of the form {TAG}|φ|size|root|people|area")]
     Statement,
     /// The statement refers to different tallies or a different log.
-    #[error("the trustees signed another statement")]
+    #[error("the trustees signed a different statement")]
     OtherStatement,
     /// The signatures are not in strictly ascending order of owner.
-    #[error("the signatures are not by ascending owner, each once")]
+    #[error("the signatures must be in ascending order of trustee number, without duplicates")]
     Order,
     /// The trustee does not exist or has no valid key.
     #[error("there is no trustee {owner}")]
@@ -171,7 +171,7 @@ pub enum ClosingFault {
         owner: usize,
     },
     /// Too few members of a joint key signed.
-    #[error("joint key {item}: {found} members have signed, {needed} must")]
+    #[error("joint key {item}: {found} members have signed, but {needed} are required")]
     TooFew {
         /// The item's position in the list of trustees, from 1.
         item: usize,

@@ -44,7 +44,7 @@ pub enum DeriveFault {
         index: u64,
     },
     /// The supplied ballot does not match its leaf.
-    #[error("entry {index}: the ballot is not the one that was logged")]
+    #[error("entry {index}: the ballot does not match the log")]
     OtherBallot {
         /// The leaf index.
         index: u64,

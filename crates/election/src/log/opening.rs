@@ -153,10 +153,10 @@ pub enum OpeningFault {
     #[error("uuid: does not match the election")]
     Uuid,
     /// The origin is not `<host>/<uuid>`.
-    #[error("origin: not <host>/<uuid>")]
+    #[error("origin: expected <host>/<uuid>")]
     Origin,
     /// The same key appears twice among the service's and the cosigners' keys.
-    #[error("keys: the same key for two purposes")]
+    #[error("keys: the same key is used for two purposes")]
     SameKey,
     /// A cosigner's name is not valid, is repeated, or is the log's.
     #[error("cosigners[{index}]: the name is invalid or already in use")]
@@ -168,10 +168,10 @@ pub enum OpeningFault {
     #[error("closing: the extension must end after the original closing time")]
     Schedule,
     /// The extension is longer than the rule set allows.
-    #[error("closing: extended longer than the rule set allows")]
+    #[error("closing: the extension is longer than the rule set allows")]
     Extension,
     /// A part of the record does not match its digest in the opening.
-    #[error("{0:?}: not the one whose digest the opening has")]
+    #[error("{0:?}: does not match the digest in the opening")]
     Digest(Named),
     /// A list is not sorted by encoded point. Any other order could link credentials to voters.
     #[error("{list:?}[{index}]: entries must be in ascending order of their encoded points")]
@@ -188,10 +188,10 @@ pub enum OpeningFault {
         index: usize,
     },
     /// The two lists have different points.
-    #[error("the two lists have not the same credentials")]
+    #[error("the two lists contain different credentials")]
     OtherPoints,
     /// The number of credentials differs from the number of voters on the masked roll.
-    #[error("{credentials} credentials for {voters} voters of the roll")]
+    #[error("found {credentials} credentials for {voters} voters on the roll")]
     Voters {
         /// Length of the lists.
         credentials: usize,
@@ -199,7 +199,7 @@ pub enum OpeningFault {
         voters: usize,
     },
     /// The areas in the list are not those of the masked roll.
-    #[error("the areas are not those of the roll")]
+    #[error("the areas do not match the roll")]
     Areas,
 }
 

@@ -59,7 +59,7 @@ pub enum ReceiptFault {
         line: usize,
     },
     /// The receipt belongs to another log or election.
-    #[error("of another election")]
+    #[error("belongs to another election")]
     OtherElection,
     /// The checkpoint is older than the leaf.
     #[error("the checkpoint covers only {size} entries, but this entry has index {index}")]

@@ -59,7 +59,7 @@ pub enum LogProblem {
     #[error("only the first entry can open voting")]
     OpenAgain,
     /// A `ballot`, `paper`, `void`, `extend` or `close` after `close`.
-    #[error("the voting was closed before")]
+    #[error("voting was already closed")]
     AfterClose,
     /// A voting entry after the poll was cancelled.
     #[error("the poll was already cancelled")]
@@ -77,11 +77,11 @@ pub enum LogProblem {
     #[error("paper ballots can only be counted after voting closes")]
     SheetBeforeClose,
     /// A second sheet.
-    #[error("there is a sheet of the paper ballots already, entry {0}")]
+    #[error("the paper tally sheet was already logged in entry {0}")]
     SheetAgain(u64),
     /// An electronic ballot, although the rule set (`channel`) allows those only on the official
     /// platform.
-    #[error("by the rule set no electronic ballots are cast here, only on the official platform")]
+    #[error("the rule set allows online voting only on the official platform")]
     OfficialOnly,
     /// A ballot arrived at or after the deadline.
     #[error("the ballot was cast after voting ended")]
@@ -93,7 +93,7 @@ pub enum LogProblem {
     #[error("the voter may not vote again after entry {0}")]
     Revote(u64),
     /// The voter has already voted on paper.
-    #[error("the voter voted on paper: entry {0}")]
+    #[error("the voter cast a paper ballot in entry {0}")]
     BallotAfterPaper(u64),
     /// A second paper ballot from the same voter.
     #[error("the voter already voted on paper in entry {0}")]
@@ -116,11 +116,11 @@ pub enum LogProblem {
     #[error("voting was closed early")]
     ClosedEarly,
     /// The entry is dated earlier than the previous one.
-    #[error("its time is before that of the entry before it")]
+    #[error("its time is earlier than that of the previous entry")]
     Earlier,
     /// An invalid state transition. States only advance after the close, and a poll can be
     /// cancelled only before it is counted.
-    #[error("the poll cannot come to the state {0:?} here")]
+    #[error("the poll cannot enter the state {0:?} at this point")]
     State(State),
 }
 

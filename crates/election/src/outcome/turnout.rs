@@ -99,7 +99,7 @@ pub enum OutcomeFault {
     #[error("a total exceeds 2^53 − 1")]
     TooLarge,
     /// The turnout exceeds the roll total.
-    #[error("more took part than the roll has")]
+    #[error("the turnout exceeds the roll's totals")]
     MoreThanRoll,
     /// The options of a matter do not add up to the valid ballots.
     #[error("同意, 反对 and 弃权 do not add up to the valid ballots")]

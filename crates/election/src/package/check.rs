@@ -73,13 +73,13 @@ pub enum PackageProblem {
     #[error("a ballot of this size cannot be cast")]
     BallotTooLarge,
     /// The package refers to a different rule set.
-    #[error("not the digest of the rule set")]
+    #[error("does not match the digest of the rule set")]
     OtherRules,
     /// The rule set does not allow this number of seats.
     #[error("{0} seats are not allowed: odd, and within the rule set's bounds (指导规则 31)")]
     Seats(u16),
     /// The community is too large to have so few seats.
-    #[error("{seats} seats are allowed up to {most} households, the roll has {households}")]
+    #[error("{seats} seats are allowed for up to {most} households, but the roll has {households}")]
     NotSmall {
         /// The requested number of seats.
         seats: u16,
@@ -100,10 +100,10 @@ pub enum PackageProblem {
     #[error("the rule set requires a different voting method")]
     OtherVote,
     /// A ballot question differs from the announced one.
-    #[error("question {0} of the election is not the one announced")]
+    #[error("question {0} of the election does not match the announcement")]
     Question(usize),
     /// The value contradicts the election or the opening.
-    #[error("the {0} says something else")]
+    #[error("does not match the {0}")]
     Differs(&'static str),
 }
 

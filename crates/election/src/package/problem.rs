@@ -97,7 +97,7 @@ impl AgendaProblem {
         let (code, chinese, english) = match self {
             Self::Package(problem) => return (problem.code(), problem.words()),
             Self::NeedsVersion2 => {
-                ("needs_version_2", "版本 1 不能有这项内容", "version 1 cannot have this")
+                ("needs_version_2", "版本 1 不能有这项内容", "not allowed in version 1")
             }
             Self::NeedlessVersion2 => (
                 "needless_version_2",
@@ -135,7 +135,7 @@ impl AgendaProblem {
             Self::OutsideExtent => (
                 "outside_extent",
                 "这套房屋不在公告的表决范围内",
-                "a unit outside the announced extent",
+                "the unit is outside the announced scope",
             ),
         };
         (code, [chinese.to_owned(), english.to_owned()])

@@ -14,16 +14,16 @@ pub const MAX_NAME: usize = 64;
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PaperFault {
     /// The log has no sheet.
-    #[error("the log has no sheet of the paper ballots")]
+    #[error("the log has no paper tally sheet")]
     NotLogged,
     /// The log has the digest of another sheet.
-    #[error("not the sheet whose digest is in the log")]
+    #[error("the tally sheet does not match the digest in the log")]
     OtherSheet,
     /// The sheet belongs to another election.
     #[error("phi: belongs to another election")]
     OtherElection,
     /// The number printed does not equal issued + unused.
-    #[error("serials: printed is not issued + unused")]
+    #[error("serials: printed does not equal issued + unused")]
     Printed,
     /// The number issued does not equal returned + outstanding.
     #[error("serials: issued does not equal returned + outstanding")]
@@ -55,14 +55,15 @@ pub enum PaperFault {
     #[error("questions: expected one total for each answer of the election")]
     Shape,
     /// A question's valid, blank and invalid ballots do not add up to the paper voters.
-    #[error("questions[{question}]: valid + blank + invalid are not the voters on paper")]
+    #[error("questions[{question}]: valid + blank + invalid does not equal the total for paper voters")]
     NotAll {
         /// Index of the question.
         question: usize,
     },
     /// No subset of the paper voters could have produced this total.
     #[error(
-        "questions[{question}].{field}: no group of the voters on paper has these people and this area"
+        "questions[{question}].{field}: no subset of the paper voters adds up to this headcount \
+         and area"
     )]
     Impossible {
         /// Index of the question.

@@ -95,7 +95,7 @@ pub enum VotersFault {
     #[error("format: not {VOTERS}")]
     Format,
     /// The uuid is malformed.
-    #[error("uuid: not at least 14 characters of Base58")]
+    #[error("uuid: expected at least 14 Base58 characters")]
     Uuid,
     /// The web origin is not a plain HTTPS origin.
     #[error("weborigin: not of the form https://host or https://host:port")]

@@ -51,7 +51,7 @@ pub enum RecordFault {
     #[error("missing")]
     Missing,
     /// A file that a record of this stage cannot have.
-    #[error("must not be there at this stage")]
+    #[error("must not be present at this stage")]
     Extra,
     /// The manifest is invalid, or a file does not match it.
     #[error("{0}")]
@@ -63,17 +63,17 @@ pub enum RecordFault {
     #[error("{0}")]
     Json(#[from] JsonFault),
     /// The masked roll's totals are not the sums of its voters.
-    #[error("totals: not the sums of the voters")]
+    #[error("totals: do not match the sums over all voters")]
     RollTotals,
     /// The masked roll's voters are not numbered from 1, or an area is not the sum of the units
     /// that count.
-    #[error("voters[{0}]: the number or the area is not that of the units listed")]
+    #[error("voters[{0}]: the number or area does not match the listed units")]
     RollVoter(usize),
     /// A voter has no eligible unit, or a unit's eligibility contradicts the rules.
-    #[error("voters[{0}]: no unit that counts, or a unit that counts otherwise than the rules say")]
+    #[error("voters[{0}]: the voter has no counted unit, or a unit is not counted according to the rules")]
     RollEntitled(usize),
     /// The same unit is in the roll twice.
-    #[error("voters[{0}]: a unit that stands in the roll already")]
+    #[error("voters[{0}]: a unit appears on the roll more than once")]
     RollUnitTwice(usize),
     /// The package is invalid.
     #[error("{0}")]
@@ -93,7 +93,7 @@ pub enum RecordFault {
         fault: ShapeFault,
     },
     /// Two trustees have the same key.
-    #[error("trustee {second} has the key of trustee {first}")]
+    #[error("trustee {second} has the same key as trustee {first}")]
     RepeatedKey {
         /// The first trustee's number.
         first: usize,
@@ -119,7 +119,7 @@ pub enum RecordFault {
     #[error("voting was not closed")]
     NotClosed,
     /// The log has no sheet.
-    #[error("there is no sheet of the paper ballots")]
+    #[error("the paper tally sheet is missing")]
     NoSheet,
     /// Something was decrypted although the poll was cancelled.
     #[error("entry {0}: the poll was cancelled, but there is a result or a signature for one")]
@@ -128,7 +128,7 @@ pub enum RecordFault {
     #[error("{0}")]
     Checkpoint(#[from] CheckpointFault),
     /// The checkpoint does not cover the whole log.
-    #[error("counts {size} entries, the log has {length}")]
+    #[error("covers {size} entries, but the log has {length}")]
     CheckpointBehind {
         /// The number of entries that the checkpoint covers.
         size: u64,
@@ -139,22 +139,22 @@ pub enum RecordFault {
     #[error("entry {0}: its ballot is missing")]
     BallotMissing(u64),
     /// A ballot does not match the logged digest.
-    #[error("entry {0}: the ballot is not the one that was logged")]
+    #[error("entry {0}: the ballot does not match the log")]
     BallotOther(u64),
     /// A ballot does not match the logged credential.
-    #[error("entry {0}: the ballot is of another credential")]
+    #[error("entry {0}: the ballot was cast with a different credential")]
     BallotCredential(u64),
     /// More ballots than the log has.
-    #[error("line {0}: the log has no further ballot")]
+    #[error("line {0}: the log has no more ballots")]
     BallotExtra(u64),
     /// The archives have different elections, trustees, credentials or times.
-    #[error("the two archives have not the same {0}")]
+    #[error("the two archives do not have the same {0}")]
     PairDiffers(&'static str),
     /// The archives have different ballots.
-    #[error("ballot {0} is not the same in both archives")]
+    #[error("ballot {0} differs between the two archives")]
     PairBallot(u64),
     /// An archive differs from the one rebuilt from the log.
-    #[error("from byte {0} on not the archive that follows from opening, log and ballots")]
+    #[error("differs at byte {0} from the archive rebuilt from the opening, log and ballots")]
     Rebuilt(u64),
     /// An archive without its encrypted tally.
     #[error("ends before the encrypted tally")]
@@ -175,13 +175,13 @@ pub enum RecordFault {
     #[error("{0}")]
     Paper(#[from] PaperFault),
     /// A paper voter also has a counted electronic ballot.
-    #[error("entry {0}: the voter on paper has a ballot in the archives")]
+    #[error("entry {0}: the paper voter also has a ballot in the archives")]
     CountedOnPaper(u64),
     /// Participation cannot be computed.
     #[error("{0}")]
     Turnout(#[from] TurnoutFault),
     /// The stated turnout is wrong.
-    #[error("not what follows from the log and its annex")]
+    #[error("does not match the figures computed from the log and its annex")]
     TurnoutDiffers,
     /// The closing statement or its signatures are invalid.
     #[error("{0}")]
@@ -195,10 +195,10 @@ pub enum RecordFault {
         fault: StrongFault,
     },
     /// A trustee with a share in one archive only.
-    #[error("trustee {0}: has no share that holds in both archives")]
+    #[error("trustee {0}: has no partial decryption that is valid in both archives")]
     OneShare(usize),
     /// A trustee has a strong proof but no shares.
-    #[error("trustee {0}: has no share in the archives")]
+    #[error("trustee {0}: has no partial decryption in the archives")]
     NoShare(usize),
     /// The certificate is invalid.
     #[error("{0}")]

@@ -35,13 +35,13 @@ pub enum ManifestFault {
     #[error("format: not {FORMAT}")]
     Format,
     /// A listed file is missing.
-    #[error("names {}, which is not there", shown(.0))]
+    #[error("lists {}, which is missing", shown(.0))]
     Missing(String),
     /// A file is not listed in the manifest.
-    #[error("not named in the manifest")]
+    #[error("not listed in the manifest")]
     Unnamed,
     /// A file does not match its digest.
-    #[error("not the bytes whose SHA-256 the manifest has")]
+    #[error("the contents do not match the SHA-256 in the manifest")]
     Digest,
 }
 

@@ -23,7 +23,7 @@ pub enum RecordError {
     #[error("{0}: not allowed as an additional file in a record")]
     Name(String),
     /// A file exceeds its size limit.
-    #[error("{name}: {size} bytes, more than {limit}")]
+    #[error("{name}: the file is {size} bytes, but the limit is {limit}")]
     TooLong {
         /// The file.
         name: String,

@@ -45,7 +45,7 @@ export function checkOne(election: Election, bytes: Uint8Array): Checked {
 /** What is wrong with a text as that of a point other than the identity. */
 export function checkPoint(text: PointText): Fault | undefined {
   try {
-    return decode(text).is0() ? new Fault('point-identity', 'the identity') : undefined;
+    return decode(text).is0() ? new Fault('point-identity', 'must not be the identity element') : undefined;
   } catch (error) {
     if (error instanceof Fault) return error;
     throw error;

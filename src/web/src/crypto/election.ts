@@ -72,19 +72,19 @@ export class Election {
     };
     if (parameters.version !== 1) refuse(`version: ${parameters.version} is not supported, only 1`);
     if (parameters.group !== 'Ed25519') refuse('group: only Ed25519 is supported');
-    if (!UUID.test(parameters.uuid)) refuse('uuid: not at least 14 characters of Base58');
+    if (!UUID.test(parameters.uuid)) refuse('uuid: expected at least 14 Base58 characters');
     let publicKey;
     try {
       publicKey = decode(parameters.public_key);
     } catch (fault) {
       return refuse(`public_key: ${fault instanceof Fault ? fault.message : 'not a point'}`);
     }
-    if (publicKey.is0()) refuse('public_key: the identity');
+    if (publicKey.is0()) refuse('public_key: must not be the identity element');
     parameters.questions.forEach(({ min, max }, index) => {
       if (min > max) refuse(`questions[${index}]: min is greater than max`);
     });
     const size = parameters.questions.reduce((sum, q) => sum + ciphertextsOf(q) + overallBranches(q), 0);
-    if (size > MAX_BALLOT) refuse(`questions: ${size} answers and numbers of answers together, more than ${MAX_BALLOT}`);
+    if (size > MAX_BALLOT) refuse(`questions: the answers and allowed selection counts total ${size}, but the limit is ${MAX_BALLOT}`);
     return new Election(parameters, base64Digest(digest(bytes)), publicKey);
   }
 

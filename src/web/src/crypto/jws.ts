@@ -40,7 +40,7 @@ export function jwsPayload(purpose: Purpose, key: VerifyingKey, bytes: Uint8Arra
   }
   const only = { alg: 'EdDSA', kid: keyId(key), typ: `yepiao-${purpose}-v1+jws` } as const;
   if (header !== base64url(utf8(writeSorted(only)))) {
-    refuse(`the header is not the only one of this purpose and key (${memberThatDiffers(header, only)})`);
+    refuse(`the header does not match this purpose and key (${memberThatDiffers(header, only)})`);
   }
   const signed = fromBase64url(signature) ?? refuse('signature: not canonical base64url without padding');
   if (!key.verify(utf8(`${header}.${payload}`), signed)) refuse('the signature is invalid');

@@ -60,7 +60,7 @@ pub enum MessageFault {
         fault: NotAPoint,
     },
     /// A certificate's key is the identity, whose secret everybody knows.
-    #[error("certificate, {0} key: the identity")]
+    #[error("certificate, {0} key: must not be the identity element")]
     KeyIdentity(&'static str),
     /// A certificate reuses an earlier member's key.
     #[error("the certificate reuses a key from member {0}")]
@@ -126,7 +126,7 @@ pub enum MessageFault {
     #[error("the encrypted share: {0}")]
     Share(EnvelopeFault),
     /// A member's key does not follow from the polynomials.
-    #[error("the key does not follow from the polynomials")]
+    #[error("the key does not match the polynomials")]
     ShareKey,
     /// A member's proof of knowledge of the share is invalid.
     #[error("the proof of knowledge of the share is invalid")]

@@ -45,7 +45,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             let (Some(notice), Some(Entry::Ballot { credential, .. })) =
                 (notice, lost.map(|receipt| receipt.leaf.entry))
             else {
-                let reason = "not the receipt of a lost ballot that the log names next".into();
+                let reason = "the receipt does not match the next lost ballot in the log".into();
                 self.fail(
                     RecordCheck::Log,
                     LOST_RECEIPTS,

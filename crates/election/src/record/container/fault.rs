@@ -27,7 +27,7 @@ pub enum HeaderField {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ContainerFault {
     /// The end record is followed by a comment or other bytes.
-    #[error("{0} bytes behind the end of the directory")]
+    #[error("found {0} extra bytes after the end of the directory")]
     Trailing(u64),
     /// The end record contradicts itself or the directory.
     #[error("the end record does not match the directory's offset and size")]
@@ -36,7 +36,7 @@ pub enum ContainerFault {
     #[error("more than {} entries", super::MAX_ENTRIES)]
     TooMany,
     /// Bytes that belong to no file.
-    #[error("byte {offset}: {bytes} bytes that belong to no file")]
+    #[error("byte {offset}: {bytes} bytes do not belong to any file")]
     Gap {
         /// The offset of the gap.
         offset: u64,
@@ -44,7 +44,7 @@ pub enum ContainerFault {
         bytes: u64,
     },
     /// The total uncompressed size is too large.
-    #[error("the files are {size} bytes together, more than {}", super::MAX_TOTAL)]
+    #[error("the files total {size} bytes, but the limit is {}", super::MAX_TOTAL)]
     Total {
         /// The total uncompressed size, in bytes.
         size: u64,
@@ -64,25 +64,25 @@ pub enum ContainerFault {
 pub enum EntryFault {
     /// The path is unsafe. For example, it is absolute or contains `..`, a drive letter, `\` or
     /// control characters.
-    #[error("the name is a path trick")]
+    #[error("the file name is an unsafe path")]
     Path,
     /// Two entries have the same name, ignoring case.
-    #[error("the name stands twice")]
+    #[error("duplicate file name")]
     Twice,
     /// The file name is not allowed in a record.
-    #[error("no file of a record")]
+    #[error("this file does not belong in a record")]
     Unknown,
     /// A header field has a value that is not allowed.
-    #[error("{0:?}: not as a record has it")]
+    #[error("{0:?}: this value is not allowed in a record")]
     Header(HeaderField),
     /// The local header is missing or contradicts the central directory.
-    #[error("the header before the file contradicts the directory")]
+    #[error("the local file header does not match the directory")]
     Local,
     /// The entry overlaps with another one, or with the directory.
-    #[error("shares bytes with another entry or with the directory")]
+    #[error("overlaps another entry or the directory")]
     Overlap,
     /// The file exceeds its size limit.
-    #[error("{size} bytes, more than the {limit} allowed")]
+    #[error("the file is {size} bytes, but the limit is {limit}")]
     TooLong {
         /// The uncompressed size, according to the header.
         size: u64,
@@ -90,7 +90,7 @@ pub enum EntryFault {
         limit: u64,
     },
     /// The compression ratio is too high.
-    #[error("{packed} bytes that unpack to {size}: a bomb")]
+    #[error("possible zip bomb: {packed} bytes expand to {size}")]
     Bomb {
         /// The compressed size.
         packed: u64,
@@ -98,15 +98,15 @@ pub enum EntryFault {
         size: u64,
     },
     /// The compressed bytes are not deflate, or end too early.
-    #[error("the compressed bytes cannot be unpacked")]
+    #[error("the data cannot be decompressed")]
     Packed,
     /// More or fewer bytes than the header says.
-    #[error("not as long as its header says")]
+    #[error("the file size does not match its header")]
     Length,
     /// Extra bytes follow the compressed data.
-    #[error("bytes hidden behind the compressed ones")]
+    #[error("extra bytes after the compressed data")]
     Hidden,
     /// The CRC-32 does not match.
-    #[error("not the bytes whose CRC-32 the header has")]
+    #[error("the contents do not match the CRC-32 in the header")]
     Crc,
 }

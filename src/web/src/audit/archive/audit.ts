@@ -333,7 +333,7 @@ class Audit {
       if (!known.election.point.equals(trustees.jointKey)) {
         this.fail(
           'election_key',
-          said('选举的钥匙不是由保管人的钥匙合成的', "election: public_key: not the sum of the trustees' keys"),
+          said('选举的钥匙不是由保管人的钥匙合成的', "election: public_key: does not match the sum of the trustees' keys"),
         );
       }
     }
@@ -351,7 +351,7 @@ class Audit {
     if (!credentials || !ballots) return;
     const first = digest === undefined ? undefined : this.seen.get(digest);
     if (first !== undefined) {
-      this.fail('ballot_copies', said(`这张选票与记录 ${first} 的一模一样`, `ballot: the same bytes as event ${first}`));
+      this.fail('ballot_copies', said(`这张选票与记录 ${first} 的一模一样`, `ballot: duplicate of event ${first}`));
     } else if (digest !== undefined) {
       this.seen.set(digest, height);
     }
@@ -388,7 +388,7 @@ class Audit {
       else if (!fits(known.election, published)) {
         this.fail(
           'encrypted_tally',
-          said('加密的总数：份数与题目和选项不符', 'encrypted tally: not one ciphertext for each answer'),
+          said('加密的总数：份数与题目和选项不符', 'encrypted tally: expected one ciphertext for each answer'),
         );
       } else {
         const own = encodeTally(recomputed);
@@ -400,7 +400,7 @@ class Audit {
               'encrypted_tally',
               said(
                 `加密的总数：第 ${nth(question)} 题第 ${nth(answer)} 份，不是计入的选票之和`,
-                `encrypted tally: [${question}][${answer}]: not the weighted sum of the ballots that count`,
+                `encrypted tally: [${question}][${answer}]: does not match the weighted sum of the counted ballots`,
               ),
             );
           }),
@@ -417,7 +417,7 @@ class Audit {
           'tally_size',
           said(
             `写的是 ${sized.num_tallied} 人，实际计入 ${voters} 人`,
-            `num_tallied: ${sized.num_tallied} stated, ${voters} counted`,
+            `num_tallied: the archive states ${sized.num_tallied}, but the recount gives ${voters}`,
           ),
         );
       }
@@ -426,7 +426,7 @@ class Audit {
           'tally_size',
           said(
             `写的票数合计是 ${sized.total_weight}，实际计入 ${weight}`,
-            `total_weight: ${sized.total_weight} stated, ${weight} counted`,
+            `total_weight: the archive states ${sized.total_weight}, but the recount gives ${weight}`,
           ),
         );
       }
@@ -451,7 +451,7 @@ class Audit {
     }
     // A second one is refused before its proofs cost anything.
     if (this.sharers.has(owner)) {
-      return this.fail('shares', said(`保管人 ${owner} 开了两次票`, `partial decryption: a second one of trustee ${owner}`));
+      return this.fail('shares', said(`保管人 ${owner} 开了两次票`, `partial decryption: trustee ${owner} submitted more than one`));
     }
     this.sharers.add(owner);
     // Where the key is not a point, the trustees' check says so.

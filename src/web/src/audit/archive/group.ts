@@ -112,7 +112,7 @@ export class Group {
             'digests',
             member.offset,
             '设定数据里有 credentials_certificate 一项，这里不接受',
-            'setup_data has the field credentials_certificate, which is not admitted',
+            'setup_data has the field credentials_certificate, which is not supported',
           ),
         );
       } else if (fault) {
@@ -129,12 +129,12 @@ export class Group {
           'digests',
           offset,
           `记录 ${height}（${kind}）不应指向任何内容`,
-          `event ${height} (${type}) must not refer to a payload`,
+          `event ${height} (${type}) must not have a payload`,
         ),
       );
     } else if (type !== 'EndBallots' && event.payload === undefined) {
       faults.push(
-        faultAt('digests', offset, `记录 ${height}（${kind}）没有指明它的内容`, `event ${height} (${type}) refers to no payload`),
+        faultAt('digests', offset, `记录 ${height}（${kind}）没有指明它的内容`, `event ${height} (${type}) has no payload`),
       );
     }
     const payload = ((): Payload => {
@@ -170,7 +170,7 @@ export class Group {
           'grammar',
           misplaced.offset,
           `记录 ${height}：${ROLE_NAMES[misplaced.role]}的位置不对`,
-          `event ${height}: its ${misplaced.role} stands in the wrong place among its payloads`,
+          `event ${height}: its ${misplaced.role} is out of order among its payloads`,
         ),
       );
     }

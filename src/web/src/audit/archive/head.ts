@@ -42,7 +42,7 @@ export function readHead(body: Uint8Array, offset: number): { readonly time: num
         'bytes',
         offset,
         `文件格式是第 ${version} 版，只认第 1 版`,
-        `version ${version} of the archive format instead of 1`,
+        `version ${version} of the archive format is not supported; expected version 1`,
       ),
     };
   }

@@ -193,11 +193,11 @@ export class Members {
     if (wrong !== undefined) {
       const [, zh, en] = fieldAt(wrong);
       faults.push(
-        faultAt('bytes', start + wrong, `“${label}”的开头写错了一个字节（${zh}）`, `wrong byte in the header of member "${label}" (${en})`),
+        faultAt('bytes', start + wrong, `“${label}”的开头写错了一个字节（${zh}）`, `invalid byte in the header of member "${label}" (${en})`),
       );
     }
     if ((name?.kind === 'head') !== (start === 0) || !name) {
-      faults.push(faultAt('bytes', start, `这里不应有名为“${label}”的内容`, `"${label}" is not the name of a member here`));
+      faults.push(faultAt('bytes', start, `这里不应有名为“${label}”的内容`, `"${label}" is not a valid member name at this position`));
     }
 
     const body = this.take(size);
@@ -206,7 +206,7 @@ export class Members {
     if (this.offset !== start + BLOCK + size + paddingOf(size)) throw truncated();
     const stray = zeros.findIndex((byte) => byte !== 0);
     if (stray >= 0) {
-      faults.push(faultAt('bytes', bodyEnd + stray, `“${label}”后面的空白处不是空白`, `not zero, after the body of member "${label}"`));
+      faults.push(faultAt('bytes', bodyEnd + stray, `“${label}”后面的空白处不是空白`, `non-zero padding after the body of member "${label}"`));
     }
     const own = hex(digest(body));
     if (name && name.kind !== 'head' && name.digest !== own) {
@@ -223,7 +223,7 @@ function sizeOf(block: Uint8Array, start: number, label: string, name: MemberNam
   const lost = (offset: number, zh: string, en: string): Lost =>
     start === 0 && name?.kind !== 'head' ? new Lost(NOT_AN_ARCHIVE) : new Lost(faultAt('bytes', offset, zh, en));
   if (block.every((byte) => byte === 0)) {
-    throw lost(start, '这里应当是下一段，却是一片空白', 'a block of zeros stands where a member would begin');
+    throw lost(start, '这里应当是下一段，却是一片空白', 'expected a member, found a block of zeros');
   }
   const size = octalOf(block.subarray(124, 135));
   if (size === undefined) {
@@ -233,7 +233,7 @@ function sizeOf(block: Uint8Array, start: number, label: string, name: MemberNam
     throw lost(
       start,
       `“${label}”有 ${size} 字节，超过上限 ${MAX_MEMBER} 字节`,
-      `member "${label}" has ${size} bytes, more than ${MAX_MEMBER}`,
+      `member "${label}" is ${size} bytes, but the limit is ${MAX_MEMBER}`,
     );
   }
   return size;

@@ -61,7 +61,7 @@ export class ArchiveReader {
             'bytes',
             136,
             `开头写的时间与内容里的时间（${time}）不同`,
-            `the header of BELENIOS does not carry the time in its body, ${time}`,
+            `the time in the BELENIOS header does not match the time in its body, ${time}`,
           ),
         );
       }
@@ -115,7 +115,7 @@ export class ArchiveReader {
     const found = event.height;
     if (found !== height) {
       this.faults.push(
-        faultAt('chain', offset, `这里应是记录 ${height}，却是记录 ${found}`, `event ${found} stands where event ${height} should`),
+        faultAt('chain', offset, `这里应是记录 ${height}，却是记录 ${found}`, `found event ${found}, expected event ${height}`),
       );
     }
     if (event.parent !== parent) {
@@ -137,13 +137,13 @@ export class ArchiveReader {
               'grammar',
               offset,
               `记录 ${found}：“${KIND_NAMES[furthest]}”之后不能再有“${kind}”`,
-              `event ${found}: ${event.type} may not follow ${furthest}`,
+              `event ${found}: ${event.type} cannot follow ${furthest}`,
             )
           : faultAt(
               'grammar',
               offset,
               `记录 ${found}：文件应以“设定”开始，却是“${kind}”`,
-              `event ${found}: ${event.type} may not follow nothing: an archive begins with Setup`,
+              `event ${found}: ${event.type} cannot follow the header; the first event must be Setup`,
             ),
       );
     }
@@ -161,13 +161,13 @@ export class ArchiveReader {
             'bytes',
             end,
             `文件到此结束，但最后 ${group.length} 段内容没有对应的记录`,
-            `the file ends after ${group.length} data members that no event follows`,
+            `the file ends after ${group.length} data members with no event after them`,
           ),
         );
       }
       group.reportUnreferenced(this.faults);
       if (this.events === 0) {
-        this.faults.push(faultAt('grammar', end, '文件结束了，一条记录也没有', 'the file ends without any event'));
+        this.faults.push(faultAt('grammar', end, '文件结束了，一条记录也没有', 'the file contains no events'));
       }
     }
     return this.faults.length > 0 ? this.handOut(offset, undefined) : undefined;

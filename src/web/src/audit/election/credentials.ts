@@ -39,9 +39,9 @@ export class CredentialList {
 
   /** Adds an entry, or tells why not. */
   add(index: number, credential: Credential): Said | undefined {
-    if (this.positions.has(credential.point)) return wrong(index, '与前面的某条重复', 'the same credential as an entry before');
+    if (this.positions.has(credential.point)) return wrong(index, '与前面的某条重复', 'duplicate of an earlier credential');
     const total = this.totalWeight + credential.weight;
-    if (total > MAX_TOTAL) return said('票数合计太大，超过 2^63 − 1', 'the weights together exceed 2^63 − 1');
+    if (total > MAX_TOTAL) return said('票数合计太大，超过 2^63 − 1', 'the total weight exceeds 2^63 − 1');
     this.totalWeight = total;
     this.positions.set(credential.point, this.entries.length);
     this.entries.push(credential);
@@ -80,7 +80,7 @@ export async function readCredentials(
 
 function pointFault(index: number, fault: Fault | undefined): Said | undefined {
   if (!fault) return undefined;
-  if (fault.code === 'point-identity') return wrong(index, '资格码是空的，谁都能用', 'the identity, for which anybody can vote');
+  if (fault.code === 'point-identity') return wrong(index, '资格码是空的，谁都能用', 'must not be the identity element, which anyone could vote with');
   return at(`第 ${nth(index)} 条`, `[${index}]`, saidOf(fault));
 }
 
@@ -90,7 +90,7 @@ function entry(index: number, text: string): Credential | Said {
   const weight = countOfText(written);
   if (weight === undefined) return wrong(index, '票数不是普通的十进制数字', 'the weight is not a plain decimal number');
   if (!isPointText(point)) {
-    return wrong(index, '写法不对，应是资格码，或资格码加逗号加票数', 'not of the form <point> or <point>,<weight>');
+    return wrong(index, '写法不对，应是资格码，或资格码加逗号加票数', 'expected <point> or <point>,<weight>');
   }
   return { point, weight };
 }

@@ -80,7 +80,7 @@ const place = (question: number, answer: number, zh: string, en: string): Said =
 export function checkShare(phi: string, key: Multiplied, keyText: PointText, tally: Rows<Ciphertext>, share: Share): Rows<Point> | Said {
   const { decryption_factors: factors, decryption_proofs: proofs } = share;
   if (!sameShape(factors, lengthsOf(tally)) || !sameShape(proofs, lengthsOf(tally))) {
-    return said('数据的份数与题目和选项不符', 'not one factor and one proof for each ciphertext of the tally');
+    return said('数据的份数与题目和选项不符', 'expected one factor and one proof for each ciphertext of the tally');
   }
   const checked: Point[][] = [];
   for (const [question, row] of tally.entries()) {
@@ -95,7 +95,7 @@ export function checkShare(phi: string, key: Multiplied, keyText: PointText, tal
       const a = sumTerms([response, GENERATOR_BASE], [challenge, key]);
       const b = sumTerms([response, new Multiplied(alpha)], [challenge, factor]);
       if (challenge !== challengeOf(`decrypt|${phi}|${keyText}|`, encodeAll([a, b]))) {
-        const { zh, en } = place(question, answer, '份数据的证明是假的，不是用本人钥匙开的', 'the proof is false');
+        const { zh, en } = place(question, answer, '份数据的证明是假的，不是用本人钥匙开的', 'the proof is invalid');
         return said(zh, `decryption_proofs${en}`);
       }
       points.push(factor.point);
@@ -133,7 +133,7 @@ export function combine(trustees: Trustees, tally: Rows<Ciphertext>, shares: Sha
       if (!factors) {
         return said(
           `保管人 ${group.owner} 必须参加开票，没有交出有效的份额`,
-          `trustee ${group.owner} must take part, and gave no valid share`,
+          `trustee ${group.owner} is required but submitted no valid partial decryption`,
         );
       }
       parts.push({ coefficient: 1n, factors });
@@ -145,7 +145,7 @@ export function combine(trustees: Trustees, tally: Rows<Ciphertext>, shares: Sha
       const last = Math.max(first + size - 1, 0);
       return said(
         `保管人 ${first} 至 ${last} 中只有 ${members.length} 位交出了有效的份额，至少要 ${threshold} 位`,
-        `of trustees ${first} to ${last} only ${members.length} gave a valid share, ${threshold} are needed`,
+        `among trustees ${first} to ${last}, only ${members.length} submitted a valid partial decryption, but ${threshold} are required`,
       );
     }
     const used = members.slice(0, threshold);
@@ -178,7 +178,7 @@ export function checkSurplus(trustees: Trustees, shares: Shares): { readonly own
         return !own.equals(weightedSum(coefficients, others));
       });
       if (differs) {
-        const { zh, en } = place(...differs, '份数据与其他保管人的对不上', "does not fit the other trustees' shares");
+        const { zh, en } = place(...differs, '份数据与其他保管人的对不上', "is inconsistent with the other partial decryptions");
         faults.push({ owner: member.owner, said: said(zh, `decryption_factors${en}`) });
       }
     }
@@ -196,12 +196,12 @@ function firstPlace<T>(all: Rows<T>, is: (entry: T, question: number, answer: nu
 
 /** Checks published numbers against the opened points: number·G must be the point. Every wrong number is named. */
 export function checkResult(opened: Rows<Point>, published: Rows<bigint>): Said[] {
-  if (!sameShape(published, lengthsOf(opened))) return [said('公布的数字的个数与选项不符', 'not one number for each answer')];
+  if (!sameShape(published, lengthsOf(opened))) return [said('公布的数字的个数与选项不符', 'expected one number for each answer')];
   return opened.flatMap((row, question) =>
     row.flatMap((point, answer) => {
       const number = published[question]?.[answer] as bigint;
       if (sumTerms([reduce(number), GENERATOR_BASE]).equals(point)) return [];
-      const { zh, en } = place(question, answer, '个数字，不是保管人开出的数字', "not what the trustees' shares open");
+      const { zh, en } = place(question, answer, '个数字，不是保管人开出的数字', "does not match the decrypted tally");
       return [said(zh, `result${en}`)];
     }),
   );

@@ -85,7 +85,7 @@ export class Trustees {
     const keys = items.value.map((own, index) =>
       own[0] === 'Single' ? reading.single(own[1]) : reading.joint(index + 1, own[1]),
     );
-    if (keys.length === 0) reading.faults.push(said('一位保管人也没有', 'there is no trustee'));
+    if (keys.length === 0) reading.faults.push(said('一位保管人也没有', 'there are no trustees'));
     const all = keys.every((key) => key !== undefined) && keys.length > 0;
     const jointKey = all ? (keys as Point[]).reduce((sum, key) => sum.add(key), IDENTITY) : undefined;
     return { trustees: new Trustees(reading.groups, reading.owners, jointKey), faults: reading.faults };
@@ -120,7 +120,7 @@ class Reading {
 
   single(key: TrusteeKey): Point | undefined {
     const owner = this.next;
-    if (key.signature) this.fail(ownerPlace(owner), '多了一个不该有的签名', 'a signature where none belongs');
+    if (key.signature) this.fail(ownerPlace(owner), '多了一个不该有的签名', 'unexpected signature');
     this.groups.push({ kind: 'single', owner });
     return this.key(key);
   }
@@ -130,9 +130,9 @@ class Reading {
     const place = ownerPlace(this.next);
     const { value: key, fault } = attempt(() => decodeMultiplied(keyText));
     if (fault) this.fail(place, `钥匙：${fault.zh}`, `public key: ${fault.en}`);
-    if (key?.point.is0()) this.fail(place, '钥匙是空的，谁都能用', 'public key: the identity');
+    if (key?.point.is0()) this.fail(place, '钥匙是空的，谁都能用', 'public key: must not be the identity element');
     if (key && !verify(key, knowledgeText(keyText), proofOfText(pok))) {
-      this.fail(place, '持有钥匙的证明是假的', 'the proof of knowing the key is false');
+      this.fail(place, '持有钥匙的证明是假的', 'the proof of knowledge of the key is invalid');
     }
     this.owners.push({ key, keyText, name });
     return key?.point;
@@ -146,7 +146,7 @@ class Reading {
       this.faults.push(
         said(
           `第 ${item} 把共管钥匙：开票所需人数或名单长度不对`,
-          `joint key ${item}: the threshold or the number of entries does not fit`,
+          `joint key ${item}: the threshold or the number of entries is invalid`,
         ),
       );
     }
@@ -184,7 +184,7 @@ class Reading {
       const place = ownerPlace(this.next);
       const point = this.key(key);
       if (point && sum && !point.equals(evaluateInExponent(sum, index + 1))) {
-        this.fail(place, '钥匙与造钥匙的数据（多项式）对不上', 'the key does not follow from the polynomials');
+        this.fail(place, '钥匙与造钥匙的数据（多项式）对不上', 'the key does not match the polynomials');
       }
       const sender = senders[index];
       if (!sender || !key.signature || !isSigned(key.public_key, sender, key.signature)) {

@@ -73,6 +73,6 @@ function add(votes: Weight, silent: Weight): Weight {
 function added({ total, valid, blank, invalid }: Turnout, before: Weight, silent: Weight): Weight {
   const returned = sumOf([valid, blank, invalid, silent]);
   if (!returned) throw tooLarge();
-  if (!isWithin(returned, total)) throw new OutcomeFault('参加的比名册上的还多', 'more took part than the roll has');
+  if (!isWithin(returned, total)) throw new OutcomeFault('参加的比名册上的还多', "the turnout exceeds the roll's totals");
   return add(before, silent);
 }

@@ -43,7 +43,7 @@ export const tooLarge = (): OutcomeFault => new OutcomeFault('合计太大', 'a 
 export function tookPart({ total, valid, blank, invalid }: Turnout, rule: BlankRule): Weight {
   const all = sumOf([valid, blank, invalid]);
   if (!all || !isWithin(total, { people: MAX_WEIGHT, area: MAX_WEIGHT })) throw tooLarge();
-  if (!isWithin(all, total)) throw new OutcomeFault('参加的比名册上的还多', 'more took part than the roll has');
+  if (!isWithin(all, total)) throw new OutcomeFault('参加的比名册上的还多', "the turnout exceeds the roll's totals");
   return rule === 'participates' ? all : valid;
 }
 

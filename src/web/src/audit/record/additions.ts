@@ -93,7 +93,7 @@ export function checkVersion(version: number, { extent, annexes, follows, items 
     );
   if (path.endsWith('.subject'))
     ensure(version === 2, path, '选举业主委员会不能写成一般事项', 'a proposal cannot be a committee election');
-  ensure(version === 2, path, '版本 1 不能有这项内容', 'version 1 cannot have this');
+  ensure(version === 2, path, '版本 1 不能有这项内容', 'not allowed in version 1');
 }
 
 /** Checks the poll's scope, attachments and `follows` reference. */

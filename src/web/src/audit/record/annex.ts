@@ -84,7 +84,7 @@ export function readAnnex(bytes: Uint8Array): { readonly value: readonly Line[] 
     const { index } = read.value;
     const last = lines[lines.length - 1];
     if (last && last.index >= index) {
-      return fault(said(`序号 ${index} 没有大于前一行`, `index ${index} is not above the one before`));
+      return fault(said(`序号 ${index} 没有大于前一行`, `index ${index} must be greater than the previous index`));
     }
     lines.push(read.value);
     from = feed + 1;
@@ -106,14 +106,14 @@ export function annexFaults(lines: readonly Line[], { ballots, papers }: History
   ].sort((a, b) => a.index - b.index);
   const places = new Map(entries.map(({ index }, at) => [index, at]));
   const missing = (from: number, to: number): void => {
-    for (const { index } of entries.slice(from, to)) faults.push(entrySaid(index, '没有对应的一行', 'it has no line'));
+    for (const { index } of entries.slice(from, to)) faults.push(entrySaid(index, '没有对应的一行', 'its line is missing'));
   };
   const serials = new Map<DigestText, { readonly index: number; readonly credential: PointText }>();
   let seen = 0;
   for (const { index, channel, level, time, serialDigest } of lines) {
     const at = places.get(index);
     if (at === undefined) {
-      faults.push(entrySaid(index, '不是选票，也不是纸质选票', 'the log has no ballot and no paper there'));
+      faults.push(entrySaid(index, '不是选票，也不是纸质选票', 'the log has no online or paper ballot at this index'));
       continue;
     }
     // Both ascend: what lies between has no line.
@@ -123,7 +123,7 @@ export function annexFaults(lines: readonly Line[], { ballots, papers }: History
     if (entry.paper !== (channel === 'paper')) {
       faults.push(entrySaid(index, '：渠道不符', 'the channel does not match the log'));
     }
-    if (minute(entry.time) !== time) faults.push(entrySaid(index, '：时间不符', 'the time is not the one in the log'));
+    if (minute(entry.time) !== time) faults.push(entrySaid(index, '：时间不符', 'the time does not match the log'));
     if (!entry.paper && !levels.includes(level)) {
       faults.push(entrySaid(index, '：规则不允许这种核验方式', 'the rule set does not allow this ID method'));
     }

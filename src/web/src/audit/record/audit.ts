@@ -165,18 +165,18 @@ function checkManifest(work: Work): void {
   for (const [name, own] of manifest) {
     if (!work.container.lists(name) || name === MANIFEST) {
       const file = shown(name);
-      work.fail('manifest', MANIFEST, said(`清单上的 ${file} 不在`, `names ${file}, which is not there`));
+      work.fail('manifest', MANIFEST, said(`清单上的 ${file} 不在`, `lists ${file}, which is missing`));
     } else if (work.digests.get(name) !== own) {
       work.fail(
         'manifest',
         name,
-        said('内容与清单上的文件校验码不符', 'not the bytes whose SHA-256 the manifest has'),
+        said('内容与清单上的文件校验码不符', 'the contents do not match the SHA-256 in the manifest'),
       );
     }
   }
   for (const name of work.container.names) {
     if (name === MANIFEST || manifest.has(name)) continue;
-    work.fail('manifest', name, said('清单上没有这个文件', 'not named in the manifest'));
+    work.fail('manifest', name, said('清单上没有这个文件', 'not listed in the manifest'));
   }
 }
 
@@ -197,7 +197,7 @@ function checkFiles(work: Work, stage: RecordStage, isCounted: boolean): void {
   const check = (name: string, due: boolean): void => {
     const there = work.container.lists(name);
     if (!there && due) work.missing('files', name);
-    if (there && !due) work.fail('files', name, said('这个阶段不该有这个文件', 'must not be there at this stage'));
+    if (there && !due) work.fail('files', name, said('这个阶段不该有这个文件', 'must not be present at this stage'));
   };
   for (const name of ALWAYS) check(name, isCounted || name !== PAPER);
   check(CLOSING, isStageAtLeast(stage, 'signed'));

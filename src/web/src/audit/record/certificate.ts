@@ -111,7 +111,7 @@ export function certificateFaults(bytes: Uint8Array, key: VerifyingKey, expected
 const differs = (path: string, expected: string, found: string): Said =>
   said(
     `${path}：由档案算得 ${expected}，证书上写的是 ${found}`,
-    `${path}: the record says ${expected}, the certificate ${found}`,
+    `${path}: the record says ${expected}, but the certificate says ${found}`,
   );
 
 const OUTCOME = ['extent', 'items', 'participation', 'roll'];

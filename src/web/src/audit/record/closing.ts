@@ -59,10 +59,10 @@ export function closingFaults({ statement, signatures }: Closing, trustees: Trus
       said('封票声明的写法不对', 'the statement is not of the form yepiao/close/v1|φ|size|root|people|area'),
     ];
   }
-  if (statement !== expected) return [said('保管人签的是另一份声明', 'the trustees signed another statement')];
+  if (statement !== expected) return [said('保管人签的是另一份声明', 'the trustees signed a different statement')];
   // First of all, because no trustee twice means no more signatures to verify than there are trustees.
   if (signatures.some(({ owner }, index) => index > 0 && owner <= (signatures[index - 1] as { owner: number }).owner)) {
-    return [said('签名应按保管人的号数排列，每人一个', 'the signatures are not by ascending owner, each once')];
+    return [said('签名应按保管人的号数排列，每人一个', 'the signatures must be in ascending order of trustee number, without duplicates')];
   }
   const faults: Said[] = [];
   for (const signature of signatures) {
@@ -98,7 +98,7 @@ export function closingFaults({ statement, signatures }: Closing, trustees: Trus
       faults.push(
         said(
           `第 ${item} 把共管钥匙：有 ${found} 人签了名，要 ${threshold} 人`,
-          `joint key ${item}: ${found} members have signed, ${threshold} must`,
+          `joint key ${item}: ${found} members have signed, but ${threshold} are required`,
         ),
       );
     }

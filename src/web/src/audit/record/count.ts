@@ -37,7 +37,7 @@ export function checkStrong(work: Work, [{ facts: people }, { facts: area }]: Si
       work.fail(
         'strong',
         file,
-        said(`第 ${owner} 位保管人：档案里没有他解密的数据`, `trustee ${owner}: has no share in the archives`),
+        said(`第 ${owner} 位保管人：档案里没有他解密的数据`, `trustee ${owner}: has no partial decryption in the archives`),
       );
       continue;
     }
@@ -47,7 +47,7 @@ export function checkStrong(work: Work, [{ facts: people }, { facts: area }]: Si
         PEOPLE,
         said(
           `第 ${owner} 位保管人：没有在两份档案里都解密，或解密的数据不对`,
-          `trustee ${owner}: has no share that holds in both archives`,
+          `trustee ${owner}: has no partial decryption that is valid in both archives`,
         ),
       );
       continue;
@@ -93,9 +93,9 @@ export function checkOutcome(
   work.trays.examine('outcome', announced.items.length);
   const fail = (what: Said): undefined => work.fail('outcome', PEOPLE, what) as undefined;
   const at = history.sheet;
-  if (!at) return fail(said('公开记录里没有计票单', 'the log has no sheet of the paper ballots'));
+  if (!at) return fail(said('公开记录里没有计票单', 'the log has no paper tally sheet'));
   if (!equals(frozenTotals(roll.totals), participation.entitled)) {
-    return fail(said('名册的合计与名单不符', "the roll's totals are not those of the lists of credentials"));
+    return fail(said('名册的合计与名单不符', "the roll's totals do not match the credential lists"));
   }
   const totals = { questions: election.parameters.questions, participation, people: byPeople, area: byArea, paper: sheet.questions };
   let items: readonly ItemResult[];

@@ -111,7 +111,7 @@ export function decide(
       const [zh, en] = [`第 ${nth(at)} 项：`, `items[${at}]: `];
       if (error instanceof OutcomeFault) throw new DecideFault(zh + error.said.zh, en + error.said.en);
       if (error instanceof Misshapen) {
-        throw new DecideFault(`${zh}题目或合计不是这一项的`, `${en}the questions or totals are not those of the item`);
+        throw new DecideFault(`${zh}题目或合计不是这一项的`, `${en}the questions or totals do not match the agenda item`);
       }
       if (error instanceof Uneven) {
         throw new DecideFault(

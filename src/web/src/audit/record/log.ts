@@ -147,12 +147,12 @@ function stateFault(last: State | undefined, state: State, isClosed: boolean): S
         ? !last || !isStateAtLeast(last, 'counted')
         : (state === 'closed' || isClosed) && (!last || isStateAtLeast(state, last));
   const [zh, en] = STATE_NAMES[state];
-  return follows ? undefined : said(`表决此时不能进入“${zh}”状态`, `the poll cannot come to the state ${en} here`);
+  return follows ? undefined : said(`表决此时不能进入“${zh}”状态`, `the poll cannot enter the state ${en} at this point`);
 }
 
-const AFTER_CLOSE = said('投票在这之前已经截止', 'the voting was closed before');
+const AFTER_CLOSE = said('投票在这之前已经截止', 'voting was already closed');
 const AFTER_CANCEL = said('表决在这之前已经取消', 'the poll was already cancelled');
-const EARLIER = said('时间比前一条还早', 'its time is before that of the entry before it');
+const EARLIER = said('时间比前一条还早', 'its time is earlier than that of the previous entry');
 const SHEET_EARLY = said('截止以后才能清点纸质选票', 'paper ballots can only be counted after voting closes');
 
 /** Why a leaf may not follow where the voting has ended, and where the log ends with it. */
@@ -172,7 +172,7 @@ export function followsEnd(end: LogEnd, leaf: Leaf): LogEnd | Said {
       if (isCancelled) return AFTER_CANCEL;
       if (!end.isClosed) return SHEET_EARLY;
       return end.hasSheet
-        ? said('已经有纸质选票计票单', 'there is a sheet of the paper ballots already')
+        ? said('已经有纸质选票计票单', 'the paper tally sheet was already logged')
         : { ...end, time: leaf.time, hasSheet: true };
     case 'state': {
       const fault =
@@ -310,7 +310,7 @@ export class Replay {
           ? undefined
           : said(
               `第 ${this.sheetIndex} 条已经有纸质选票计票单`,
-              `there is a sheet of the paper ballots already, entry ${this.sheetIndex}`,
+              `the paper tally sheet was already logged in entry ${this.sheetIndex}`,
             );
       case 'state':
         return (
@@ -328,7 +328,7 @@ export class Replay {
     if (this.rules.channel === 'official_only') {
       return said(
         '按规则只能在官方平台上电子投票，这里不收电子选票',
-        'by the rule set no electronic ballots are cast here, only on the official platform',
+        'the rule set allows online voting only on the official platform',
       );
     }
     if (time >= this.end) return said('截止时间以后的选票', 'the ballot was cast after voting ended');
@@ -336,7 +336,7 @@ export class Replay {
     if (same !== undefined) return said(`与第 ${same} 条是同一张选票`, `the ballot is a duplicate of entry ${same}`);
     const voter = this.voters.get(credential);
     if (voter?.paper !== undefined) {
-      return said(`这位业主已用纸质选票：第 ${voter.paper} 条`, `the voter voted on paper: entry ${voter.paper}`);
+      return said(`这位业主已用纸质选票：第 ${voter.paper} 条`, `the voter cast a paper ballot in entry ${voter.paper}`);
     }
     const most = { no: 1, once: 2, until_close: Infinity }[this.rules.revote];
     const last = voter?.ballots[voter.ballots.length - 1];

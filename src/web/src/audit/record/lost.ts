@@ -49,7 +49,7 @@ export function checkLostReceipts(
         LOST_RECEIPTS,
         said(
           `[${at}]：不是公开记录接下来写明的丢失选票的回执`,
-          `[${at}]: not the receipt of a lost ballot that the log names next`,
+          `[${at}]: the receipt does not match the next lost ballot in the log`,
         ),
       );
       return undefined;

@@ -153,7 +153,7 @@ export function openingFaults(opening: Opening, materials: Materials): OpeningFa
   ];
   for (const [zh, en, opened, found, check, file] of named) {
     if (opened === found) continue;
-    faults.push({ check, file, said: said(`${zh}不是约定的那份`, `${en}: not the one whose digest the opening has`) });
+    faults.push({ check, file, said: said(`${zh}不是约定的那份`, `${en}: does not match the digest in the opening`) });
   }
   return [...faults, ...listFaults(materials)];
 }
@@ -167,7 +167,7 @@ export function extensionFault({ closing: { at, extendUntil } }: Opening, { exte
   const isAllowed = maxDays > 0 && (elections || !election);
   return isAllowed && extendUntil <= at + maxDays * DAY
     ? undefined
-    : said('可以延期到的时间超过了规则允许的天数', 'closing: extended longer than the rule set allows');
+    : said('可以延期到的时间超过了规则允许的天数', 'closing: the extension is longer than the rule set allows');
 }
 
 const own = (zh: string, en: string): OpeningFault => ({ check: 'opening', file: OPENING, said: said(zh, en) });
@@ -178,10 +178,10 @@ function ownFaults(opening: Opening): OpeningFault[] {
   const { origin, uuid, keys, cosigners, closing } = opening;
   const slash = origin.indexOf('/');
   if (!/^[a-z0-9.:-]+$/.test(origin.slice(0, slash)) || slash < 0 || origin.slice(slash + 1) !== uuid) {
-    faults.push(own('公开记录的名称不是“主机/编号”', 'origin: not <host>/<uuid>'));
+    faults.push(own('公开记录的名称不是“主机/编号”', 'origin: expected <host>/<uuid>'));
   }
   const all = [keys.log, keys.receipt, keys.certificate, keys.paper, ...cosigners.map(({ key }) => key)].map(String);
-  if (new Set(all).size < all.length) faults.push(own('同一把钥匙用在两处', 'keys: the same key for two purposes'));
+  if (new Set(all).size < all.length) faults.push(own('同一把钥匙用在两处', 'keys: the same key is used for two purposes'));
   const names = new Set([origin]);
   cosigners.forEach(({ name, key }, index) => {
     const named = attempt(() => new NoteKey(name, 'cosignature', key));
@@ -215,20 +215,20 @@ function listFaults({ areas, people, area }: Materials): OpeningFault[] {
   const other = people.list.entries.findIndex(({ weight }) => weight !== 1n);
   if (other >= 0) faults.push(own(`人数名单第 ${nth(other)} 个不是 1`, `People[${other}]: the weight is not 1`));
   if (first.join() !== second.join()) {
-    faults.push(own('人数、面积两份名单的资格码不同', 'the two lists have not the same credentials'));
+    faults.push(own('人数、面积两份名单的资格码不同', 'the two lists contain different credentials'));
   }
   const roll = (zh: string, en: string): OpeningFault => ({ check: 'roll', file: ROLL, said: said(zh, en) });
   if (second.length !== areas.length) {
     faults.push(
       roll(
         `资格码 ${second.length} 个，名册上却有 ${areas.length} 人`,
-        `${second.length} credentials for ${areas.length} voters of the roll`,
+        `found ${second.length} credentials for ${areas.length} voters on the roll`,
       ),
     );
   }
   const sorted = (all: readonly bigint[]): string => [...all].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0)).join();
   if (sorted(area.list.entries.map(({ weight }) => weight)) !== sorted(areas)) {
-    faults.push(roll('面积名单与名册的面积对不上', 'the areas are not those of the roll'));
+    faults.push(roll('面积名单与名册的面积对不上', 'the areas do not match the roll'));
   }
   return faults;
 }

@@ -237,7 +237,7 @@ export function packageFaults(own: Package, opening: Opening, rules: Rules, rule
     ['title', election.name === own.title, 'election'],
     ['text', election.description === own.text, 'election'],
   ] as const) {
-    if (!same) faults.push(said(`${path}：与 ${other} 里写的不同`, `${path}: the ${other} says something else`));
+    if (!same) faults.push(said(`${path}：与 ${other} 里写的不同`, `${path}: does not match the ${other}`));
   }
   // Fields in the order of the election's JSON, so that equal questions have equal texts.
   const text = ({ answers, blank, min, max, question }: Question): string =>
@@ -247,7 +247,7 @@ export function packageFaults(own: Package, opening: Opening, rules: Rules, rule
   const differs = Array.from({ length: longest }, (_, index) => index).find((index) => asked[index] !== found[index]);
   if (differs !== undefined) {
     faults.push(
-      said(`items：选票的第 ${nth(differs)} 题不是公告的`, `items: question ${differs} of the election is not the one announced`),
+      said(`items：选票的第 ${nth(differs)} 题不是公告的`, `items: question ${differs} of the election does not match the announcement`),
     );
   }
   return faults;
@@ -255,7 +255,7 @@ export function packageFaults(own: Package, opening: Opening, rules: Rules, rule
 
 /** The first thing that the rules of the place do not allow. */
 function ruleFault({ rules: named, items }: Package, rules: Rules, rulesDigest: DigestText): Said | undefined {
-  if (named !== rulesDigest) return said('rules：不是约定的规则', 'rules: not the digest of the rule set');
+  if (named !== rulesDigest) return said('rules：不是约定的规则', 'rules: does not match the digest of the rule set');
   for (const [index, item] of items.entries()) {
     if (item.type !== 'committee') continue;
     const { seats, alternates, scope, vote } = item;
@@ -297,7 +297,7 @@ export function householdsFault({ items }: Package, { seats: allowed }: Rules, h
     const [path, { seats }] = [`items[${index}].seats`, item];
     return said(
       `${path}：应选 ${seats} 人只限 ${most} 户以下的小区，名册上有 ${households} 户`,
-      `${path}: ${seats} seats are allowed up to ${most} households, the roll has ${households}`,
+      `${path}: ${seats} seats are allowed for up to ${most} households, but the roll has ${households}`,
     );
   }
   return undefined;

@@ -110,9 +110,9 @@ export function paperFaults(
   areas: readonly bigint[],
 ): Said[] {
   const faults: Said[] = [];
-  if (!history.sheet) faults.push(said('公开记录里没有计票单', 'the log has no sheet of the paper ballots'));
+  if (!history.sheet) faults.push(said('公开记录里没有计票单', 'the log has no paper tally sheet'));
   else if (history.sheet.sha256 !== own) {
-    faults.push(said('不是公开记录里登记的那份计票单', 'not the sheet whose digest is in the log'));
+    faults.push(said('不是公开记录里登记的那份计票单', 'the tally sheet does not match the digest in the log'));
   }
   if (sheet.phi !== phi) faults.push(said('是另一次表决的计票单', 'phi: belongs to another election'));
   faults.push(...serialFaults(sheet.serials, areas.length), ...tellerFaults(sheet, history.closed));
@@ -137,7 +137,7 @@ function serialFaults(serials: Serials, voters: number): Said[] {
   const is = (whole: number, ...parts: number[]): boolean =>
     BigInt(whole) === parts.reduce((sum, part) => sum + BigInt(part), 0n);
   const checks: readonly (readonly [boolean, string, string])[] = [
-    [is(printed, issued, unused), '印制数不等于发出加未用', 'serials: printed is not issued + unused'],
+    [is(printed, issued, unused), '印制数不等于发出加未用', 'serials: printed does not equal issued + unused'],
     [is(issued, returned, outstanding), '发出数不等于收回加未收回', 'serials: issued does not equal returned + outstanding'],
     [
       is(returned, valid, spoilt, duplicate),
@@ -180,7 +180,7 @@ function totalFaults(question: number, { options, valid, blank, invalid }: Count
     faults.push(said(`第 ${nth(question)} 题${zh}`, `questions[${question}]${en}`));
   };
   if (!equals(sumOf([valid, blank, invalid]), voters.all)) {
-    fail('：有效、空白、无效之和不等于全部纸质选票', ': valid + blank + invalid are not the voters on paper');
+    fail('：有效、空白、无效之和不等于全部纸质选票', ': valid + blank + invalid does not equal the total for paper voters');
   }
   const fields: readonly (readonly [string, Weight])[] = [
     ['valid', valid],
@@ -192,7 +192,7 @@ function totalFaults(question: number, { options, valid, blank, invalid }: Count
     if (voters.canBe(weight)) continue;
     fail(
       ` ${field}：用纸质选票的业主凑不出这样的人数和面积`,
-      `.${field}: no group of the voters on paper has these people and this area`,
+      `.${field}: no subset of the paper voters adds up to this headcount and area`,
     );
   }
   options.forEach((weight, answer) => {

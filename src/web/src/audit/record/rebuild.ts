@@ -123,7 +123,7 @@ function checkDifference(work: Work, file: string, offset: number | undefined): 
     file,
     said(
       `从字节 ${offset} 起，不是由约定、公开记录和选票生成的那份档案`,
-      `from byte ${offset} on not the archive that follows from opening, log and ballots`,
+      `differs at byte ${offset} from the archive rebuilt from the opening, log and ballots`,
     ),
   );
 }
@@ -186,7 +186,7 @@ class Cast {
     const begin = utf8(`{"election_uuid":"${parameters.uuid}","election_hash":"${phi}","credential":"${credential}",`);
     if (begin.every((byte, at) => byte === line[at])) return;
     this.faults.push(
-      said(`公开记录第 ${index} 条：选票是别的资格码投的`, `entry ${index}: the ballot is of another credential`),
+      said(`公开记录第 ${index} 条：选票是别的资格码投的`, `entry ${index}: the ballot was cast with a different credential`),
     );
   }
 
@@ -203,9 +203,9 @@ class Cast {
       expected
         ? said(
             `公开记录第 ${expected.index} 条：不是当时收到的那张选票`,
-            `entry ${expected.index}: the ballot is not the one that was logged`,
+            `entry ${expected.index}: the ballot does not match the log`,
           )
-        : said(`第 ${this.next + 1} 行：公开记录里没有这张选票`, `line ${this.next + 1}: the log has no further ballot`),
+        : said(`第 ${this.next + 1} 行：公开记录里没有这张选票`, `line ${this.next + 1}: the log has no more ballots`),
     );
     return undefined;
   }

@@ -93,7 +93,7 @@ function checkThreshold(work: Work, file: string, { trustees }: Audited['facts']
           : threshold * 2 <= size
             ? said(
                 `${zh}需要的人数没有超过一半，两组人可以各自解密`,
-                `${en}the threshold must be above half the number of members`,
+                `${en}the threshold must be more than half the number of members`,
               )
             : undefined;
     if (fault) work.fail('threshold', file, fault);
@@ -109,7 +109,7 @@ function checkThreshold(work: Work, file: string, { trustees }: Audited['facts']
         file,
         said(
           `保管人 ${index + 1} 的公钥与保管人 ${known} 的相同`,
-          `trustee ${index + 1} has the key of trustee ${known}`,
+          `trustee ${index + 1} has the same key as trustee ${known}`,
         ),
       );
     }
@@ -127,14 +127,14 @@ function checkRoll(work: Work, { totals, voters }: MaskedRoll, { rules, package:
     };
     const areaOf = (own: readonly Unit[]): bigint => own.reduce((total, one) => total + BigInt(one.area), 0n);
     if (areaOf(units.filter((one) => one.counts)) !== BigInt(area) || number !== at + 1) {
-      fail('序号不对，或面积不是所列房屋之和', 'the number or the area is not that of the units listed');
+      fail('序号不对，或面积不是所列房屋之和', 'the number or area does not match the listed units');
     }
     // Who has nothing that counts would be a voter without a home: people are half of every majority (民法典 278).
     const byRule = (one: Unit): boolean => !rules || (rules.parkingAsArea || one.use !== 'parking') === one.counts;
     if (!units.some((one) => one.counts) || !units.every((one) => one.area > 0 && byRule(one))) {
       fail(
         '没有计入的房屋，或房屋是否计入与规则不同',
-        'no unit that counts, or a unit that counts otherwise than the rules say',
+        'the voter has no counted unit, or a unit is not counted according to the rules',
       );
     }
     const twice = units.filter((one) => {
@@ -142,10 +142,10 @@ function checkRoll(work: Work, { totals, voters }: MaskedRoll, { rules, package:
       addresses.add(one.address);
       return known;
     });
-    if (twice.length > 0) fail('有一套房屋在名册上已经出现过', 'a unit that stands in the roll already');
+    if (twice.length > 0) fail('有一套房屋在名册上已经出现过', 'a unit appears on the roll more than once');
     const outside = units.findIndex(({ part }) => !covers(announced?.extent ?? [], part));
     if (outside >= 0) {
-      const en = `voters[${at}].units[${outside}]: a unit outside the announced extent`;
+      const en = `voters[${at}].units[${outside}]: the unit is outside the announced scope`;
       work.fail('roll', ROLL, said(`名册第 ${nth(at)} 位：有一套房屋不在公告的表决范围内`, en));
     }
     const all = (own: readonly Unit[]): Weight => ({ people: areaOf(own) > 0n ? 1n : 0n, area: areaOf(own) });
@@ -159,6 +159,6 @@ function checkRoll(work: Work, { totals, voters }: MaskedRoll, { rules, package:
     ? equals(homes, totals.withoutParking)
     : listed !== undefined && isWithin(listed, totals.withParking);
   if (!equals(sum, frozenTotals(totals)) || !byRule || !beside) {
-    work.fail('roll', ROLL, said('合计与各户之和不符，或车位的算法与规则不同', 'totals: not the sums of the voters'));
+    work.fail('roll', ROLL, said('合计与各户之和不符，或车位的算法与规则不同', 'totals: do not match the sums over all voters'));
   }
 }

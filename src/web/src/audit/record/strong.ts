@@ -62,7 +62,7 @@ export function strongFault(decryption: Decryption, bytes: Uint8Array): Said | u
     const fault = collect(archive, decryption[archive], pairs);
     if (fault) return fault;
   }
-  return holds(decryption, pairs, read.value.proof) ? undefined : said('加强证明是假的', 'the proof is false');
+  return holds(decryption, pairs, read.value.proof) ? undefined : said('加强证明是假的', 'the proof is invalid');
 }
 
 /** (α_i, f_i) of one archive. */

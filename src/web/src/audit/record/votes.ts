@@ -59,7 +59,7 @@ export function readLog(work: Work, { opening, rules }: Setup): History | undefi
   if (timestampOf(history) === undefined) work.fail('log', LOG, said('投票没有截止', 'voting was not closed'));
   // A poll that was cancelled before its count has no sheet.
   if (!history.sheet && !history.cancelled) {
-    work.fail('log', LOG, said('没有纸质选票计票单（没有人用纸质选票也要有）', 'there is no sheet of the paper ballots'));
+    work.fail('log', LOG, said('没有纸质选票计票单（没有人用纸质选票也要有）', 'the paper tally sheet is missing'));
   }
   if (history.opening?.digest !== opening.digest) work.fail('log', LOG, OTHER_OPENING);
   return history;
@@ -102,7 +102,7 @@ export function checkCheckpoint(work: Work, { opening }: Setup, history: History
       CHECKPOINT,
       said(
         `只到第 ${checkpoint.size} 条，公开记录有 ${hashes.length} 条`,
-        `counts ${checkpoint.size} entries, the log has ${hashes.length}`,
+        `covers ${checkpoint.size} entries, but the log has ${hashes.length}`,
       ),
     );
   }
@@ -124,7 +124,7 @@ export function checkPair(work: Work, [people, area]: Sides): void {
   ];
   work.trays.examine('pair', same.length + first.ballots.length);
   for (const [good, zh, en] of same) {
-    if (!good) work.fail('pair', AREA, said(`人数、面积两份档案的${zh}不同`, `the two archives have not the same ${en}`));
+    if (!good) work.fail('pair', AREA, said(`人数、面积两份档案的${zh}不同`, `the two archives do not have the same ${en}`));
   }
   const longest = Math.max(first.ballots.length, second.ballots.length);
   for (let at = 0; at < longest; at += 1) {
@@ -132,7 +132,7 @@ export function checkPair(work: Work, [people, area]: Sides): void {
     work.fail(
       'pair',
       AREA,
-      said(`人数、面积两份档案的第 ${at + 1} 张选票不同`, `ballot ${at + 1} is not the same in both archives`),
+      said(`人数、面积两份档案的第 ${at + 1} 张选票不同`, `ballot ${at + 1} differs between the two archives`),
     );
     break;
   }
@@ -158,7 +158,7 @@ export function checkPaper(work: Work, { opening }: Setup, history: History | un
     faults.push(
       said(
         `公开记录第 ${index} 条：这位业主用了纸质选票，档案里却还有他的选票`,
-        `entry ${index}: the voter on paper has a ballot in the archives`,
+        `entry ${index}: the paper voter also has a ballot in the archives`,
       ),
     );
   }
@@ -190,7 +190,7 @@ export function checkAnnex(work: Work, { rules }: Setup, history: History | unde
       work.fail(
         'turnout',
         TURNOUT,
-        said('不是由公开记录和投票渠道算出来的', 'not what follows from the log and its annex'),
+        said('不是由公开记录和投票渠道算出来的', 'does not match the figures computed from the log and its annex'),
       );
     }
   }

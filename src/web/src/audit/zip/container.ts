@@ -75,7 +75,7 @@ export class Container {
     const { end, at: position } = found;
     const container = new Container(source);
     const behind = source.size - position - END_LENGTH;
-    if (behind > 0) container.faults.push(said(`目录后面还有 ${behind} 字节`, `${behind} bytes behind the end of the directory`));
+    if (behind > 0) container.faults.push(said(`目录后面还有 ${behind} 字节`, `found ${behind} extra bytes after the end of the directory`));
     const start = position - end.directorySize;
     if (start < 0 || end.directorySize > MAX_DIRECTORY) throw new NotAZip();
     if (!end.oneDisk || end.directoryOffset !== start) container.faults.push(END);
@@ -153,9 +153,9 @@ export class Container {
       const end = local?.end ?? data + packed;
       let positionFault: Said | undefined;
       if (offset < position || end > directory) {
-        positionFault = said('与别的文件或目录占着同样的字节', 'shares bytes with another entry or with the directory');
+        positionFault = said('与别的文件或目录占着同样的字节', 'overlaps another entry or the directory');
       } else if (!local) {
-        positionFault = said('文件前面的说明与目录不一致', 'the header before the file contradicts the directory');
+        positionFault = said('文件前面的说明与目录不一致', 'the local file header does not match the directory');
       }
 
       if (offset > position) this.faults.push(gap(position, offset - position));
@@ -172,7 +172,7 @@ export class Container {
   /** Makes a file readable, or records why it is refused. */
   private admit({ path, role, file, headerFaults = [], positionFault }: Candidate, limitOf: Limit): void {
     const folded = foldPath(path);
-    const twice = this.seenPaths.has(folded) ? said('同名的文件有两个（大小写不同也算）', 'the name stands twice') : undefined;
+    const twice = this.seenPaths.has(folded) ? said('同名的文件有两个（大小写不同也算）', 'duplicate file name') : undefined;
     this.seenPaths.add(folded);
     const found = [...headerFaults, twice, findSizeFault(role, file, limitOf), positionFault].flatMap((fault) => fault ?? []);
 
@@ -193,7 +193,7 @@ export class Container {
   private checkTotal(total: number): void {
     if (total > MAX_TOTAL) {
       this.faults.push(
-        said(`所有文件合计 ${total} 字节，太大`, `the files are ${total} bytes together, more than ${MAX_TOTAL}`),
+        said(`所有文件合计 ${total} 字节，太大`, `the files total ${total} bytes, but the limit is ${MAX_TOTAL}`),
       );
       this.files.clear();
     }
@@ -224,15 +224,15 @@ const TOO_MANY = said('文件太多', `more than ${MAX_ENTRIES} entries`);
 const END = said('目录的位置或长度与实际不符', "the end record does not match the directory's offset and size");
 
 const gap = (offset: number, bytes: number): Said =>
-  said(`字节 ${offset}：有 ${bytes} 字节不属于任何文件`, `byte ${offset}: ${bytes} bytes that belong to no file`);
+  said(`字节 ${offset}：有 ${bytes} 字节不属于任何文件`, `byte ${offset}: ${bytes} bytes do not belong to any file`);
 
 /** Checks that an entry with this role may exist, and may be this large. */
 function findSizeFault(role: Role, { packed, size }: File, limitOf: Limit): Said | undefined {
-  if (role.kind === 'unsafe') return said('文件名暗藏路径，解压时会写到别处', 'the name is a path trick');
+  if (role.kind === 'unsafe') return said('文件名暗藏路径，解压时会写到别处', 'the file name is an unsafe path');
   const limit = role.kind === 'content' ? limitOf(role.name) : role.kind === 'folder' ? 0 : MAX_METADATA;
-  if (limit === undefined) return said('选举档案里没有这种文件', 'no file of a record');
-  if (size > limit) return said(`${size} 字节，超过了上限 ${limit}`, `${size} bytes, more than the ${limit} allowed`);
-  if (size > packed * RATIO + RATIO_FREE) return said(`${packed} 字节解压成 ${size} 字节：压缩炸弹`, `${packed} bytes that unpack to ${size}: a bomb`);
+  if (limit === undefined) return said('选举档案里没有这种文件', 'this file does not belong in a record');
+  if (size > limit) return said(`${size} 字节，超过了上限 ${limit}`, `the file is ${size} bytes, but the limit is ${limit}`);
+  if (size > packed * RATIO + RATIO_FREE) return said(`${packed} 字节解压成 ${size} 字节：压缩炸弹`, `possible zip bomb: ${packed} bytes expand to ${size}`);
   return undefined;
 }
 

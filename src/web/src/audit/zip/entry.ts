@@ -63,7 +63,7 @@ export class EntryStream implements Input {
   /** Reads what is left, and gives the digest of the whole and what is wrong with it in the container. */
   finish(): Finished {
     while (this.take(PIECE).length > 0);
-    if (this.expected !== undefined && this.crc.sum !== this.expected) this.fault ??= said('内容与校验码不符', 'not the bytes whose CRC-32 the header has');
+    if (this.expected !== undefined && this.crc.sum !== this.expected) this.fault ??= said('内容与校验码不符', 'the contents do not match the CRC-32 in the header');
     return { digest: hex(this.hasher.finish()), fault: this.fault };
   }
 
@@ -91,7 +91,7 @@ export class EntryStream implements Input {
       return this.inflate.next();
     } catch (error) {
       if (!(error instanceof NotDeflate)) throw error;
-      this.fault = said('压缩的内容解不开', 'the compressed bytes cannot be unpacked');
+      this.fault = said('压缩的内容解不开', 'the data cannot be decompressed');
       return undefined;
     }
   }
@@ -101,9 +101,9 @@ export class EntryStream implements Input {
     this.ended = true;
     if (this.fault) return;
     const consumed = this.inflate?.consumed ?? this.packed.size;
-    if (more || this.left > 0) this.fault = said('长度与说明不符', 'not as long as its header says');
+    if (more || this.left > 0) this.fault = said('长度与说明不符', 'the file size does not match its header');
     else if (consumed !== this.packed.size) {
-      this.fault = said('压缩的内容后面藏着别的字节', 'bytes hidden behind the compressed ones');
+      this.fault = said('压缩的内容后面藏着别的字节', 'extra bytes after the compressed data');
     }
   }
 }

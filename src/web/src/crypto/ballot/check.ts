@@ -34,7 +34,7 @@ export function checkBallot(election: Election, bytes: Uint8Array): Checked {
   for (const { statement, question, commitments, proofs } of recomputeAll(election, ballot, choices)) {
     const sum = reduce(proofs.reduce((total, proof) => total + proof.challenge, 0n));
     if (sum !== challengeOf(statement.text, commitments)) {
-      throw new Fault('ballot-proof', `${placeOf(question, statement)}: the proof is false`);
+      throw new Fault('ballot-proof', `${placeOf(question, statement)}: the proof is invalid`);
     }
   }
   const points = choices.flat().map(({ alpha, beta }) => ({ alpha: alpha.point, beta: beta.point }));
@@ -44,35 +44,35 @@ export function checkBallot(election: Election, bytes: Uint8Array): Checked {
 /** What can be seen without mathematics, in the order of the fields. */
 function checkShape(election: Election, ballot: Ballot): void {
   const { uuid, questions } = election.parameters;
-  if (ballot.election_uuid !== uuid) throw new Fault('ballot-other-election', 'election_uuid: of another election');
-  if (ballot.election_hash !== election.phi) throw new Fault('ballot-other-election', 'election_hash: of another election');
+  if (ballot.election_uuid !== uuid) throw new Fault('ballot-other-election', 'election_uuid: belongs to another election');
+  if (ballot.election_hash !== election.phi) throw new Fault('ballot-other-election', 'election_hash: belongs to another election');
   const refuse = (message: string): never => {
     throw new Fault('ballot-shape', message);
   };
   const { answers } = ballot;
-  if (answers.length !== questions.length) refuse(`answers: ${answers.length} instead of ${questions.length}`);
+  if (answers.length !== questions.length) refuse(`answers: found ${answers.length}, expected ${questions.length}`);
   questions.forEach((question, index) => {
     const answer = answers[index] as Answer;
     const expected = ciphertextsOf(question);
     if (answer.choices.length !== expected) {
-      refuse(`answers[${index}].choices: ${answer.choices.length} instead of ${expected}`);
+      refuse(`answers[${index}].choices: found ${answer.choices.length}, expected ${expected}`);
     }
     const right =
       answer.individual_proofs.length === expected &&
       answer.individual_proofs.every((proofs) => proofs.length === 2) &&
       answer.overall_proof.length === overallBranches(question) &&
       answer.blank_proof?.length === (allowsBlank(question) ? 2 : undefined);
-    if (!right) refuse(`answers[${index}]: a proof is missing, too many, or has another number of branches`);
+    if (!right) refuse(`answers[${index}]: wrong number of proofs or proof branches`);
   });
 }
 
 function checkSignature(ballot: Ballot): void {
   const credential = at(() => decodeMultiplied(ballot.credential), 'ballot-credential', 'credential');
-  if (credential.point.is0()) throw new Fault('ballot-credential', 'credential: the identity');
+  if (credential.point.is0()) throw new Fault('ballot-credential', 'credential: must not be the identity element');
   const { hash, proof } = ballot.signature;
-  if (hash !== hashOf(ballot)) throw new Fault('ballot-signature', 'signature.hash: not the hash of this ballot');
+  if (hash !== hashOf(ballot)) throw new Fault('ballot-signature', 'signature.hash: does not match the hash of this ballot');
   if (!verify(credential, ballotText(hash), proofOfText(proof))) {
-    throw new Fault('ballot-signature', 'signature: not by the credential');
+    throw new Fault('ballot-signature', 'signature: does not match the credential');
   }
 }
 
@@ -91,7 +91,7 @@ export function decodeAll(ballot: Ballot): Pair<Multiplied>[][] {
   all.forEach((choices, index) => {
     const bare = choices.findIndex(({ alpha }) => alpha.point.is0());
     if (bare >= 0) {
-      throw new Fault('ballot-not-hidden', `answers[${index}].choices[${bare}].alpha: the identity, which hides nothing`);
+      throw new Fault('ballot-not-hidden', `answers[${index}].choices[${bare}].alpha: must not be the identity element, which would reveal the choice`);
     }
   });
   return all;

@@ -38,7 +38,7 @@ export function openCheckpoint(
 export function agreesWith(checkpoint: Head, leafHashes: readonly Digest[]): void {
   const { size, root } = checkpoint;
   if (size > leafHashes.length) {
-    throw new Fault('checkpoint-refutes', `the checkpoint counts ${size} entries, the log has only ${leafHashes.length}`);
+    throw new Fault('checkpoint-refutes', `the checkpoint covers ${size} entries, but the log has only ${leafHashes.length}`);
   }
   if (!same(rootOf(leafHashes.slice(0, size)), root)) {
     throw new Fault('checkpoint-refutes', `the first ${size} entries of the log do not match the checkpoint`);

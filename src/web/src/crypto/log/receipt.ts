@@ -33,7 +33,7 @@ export function openReceipt(note: Note, key: NoteKey, phi: string): Receipt {
   if (lines.length !== 9 || first !== 'yepiao/receipt/v1' || json === undefined || lines[8] !== '') {
     throw new Fault('receipt', 'expected a receipt with eight lines');
   }
-  if (origin !== key.name || ownPhi !== phi) throw new Fault('receipt', 'of another election');
+  if (origin !== key.name || ownPhi !== phi) throw new Fault('receipt', 'belongs to another election');
   const bytes = utf8(json);
   const leaf = readLeaf(bytes);
   if (leaf.type !== 'ballot') throw new Fault('receipt', 'the entry is not a ballot');
@@ -48,7 +48,7 @@ export function openReceipt(note: Note, key: NoteKey, phi: string): Receipt {
 /** Demands that the promise was kept in the log with this head; `proof` is the service's proof of inclusion. */
 export function verifyReceipt(receipt: Receipt, checkpoint: Checkpoint, proof: readonly Digest[]): void {
   const { index } = receipt.leaf;
-  if (checkpoint.origin !== receipt.origin) throw new Fault('receipt', 'of another election');
+  if (checkpoint.origin !== receipt.origin) throw new Fault('receipt', 'belongs to another election');
   if (checkpoint.size <= index) {
     throw new Fault('receipt-early', `the checkpoint covers only ${checkpoint.size} entries, but this entry has index ${index}`);
   }
