@@ -363,7 +363,9 @@ fn key_files_are_private_written_atomically_and_never_overwritten() {
         "--threshold",
         "2",
     ];
-    office.trustee(&too_low).refused(2, "the threshold must be above half the number of members");
+    office
+        .trustee(&too_low)
+        .refused(2, "the threshold must be more than half the number of members");
     office.continue_ceremony(1).refused(2, "1.key: there is no such key file");
     assert_eq!(office.names("."), ["elsewhere.key", "officer.json", "passphrase", "table"]);
     assert!(office.names("table").is_empty());
@@ -394,7 +396,7 @@ fn quorum_of_trustees_decrypts_the_tally() {
     let two = ["officer.sig", "1.sig"];
     office
         .decrypt(FIRST, "1.key", "1.part", &two)
-        .refused(2, "joint key 2: 1 members have signed, 2 must");
+        .refused(2, "joint key 2: 1 members have signed, but 2 are required");
     office
         .decrypt(FIRST, "1.key", "1.part", &["officer.sig", "1.sig", "1.sig"])
         .refused(2, "joint key 2: 1 members");

@@ -161,7 +161,7 @@ fn json_report_describes_failures() {
     );
     let copies = &value["checks"][10];
     assert_eq!((&copies["check"], &copies["status"]), (&"ballot_copies".into(), &"failed".into()));
-    assert_eq!(copies["findings"][0]["message"], "ballot: the same bytes as event 4");
+    assert_eq!(copies["findings"][0]["message"], "ballot: duplicate of event 4");
 
     let ran = workspace.run(&["verify", "none.bel", "--json", "--lang", "zh"]);
     assert_eq!(ran.code, Some(2));

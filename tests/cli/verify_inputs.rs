@@ -65,7 +65,7 @@ fn a_folder_is_refused_when_it_exceeds_the_limits_of_a_zip() {
 
     let folder = unpack(RECORD);
     File::create(folder.path().join("rules.toml")).unwrap().set_len(2 << 20).unwrap();
-    assert_answer(&folder, 2, "more than the 1048576 allowed");
+    assert_answer(&folder, 2, "but the limit is 1048576");
 
     let folder = unpack(RECORD);
     fs::create_dir_all(folder.path().join("1/2/3/4/5/6/7")).unwrap();

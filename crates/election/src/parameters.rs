@@ -105,7 +105,9 @@ pub enum ParametersFault {
     #[error("public_key: must not be the identity element")]
     PublicKeyIdentity,
     /// A ballot would exceed [`MAX_BALLOT`].
-    #[error("questions: the answers and allowed selection counts total {0}, but the limit is {MAX_BALLOT}")]
+    #[error(
+        "questions: the answers and allowed selection counts total {0}, but the limit is {MAX_BALLOT}"
+    )]
     TooLarge(u64),
     /// A question's minimum number of selections exceeds its maximum.
     #[error("questions[{0}]: min is greater than max")]
@@ -212,8 +214,8 @@ mod tests {
         for (from, to, message) in [
             (r#""version":1"#, r#""version":2"#, "version: 2 is not supported, only 1"),
             ("Ed25519", "BELENIOS-2048", "group: `BELENIOS-2048` is not supported, only `Ed25519`"),
-            ("o3JHbEwRLoXJh1", "o3JHbEwRLoXJh", "uuid: not at least 14 characters of Base58"),
-            ("o3JHbEwRLoXJh1", "o3JHbEwRLoXJ0O", "uuid: not at least 14 characters of Base58"),
+            ("o3JHbEwRLoXJh1", "o3JHbEwRLoXJh", "uuid: expected at least 14 Base58 characters"),
+            ("o3JHbEwRLoXJh1", "o3JHbEwRLoXJ0O", "uuid: expected at least 14 Base58 characters"),
             ("946b", "946c", ""),
             (r#""min":0,"max":1"#, r#""min":2,"max":1"#, "questions[0]: min is greater than max"),
             (
@@ -226,7 +228,7 @@ mod tests {
             (
                 r#""max":1"#,
                 r#""max":4294967295"#,
-                "questions: 4294967303 answers and numbers of answers together, more than 16384",
+                "questions: the answers and allowed selection counts total 4294967303, but the limit is 16384",
             ),
         ] {
             let fault =

@@ -54,7 +54,9 @@ pub enum ShareFault {
         fault: NotAPoint,
     },
     /// A factor is not the one that the other members of the joint key imply.
-    #[error("decryption_factors[{question}][{answer}]: is inconsistent with the other partial decryptions")]
+    #[error(
+        "decryption_factors[{question}][{answer}]: is inconsistent with the other partial decryptions"
+    )]
     Differs {
         /// Index of the question.
         question: usize,

@@ -26,7 +26,7 @@ it('every document of another algorithm is refused', () => {
   for (const { tcId, jws: text } of cases) {
     for (const purpose of ['certificate', 'paper'] as const) {
       const { code, message } = caught(() => openJws(purpose, key, utf8(text)));
-      expect([code, message], String(tcId)).toEqual(['jws', expect.stringMatching(/^(?:expected three parts|the header is not the only)/)]);
+      expect([code, message], String(tcId)).toEqual(['jws', expect.stringMatching(/^(?:expected three parts|the header does not match)/)]);
     }
   }
 });

@@ -22,7 +22,7 @@ it('key ids are those of RFC 8037 appendix A.3', () => {
   const text =
     'eyJhbGciOiJFZERTQSJ9.RXhhbXBsZSBvZiBFZDI1NTE5IHNpZ25pbmc.hgyY0il_MGCjP0JzlnLWG1PPOt7-09PGcvMg3AIbQR6dWbhijcNR4ki4iylGjg5BhVsPt9g7sVvpAr_MuM0KAg';
   expect(rfc.verify(utf8(text.slice(0, text.lastIndexOf('.'))), fromBase64url(text.slice(text.lastIndexOf('.') + 1)) as Uint8Array)).toBe(true);
-  expect(faultOf(() => openJws('certificate', rfc, utf8(text)))).toMatch(/^jws: the header is not the only one of this purpose and key \((?:alg|typ|kid|\.)\)$/);
+  expect(faultOf(() => openJws('certificate', rfc, utf8(text)))).toMatch(/^jws: the header does not match this purpose and key \((?:alg|typ|kid|\.)\)$/);
 });
 
 it('a document is read', () => {
@@ -56,7 +56,7 @@ describe('only one header is believed:', () => {
     ['an escape', replaced('EdDSA', '\\u0045dDSA')],
     ['nothing', ''],
   ])('not one with %s', (_, wrong) => {
-    expect(faultOf(() => read(jws(7, encode(wrong), body)))).toMatch(/^jws: the header is not the only one of this purpose and key \((?:alg|typ|kid|\.)\)$/);
+    expect(faultOf(() => read(jws(7, encode(wrong), body)))).toMatch(/^jws: the header does not match this purpose and key \((?:alg|typ|kid|\.)\)$/);
   });
 
   it('not one spelt otherwise', () => {

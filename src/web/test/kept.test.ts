@@ -156,9 +156,9 @@ describe('a head that was signed after the record was made', () => {
   });
 
   it.each([
-    ['a ballot', { credential: '0'.repeat(64), sha256: '1'.repeat(64), type: 'ballot' }, 'the voting was closed before'],
-    ['another sheet', { sha256: '1'.repeat(64), type: 'sheet' }, 'there is a sheet of the paper ballots already'],
-    ['a state of before', { state: 'closed', type: 'state' }, 'the poll cannot come to the state Closed here'],
+    ['a ballot', { credential: '0'.repeat(64), sha256: '1'.repeat(64), type: 'ballot' }, 'voting was already closed'],
+    ['another sheet', { sha256: '1'.repeat(64), type: 'sheet' }, 'the paper tally sheet was already logged'],
+    ['a state of before', { state: 'closed', type: 'state' }, 'the poll cannot enter the state Closed at this point'],
   ])('takes nothing that may not follow: %s', (_, rest, words) => {
     const entries = [entry(next, { state: 'counted', type: 'state' }), entry(next + 1, rest)];
     const held = hold(head([...leaves, ...entries]), report, page(...entries));

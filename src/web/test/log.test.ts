@@ -52,7 +52,7 @@ describe('the checkpoint of the vectors', () => {
   it('refutes a log that lost or changed something', () => {
     const { checkpoint } = checkpointOf(v.checkpoint.note);
     expect(faultOf(() => agreesWith(checkpoint, hashes.slice(1)))).toBe(
-      'checkpoint-refutes: the checkpoint counts 16 entries, the log has only 15',
+      'checkpoint-refutes: the checkpoint covers 16 entries, but the log has only 15',
     );
     const changed = hashes.map((hash, i) => (i === 3 ? (hashes[4] as Digest) : hash));
     expect(faultOf(() => agreesWith(checkpoint, changed))).toBe(
@@ -154,7 +154,7 @@ describe('a receipt', () => {
     expect(faultOf(() => verifyReceipt(receipt, { ...checkpoint, size: 4 }, proof))).toBe(
       'receipt-early: the checkpoint covers only 4 entries, but this entry has index 4',
     );
-    expect(faultOf(() => verifyReceipt(receipt, { ...checkpoint, origin: 'other' }, proof))).toBe('receipt: of another election');
+    expect(faultOf(() => verifyReceipt(receipt, { ...checkpoint, origin: 'other' }, proof))).toBe('receipt: belongs to another election');
   });
 
   it('says what its leaf says, signed by the right key, for this election', () => {
@@ -172,8 +172,8 @@ describe('a receipt', () => {
     const replaced = (number: number, to: string): string => lines.map((own, i) => (i === number - 1 ? to : own)).join('\n');
     expect(caught(() => open(replaced(1, 'yepiao/receipt/v2'))).message).toBe('expected a receipt with eight lines');
     expect(caught(() => open(`${text}x\n`)).message).toBe('expected a receipt with eight lines');
-    expect(caught(() => open(replaced(2, 'other.example.cn/x'))).message).toBe('of another election');
-    expect(caught(() => open(replaced(3, phi.toLowerCase()))).message).toBe('of another election');
+    expect(caught(() => open(replaced(2, 'other.example.cn/x'))).message).toBe('belongs to another election');
+    expect(caught(() => open(replaced(3, phi.toLowerCase()))).message).toBe('belongs to another election');
     expect(caught(() => open(replaced(8, v.log.leaves[3] as string))).message).toBe('the entry is not a ballot');
     expect(caught(() => open(replaced(8, `${lines[7]} `))).code).toBe('not-canonical');
     expect(caught(() => openReceipt(read(good), LOG, phi)).code).toBe('note-unsigned');

@@ -26,6 +26,6 @@ it('a folder is refused when it exceeds the limits of a zip', () => {
   expect(refuseFolder(toFolder({ 'a/b/c/manifest.json': 1, '.DS_Store': 0 }))).toBeUndefined();
   expect(refuseFolder(toFolder({ 'a/b/c/d/manifest.json': 1 }))).toEqual({ kind: 'neither', why: 'folder' });
   expect(explain({ 'manifest.json': 1, 'my-notes.txt': 1 })).toContain('my-notes.txt');
-  expect(explain({ 'manifest.json': 1, 'rules.toml': 2 << 20 })).toContain('more than the 1048576 allowed');
+  expect(explain({ 'manifest.json': 1, 'rules.toml': 2 << 20 })).toContain('but the limit is 1048576');
   expect(explain({ 'manifest.json': 1, ...tooMany })).toContain('more than 400 entries');
 });

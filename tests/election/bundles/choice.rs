@@ -182,7 +182,7 @@ fn rejects_unit_outside_the_announced_scope() {
     assert_eq!(bundle.failed_checks(), ["roll"]);
     let words = [
         "voters[3].units[0]：这套房屋不在公告的表决范围内",
-        "voters[3].units[0]: a unit outside the announced extent",
+        "voters[3].units[0]: the unit is outside the announced scope",
     ];
     check_report(&bundle, 1, [&words[..1], &words[1..]]);
 }
@@ -196,7 +196,7 @@ fn rejects_changed_attachment_digest() {
     check_report(
         &bundle,
         1,
-        [&["公告内容不是约定的那份"], &["package.json: .: the opening says something else"]],
+        [&["公告内容不是约定的那份"], &["package.json: .: does not match the opening"]],
     );
 }
 
@@ -208,7 +208,10 @@ fn rejects_reordered_offers() {
     check_report(
         &bundle,
         1,
-        [&["选票的第 1 题不是公告的"], &["question 0 of the election is not the one announced"]],
+        [
+            &["选票的第 1 题不是公告的"],
+            &["question 0 of the election does not match the announcement"],
+        ],
     );
 }
 
@@ -247,7 +250,7 @@ fn rejects_version_2_field_in_a_version_1_package() {
     check_report(
         &bundle,
         1,
-        [&["extent：版本 1 不能有这项内容"], &["extent: version 1 cannot have this"]],
+        [&["extent：版本 1 不能有这项内容"], &["extent: not allowed in version 1"]],
     );
 }
 

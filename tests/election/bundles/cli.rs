@@ -93,7 +93,8 @@ fn report_on_a_forged_record_names_the_failed_check_and_files() {
     let (code, stdout, _) = workspace.verify(&["record.zip", "--lang", "en"]);
     assert_eq!(code, Some(1));
     assert!(
-        stdout.contains("people.bel: from byte") && stdout.contains("area.bel: from byte"),
+        stdout.contains("people.bel: differs at byte")
+            && stdout.contains("area.bel: differs at byte"),
         "{stdout}"
     );
     assert!(

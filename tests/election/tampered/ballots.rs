@@ -73,10 +73,10 @@ fn voter_case(
     refused(name, kind, Tamper::Ballots(change), Check::Ballots, expected_message)
 }
 
-const INDIVIDUAL: &str = "event 3: ballot: answers[0].individual_proofs[1]: the proof is false";
-const OVERALL: &str = "event 3: ballot: answers[0].overall_proof: the proof is false";
-const BLANK: &str = "event 3: ballot: answers[0].blank_proof: the proof is false";
-const COUNT: &str = "event 3: ballot: answers[0]: a proof is missing";
+const INDIVIDUAL: &str = "event 3: ballot: answers[0].individual_proofs[1]: the proof is invalid";
+const OVERALL: &str = "event 3: ballot: answers[0].overall_proof: the proof is invalid";
+const BLANK: &str = "event 3: ballot: answers[0].blank_proof: the proof is invalid";
+const COUNT: &str = "event 3: ballot: answers[0]: wrong number of proofs";
 
 #[test]
 fn rejects_votes_outside_the_allowed_range() {
@@ -104,7 +104,7 @@ fn rejects_votes_outside_the_allowed_range() {
                     p.individual = vec![0, 2];
                 })
             },
-            "event 3: ballot: answers[0].individual_proofs[0]: the proof is false",
+            "event 3: ballot: answers[0].individual_proofs[0]: the proof is invalid",
         ),
         voter_case(
             "b_vote_2_proved_for_1_and_2",
@@ -231,7 +231,7 @@ fn rejects_votes_outside_the_allowed_range() {
                     p.blank = false;
                 })
             },
-            "event 3: ballot: answers[0].choices: 3 instead of 4",
+            "event 3: ballot: answers[0].choices: found 3, expected 4",
         ),
         voter_case(
             "b_blank_question_proved_without_blank",
@@ -253,19 +253,19 @@ fn rejects_votes_outside_the_allowed_range() {
                     p.blank = true;
                 })
             },
-            "event 3: ballot: answers[0].choices: 4 instead of 3",
+            "event 3: ballot: answers[0].choices: found 4, expected 3",
         ),
         voter_case(
             "b_one_answer_more",
             Plain,
             |w| edit_plan(w, |p| p.plain.push(0)),
-            "answers[0].choices: 4 instead of 3",
+            "answers[0].choices: found 4, expected 3",
         ),
         voter_case(
             "b_one_answer_less",
             Plain,
             |w| edit_plan(w, |p| p.plain = vec![1, 0]),
-            "answers[0].choices: 2 instead of 3",
+            "answers[0].choices: found 2, expected 3",
         ),
     ]);
 }
@@ -307,13 +307,13 @@ fn rejects_misplaced_or_missing_proofs_and_answers() {
             "b_answer_missing",
             Plain,
             |w| edit_and_sign(w, |b, _, _, _| drop(b.answers.pop())),
-            "answers: 1 instead of 2",
+            "answers: found 1, expected 2",
         ),
         voter_case(
             "b_answer_extra",
             Plain,
             |w| edit_and_sign(w, |b, _, _, _| b.answers.push(b.answers[1].clone())),
-            "answers: 3 instead of 2",
+            "answers: found 3, expected 2",
         ),
         voter_case(
             "b_proof_missing",
@@ -435,7 +435,7 @@ fn rejects_misplaced_or_missing_proofs_and_answers() {
                     b.answers[0] = voting.prove(&plan, &[sealed(0), sealed(1), sealed(0)], rng);
                 })
             },
-            "answers[0].choices[0].alpha: the identity",
+            "answers[0].choices[0].alpha: must not be the identity",
         ),
         voter_case(
             "b_challenges_all_0",
@@ -491,7 +491,7 @@ fn rejects_foreign_modified_and_duplicate_ballots() {
                 w.voters[2].secret = w.voters[1].secret;
                 edit_and_sign(w, |_, _, _, _| {});
             },
-            "event 3: ballot: signature: not by the credential",
+            "event 3: ballot: signature: does not match the credential",
         ),
         voter_case(
             "b_signature_hash_of_another",
@@ -523,7 +523,7 @@ fn rejects_foreign_modified_and_duplicate_ballots() {
                 let plain = w.votes[2].1.clone();
                 w.ballots[2] = forge::bytes(&w.ballot(2, &plain));
             },
-            "event 3: ballot: credential: the identity",
+            "event 3: ballot: credential: must not be the identity element",
         ),
         refused(
             "b_not_listed",
@@ -537,14 +537,14 @@ fn rejects_foreign_modified_and_duplicate_ballots() {
             Plain,
             Tamper::Ballots(|w| w.ballots.push(w.ballots[1].clone())),
             Check::BallotCopies,
-            "event 5: ballot: the same bytes as event 2",
+            "event 5: ballot: duplicate of event 2",
         ),
         refused(
             "b_copy_of_the_first_after_the_re_vote",
             Plain,
             Tamper::Ballots(|w| w.ballots.push(w.ballots[0].clone())),
             Check::BallotCopies,
-            "event 5: ballot: the same bytes as event 1",
+            "event 5: ballot: duplicate of event 1",
         ),
         voter_case(
             "j_space",

@@ -60,7 +60,7 @@ fn broken_chains_are_refused() {
             "c_height_off_by_one",
             |m| edit(m, 9, "\"height\":2", "\"height\":3"),
             Chain,
-            "event 3 stands where event 2 should",
+            "found event 3, expected event 2",
         ),
         members(
             "c_height_text",
@@ -100,7 +100,7 @@ fn broken_chains_are_refused() {
             "c_end_with_payload",
             |m| edit(m, 14, "}", &format!(",\"payload\":\"{}\"}}", "0".repeat(64))),
             Digests,
-            "event 5 (EndBallots) must not refer",
+            "event 5 (EndBallots) must not have a payload",
         ),
         members(
             "c_ballot_without_payload",
@@ -109,7 +109,7 @@ fn broken_chains_are_refused() {
                 edit(m, 7, &payload, "");
             },
             Digests,
-            "event 1 (Ballot) refers to no payload",
+            "event 1 (Ballot) has no payload",
         ),
         members(
             "c_ballot_refers_to_nothing",
@@ -121,7 +121,7 @@ fn broken_chains_are_refused() {
             "c_event_twice",
             |m| m.insert(8, m[7].clone()),
             Chain,
-            "event 1 stands where event 2 should",
+            "found event 1, expected event 2",
         ),
         members(
             "c_ballot_payload_twice",
@@ -138,7 +138,7 @@ fn broken_chains_are_refused() {
                 m.swap(7, 9);
             },
             Chain,
-            "event 2 stands where event 1 should",
+            "found event 2, expected event 1",
         ),
         members(
             "c_last_ballot_cut_kept",
@@ -147,7 +147,7 @@ fn broken_chains_are_refused() {
                 m.remove(12);
             },
             Chain,
-            "event 5 stands where event 4 should",
+            "found event 5, expected event 4",
         ),
         members(
             "c_head_version_2",
@@ -165,7 +165,7 @@ fn broken_chains_are_refused() {
             "c_head_other_time",
             |m| m[0].body = br#"{"version":1,"timestamp":"1795375820"}"#.to_vec(),
             Check::Bytes,
-            "does not carry the time",
+            "does not match the time",
         ),
         members("c_head_missing", |m| drop(m.remove(0)), Check::Bytes, "not a Belenios archive")
             .blocks_other_checks(),
@@ -173,20 +173,20 @@ fn broken_chains_are_refused() {
             "c_head_twice",
             |m| m.insert(1, m[0].clone()),
             Check::Bytes,
-            "not the name of a member here",
+            "not a valid member name at this position",
         ),
         members(
             "c_name_without_digest",
             |m| m[6].name = "ballot.data.json".into(),
             Check::Bytes,
-            "is not the name",
+            "is not a valid member name",
         ),
         members("c_name_of_another", |m| m[6].name = m[8].name.clone(), Digests, "has SHA-256"),
         members(
             "c_name_upper_case",
             |m| m[6].name = m[6].name.to_uppercase(),
             Check::Bytes,
-            "is not the name",
+            "is not a valid member name",
         ),
         members("c_body_changed_kept", |m| m[6].body[100] ^= 1, Digests, "has SHA-256"),
     ]);
@@ -213,7 +213,7 @@ fn rejects_non_canonical_containers() {
                 b[last] = 1;
             },
             Check::Bytes,
-            "not zero, after the body",
+            "non-zero padding after the body",
         ),
         bytes(
             "a_size_max",
@@ -222,7 +222,7 @@ fn rejects_non_canonical_containers() {
                 tape::checksum(&mut b[1024..]);
             },
             Check::Bytes,
-            "more than 67108864",
+            "the limit is 67108864",
         ),
         bytes(
             "a_size_negative",

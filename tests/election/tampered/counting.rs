@@ -121,14 +121,14 @@ fn false_sums_are_refused() {
             Plain,
             |_, e| edit_tally(e, |s| drop(s.pop())),
             EncryptedTally,
-            "not one ciphertext",
+            "expected one ciphertext",
         ),
         events(
             "t_cell_extra",
             Plain,
             |_, e| edit_tally(e, |s| s[0].push(Ciphertext::zero())),
             EncryptedTally,
-            "not one ciphertext",
+            "expected one ciphertext",
         ),
         events(
             "t_all_zero",
@@ -160,14 +160,14 @@ fn false_sums_are_refused() {
             Plain,
             |_, e| replace(&mut e[6].data[1], "num_tallied\":3", "num_tallied\":4"),
             TallySize,
-            "event 6: num_tallied: 4 stated, 3 counted",
+            "event 6: num_tallied: the archive states 4, but the recount gives 3",
         ),
         events(
             "t_total_weight",
             Plain,
             |_, e| replace(&mut e[6].data[1], "21924", "21925"),
             TallySize,
-            "event 6: total_weight: 21925 stated, 21924 counted",
+            "event 6: total_weight: the archive states 21925, but the recount gives 21924",
         ),
         events(
             "t_total_weight_as_text",
@@ -211,7 +211,7 @@ fn false_sums_are_refused() {
             Plain,
             |_, e| e[4] = e[1].clone(),
             BallotCopies,
-            "event 4: ballot: the same bytes as event 1",
+            "event 4: ballot: duplicate of event 1",
         ),
     ]);
 }
@@ -317,21 +317,21 @@ fn false_shares_are_refused() {
             Plain,
             |_, e| share(e, 7, |s| drop(s.decryption_factors.pop())),
             Shares,
-            "trustee 1: not one factor",
+            "trustee 1: expected one factor",
         ),
         events(
             "d_row_extra",
             Plain,
             |_, e| share(e, 7, |s| s.decryption_proofs.push(Vec::new())),
             Shares,
-            "trustee 1: not one factor",
+            "trustee 1: expected one factor",
         ),
         events(
             "d_cell_missing",
             Plain,
             |_, e| share(e, 7, |s| s.decryption_proofs[0].truncate(1)),
             Shares,
-            "trustee 1: not one factor",
+            "trustee 1: expected one factor",
         ),
         events(
             "d_factor_order_2",
@@ -408,14 +408,14 @@ fn false_shares_are_refused() {
             Plain,
             |_, e| e.insert(8, e[7].clone()),
             Shares,
-            "event 8: partial decryption: a second one of trustee 1",
+            "event 8: partial decryption: trustee 1 submitted more than one",
         ),
         events(
             "d_single_missing",
             Blank,
             |_, e| drop(e.remove(8)),
             Quorum,
-            "trustee 2 must take part, and gave no valid share",
+            "trustee 2 is required but submitted no valid partial decryption",
         )
         .blocks_other_checks(),
         events(
@@ -423,7 +423,7 @@ fn false_shares_are_refused() {
             Joint,
             |_, e| drop(e.remove(8)),
             Quorum,
-            "of trustees 1 to 3 only 1 gave a valid share, 2 are needed",
+            "among trustees 1 to 3, only 1 submitted a valid partial decryption, but 2 are required",
         )
         .blocks_other_checks(),
         events(
@@ -431,7 +431,7 @@ fn false_shares_are_refused() {
             Mixed,
             |_, e| drop(e.remove(7)),
             Quorum,
-            "trustee 1 must take part",
+            "trustee 1 is required",
         )
         .blocks_other_checks(),
         events(
@@ -464,7 +464,7 @@ fn false_shares_are_refused() {
                 });
             },
             Shares,
-            "partial decryption of trustee 3: decryption_factors[0][0]: does not fit the other trustees' shares",
+            "partial decryption of trustee 3: decryption_factors[0][0]: is inconsistent with the other partial decryptions",
         ),
     ]);
 }
@@ -504,14 +504,14 @@ fn false_results_are_refused() {
             Plain,
             |_, e| result(e, r#"{"result":[[1,0,21923],[12050,9873,1]]}"#),
             Result,
-            "result[0][0]: not what",
+            "result[0][0]: does not match",
         ),
         events(
             "r_permuted",
             Plain,
             |_, e| result(e, r#"{"result":[[0,1,21923],[9873,12050,1]]}"#),
             Result,
-            "result[1][0]: not what",
+            "result[1][0]: does not match",
         ),
         events(
             "r_questions_swapped",
@@ -565,14 +565,14 @@ fn false_results_are_refused() {
             Plain,
             |_, e| result(e, r#"{"result":[[0,1,21923]]}"#),
             Result,
-            "not one number",
+            "expected one number",
         ),
         events(
             "r_cell_extra",
             Plain,
             |_, e| result(e, r#"{"result":[[0,1,21923,0],[12050,9873,1]]}"#),
             Result,
-            "not one number",
+            "expected one number",
         ),
         events(
             "r_field_extra",

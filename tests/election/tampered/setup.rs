@@ -81,7 +81,7 @@ fn rejects_invalid_election_parameters() {
         election(
             "e_max_nobody_could_prove",
             |w| replace(&mut w.election, "\"max\":2", "\"max\":4294967295"),
-            "questions: 4294967",
+            "questions: the answers and allowed selection counts total 4294967",
         ),
         election(
             "e_max_1e0",
@@ -134,7 +134,11 @@ fn rejects_invalid_election_parameters() {
             |w| replace(&mut w.election, "o3JHbEwRLoXJh1", "o3JHbEwRLoXJ0l"),
             "uuid",
         ),
-        election("e_key_identity", |w| public_key(w, IDENTITY), "public_key: the identity"),
+        election(
+            "e_key_identity",
+            |w| public_key(w, IDENTITY),
+            "public_key: must not be the identity element",
+        ),
         election("e_key_order_2", |w| public_key(w, ORDER_2), "public_key: not in the subgroup"),
         election("e_key_order_4", |w| public_key(w, ORDER_4), "public_key: not in the subgroup"),
         election(
@@ -208,7 +212,7 @@ fn rejects_invalid_credentials() {
         credentials(
             "w_sum_overflows",
             |w| weight(w, ",9223372036854775807"),
-            "the weights together",
+            "the total weight exceeds",
         ),
         credentials("w_space", |w| weight(w, ", 9873"), "credentials: [1]: the weight"),
         credentials(
@@ -217,16 +221,20 @@ fn rejects_invalid_credentials() {
                 let own = w.voters[1].point.to_string();
                 point(w, &own);
             },
-            "credentials: [3]: the same credential",
+            "credentials: [3]: duplicate of an earlier credential",
         ),
-        credentials("w_identity", |w| point(w, IDENTITY), "credentials: [3]: the identity"),
+        credentials(
+            "w_identity",
+            |w| point(w, IDENTITY),
+            "credentials: [3]: must not be the identity",
+        ),
         credentials(
             "w_identity_signed",
             |w| point(w, IDENTITY_SIGNED),
             "credentials: [3]: not the canonical",
         ),
         credentials("w_order_2", |w| point(w, ORDER_2), "credentials: [3]: not in the subgroup"),
-        credentials("w_short", |w| point(w, "abc"), "credentials: [3]: not of the form"),
+        credentials("w_short", |w| point(w, "abc"), "credentials: [3]: expected <point>"),
         credentials("w_not_texts", |w| w.credentials = b"[1]".to_vec(), "credentials: [0]"),
         credentials("w_white_space", |w| w.credentials.push(b'\n'), "credentials: not canonical"),
         credentials("w_object", |w| w.credentials = b"{}".to_vec(), "credentials:"),
@@ -248,7 +256,7 @@ fn rejects_invalid_credentials() {
                 events[0] = w.setup();
             }),
             Check::TallySize,
-            "event 6: total_weight: 21924 stated, 21925 counted",
+            "event 6: total_weight: the archive states 21924, but the recount gives 21925",
         ),
         refused(
             "w_voter_struck_off_after_voting_rechained",

@@ -62,13 +62,13 @@ fn rejects_invalid_individual_trustee_keys() {
             "k_pok_of_another",
             Blank,
             |w| single(w, 1).pok = single(w, 0).pok,
-            "event 0: trustees: trustee 2: the proof of knowing",
+            "event 0: trustees: trustee 2: the proof of knowledge",
         ),
         plan(
             "k_pok_response_changed",
             Blank,
             |w| single(w, 2).pok.response = Scalar::ONE,
-            "trustee 3: the proof of knowing",
+            "trustee 3: the proof of knowledge",
         ),
         plan(
             "k_rogue_key",
@@ -81,7 +81,7 @@ fn rejects_invalid_individual_trustee_keys() {
                 single(w, 2).public_key = (Point::generator_times(&alone) - others).encode();
                 w.rekey(alone);
             },
-            "trustee 3: the proof of knowing",
+            "trustee 3: the proof of knowledge",
         ),
         plan(
             "k_identity",
@@ -93,13 +93,13 @@ fn rejects_invalid_individual_trustee_keys() {
                 w.keys[2] = Scalar::ZERO;
                 w.rekey(w.x - x);
             },
-            "trustee 3: public key: the identity",
+            "trustee 3: public key: must not be the identity element",
         ),
         plan(
             "k_stray_signature",
             Blank,
             |w| single(w, 1).signature = Some(single(w, 1).pok),
-            "trustee 2: a signature where none belongs",
+            "trustee 2: unexpected signature",
         ),
         refused(
             "k_trustee_added_afterwards",
@@ -112,7 +112,7 @@ fn rejects_invalid_individual_trustee_keys() {
             Check::ElectionKey,
             "event 0",
         ),
-        text("k_empty_list", |w| w.trustees = b"[]".to_vec(), "there is no trustee"),
+        text("k_empty_list", |w| w.trustees = b"[]".to_vec(), "there are no trustees"),
         text("k_unknown_kind", |w| replace(w, "Single", "Double"), "trustees: [0]"),
         text("k_three_elements", |w| replace(w, "}]]", "},1]]"), "trustees:"),
         text("k_one_element", |w| w.trustees = b"[[\"Single\"]]".to_vec(), "trustees:"),
@@ -298,7 +298,7 @@ fn rejects_joint_keys_that_violate_the_protocol() {
                     p.signatures[1] = other.sign_certificates(2, &p.certs, rng);
                 })
             },
-            "trustee 2: the key does not follow",
+            "trustee 2: the key does not match",
         ),
         mixed(
             "p_certificates_signature_missing",
@@ -326,7 +326,7 @@ fn rejects_joint_keys_that_violate_the_protocol() {
                 w.keys.swap(1, 2);
                 joint(w, |p, _, _| p.verification_keys.swap(0, 1));
             },
-            "trustee 2: the key does not follow",
+            "trustee 2: the key does not match",
         ),
         mixed(
             "p_key_of_own_choice",
@@ -334,7 +334,7 @@ fn rejects_joint_keys_that_violate_the_protocol() {
                 w.keys[2] = Scalar::from(99);
                 joint(w, |p, d, rng| p.verification_keys[1] = d.key(2, &Scalar::from(99), rng));
             },
-            "trustee 3: the key does not follow",
+            "trustee 3: the key does not match",
         ),
         mixed(
             "p_key_signed_by_another",
@@ -353,7 +353,7 @@ fn rejects_joint_keys_that_violate_the_protocol() {
         mixed(
             "p_key_pok_of_another",
             |w| joint(w, |p, _, _| p.verification_keys[1].pok = p.verification_keys[0].pok),
-            "trustee 3: the proof of knowing",
+            "trustee 3: the proof of knowledge",
         ),
         mixed(
             "p_member_twice",

@@ -115,7 +115,9 @@ pub enum ArchiveFault {
         fault: JsonFault,
     },
     /// A version of the format other than 1.
-    #[error("byte {offset}: version {found} of the archive format is not supported; expected version 1")]
+    #[error(
+        "byte {offset}: version {found} of the archive format is not supported; expected version 1"
+    )]
     Version {
         /// Offset of the first member's body.
         offset: u64,
@@ -257,9 +259,7 @@ pub enum ArchiveFault {
         after: Option<EventKind>,
     },
     /// An event's payloads are not in the order that the format requires.
-    #[error(
-        "byte {offset}: event {height}: its {role} is out of order among its payloads"
-    )]
+    #[error("byte {offset}: event {height}: its {role} is out of order among its payloads")]
     MemberOrder {
         /// Offset of the payload's member.
         offset: u64,

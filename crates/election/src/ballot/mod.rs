@@ -204,7 +204,9 @@ pub enum BallotFault {
         fault: NotAPoint,
     },
     /// A ciphertext with randomness 0: everybody could read it.
-    #[error("answers[{question}].choices[{choice}].alpha: must not be the identity element, which would reveal the choice")]
+    #[error(
+        "answers[{question}].choices[{choice}].alpha: must not be the identity element, which would reveal the choice"
+    )]
     NotHidden {
         /// Index of the question.
         question: usize,

@@ -404,7 +404,7 @@ fn reports_missing_and_extra_fields() {
     let without =
         |name: &'static str| differs(&|value| fields(value, &|fields| drop(fields.remove(name))));
 
-    assert!(without("rules").ends_with("the certificate nothing"));
+    assert!(without("rules").ends_with("the certificate says nothing"));
     assert!(without("items").starts_with("items: the record says [{"));
     let added = differs(&|value| {
         fields(value, &|fields| drop(fields.insert("note".into(), json!("通过"))));

@@ -55,7 +55,9 @@ pub enum PaperFault {
     #[error("questions: expected one total for each answer of the election")]
     Shape,
     /// A question's valid, blank and invalid ballots do not add up to the paper voters.
-    #[error("questions[{question}]: valid + blank + invalid does not equal the total for paper voters")]
+    #[error(
+        "questions[{question}]: valid + blank + invalid does not equal the total for paper voters"
+    )]
     NotAll {
         /// Index of the question.
         question: usize,

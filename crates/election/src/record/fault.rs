@@ -70,7 +70,9 @@ pub enum RecordFault {
     #[error("voters[{0}]: the number or area does not match the listed units")]
     RollVoter(usize),
     /// A voter has no eligible unit, or a unit's eligibility contradicts the rules.
-    #[error("voters[{0}]: the voter has no counted unit, or a unit is not counted according to the rules")]
+    #[error(
+        "voters[{0}]: the voter has no counted unit, or a unit is not counted according to the rules"
+    )]
     RollEntitled(usize),
     /// The same unit is in the roll twice.
     #[error("voters[{0}]: a unit appears on the roll more than once")]

@@ -389,9 +389,12 @@ fn fault_messages_include_their_location() {
     let order = Fault::Order { offset: 7, height: 0, kind: EventKind::Ballot, after: None };
     assert_eq!(
         order.to_string(),
-        "byte 7: event 0: Ballot may not follow nothing: an archive begins with Setup"
+        "byte 7: event 0: Ballot cannot follow the header; the first event must be Setup"
     );
 
     let big = Fault::TooBig { offset: 7, name: "a".into(), size: 67_108_865 };
-    assert_eq!(big.to_string(), "byte 7: member \"a\" has 67108865 bytes, more than 67108864");
+    assert_eq!(
+        big.to_string(),
+        "byte 7: member \"a\" is 67108865 bytes, but the limit is 67108864"
+    );
 }

@@ -156,7 +156,8 @@ export function readLocal(source: Source, central: Central): Local | undefined {
   return isDescribed ? { data, end: data + packed + DESCRIPTOR_LENGTH, fields } : undefined;
 }
 
-const refuseField = (zh: string, en: string): Said => said(`${zh}不是选举档案该有的`, `${en}: this value is not allowed in a record`);
+const refuseField = (zh: string, en: string): Said =>
+  said(`${zh}不是选举档案该有的`, `${en}: this value is not allowed in a record`);
 
 export const EXTRA_FAULT = refuseField('附加字段', 'Extra');
 
