@@ -99,7 +99,7 @@ fn find_account(
         || {
             let fault = lang.pick(
                 "没有这个登录名。登录名在工作台的“人员与设置”里",
-                "there is no such login. Logins are listed under People in the staff console",
+                "there is no such login. Logins are listed under Staff and settings in the staff console",
             );
             Unusable(format!("{}: {fault}", printable(login, 100)))
         },

@@ -42,7 +42,7 @@ export const T = {
   ),
   keepsAccount: said(
     '换下的人不再计票，也不再保管钥匙，账号还在。他要参选的，请到“人员与分工”撤销身份。',
-    'Someone you replace stops being a teller and trustee, but keeps their account. If they want to stand, remove their roles under People.',
+    'Someone you replace stops being a teller and trustee, but keeps their account. If they want to stand, remove their roles under Staff and settings.',
   ),
   discardKeys: said('已经做好的钥匙作废，大家重新做', 'Discard the keys that were already made'),
   confirm: said('就定这三个人', 'Confirm the team'),

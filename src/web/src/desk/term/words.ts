@@ -106,7 +106,7 @@ export const T = {
   ),
   leaveUnlinked: said(
     '系统不知道这位的账号。如果本人能登录工作台，请另外到“人员与设置”里取消角色。登记错了可以撤销。',
-    'This member has no linked account. If they can sign in to the staff console, remove their role under People too. You can undo this if you make a mistake.',
+    'This member has no linked account. If they can sign in to the staff console, remove their role under Staff and settings too. You can undo this if you make a mistake.',
   ),
   leaveSelf: said(
     '这是您本人：登记以后您就不能再进入这个小区的工作台，也不能自己撤销。',
