@@ -32,14 +32,14 @@ impl Service {
         Self(self.0.with_sms_templates(templates))
     }
 
-    /// Limits the memory that the caches take, in bytes. Their temporary files may take eight times
-    /// as much. The default is 256 MiB.
+    /// Sets the memory limit for the caches, in bytes. Their temporary files may use eight times as
+    /// much disk space. The default is 256 MiB.
     #[must_use]
     pub fn with_cache_bytes(self, max_bytes: u64) -> Self {
         Self(self.0.with_cache_bytes(max_bytes))
     }
 
-    /// Creates a one-time link that makes somebody an operator.
+    /// Creates a one-time link that grants the operator role.
     pub fn invite_operator(&self) -> Result<Zeroizing<String>, StartFault> {
         self.0.invite_operator()
     }

@@ -10,7 +10,7 @@ pub use yepiao_election::*;
 #[doc(hidden)]
 pub use self::participants::registrar as authority;
 
-/// Now [`crate::election::channels`].
+/// Moved to [`crate::election::channels`].
 #[doc(hidden)]
 pub mod annex {
     pub use crate::election::channels::{line, turnout};
@@ -21,19 +21,19 @@ pub mod annex {
     }
 }
 
-/// Now [`crate::election::participants::ceremony`].
+/// Moved to [`crate::election::participants::ceremony`].
 #[doc(hidden)]
 pub mod ceremony {
     pub use crate::election::participants::ceremony::{AssembledKey as Assembled, *};
 }
 
-/// Now [`crate::election::participants::custody`].
+/// Moved to [`crate::election::participants::custody`].
 #[doc(hidden)]
 pub mod custody {
     pub use crate::election::participants::custody::{SignedStatement as Signed, *};
 }
 
-/// Now [`crate::assembly::roll_import`].
+/// Moved to [`crate::assembly::roll_import`].
 #[doc(hidden)]
 pub mod intake {
     pub use crate::assembly::roll_import::{
@@ -41,8 +41,8 @@ pub mod intake {
     };
 }
 
-/// Now [`crate::assembly`], and [`package`], [`serial`] and [`text`] beside the other modules of
-/// this layer.
+/// Moved to [`crate::assembly`], except for [`package`], [`serial`] and [`text`], which moved up
+/// one level.
 #[doc(hidden)]
 pub mod poll {
     pub use crate::assembly::{message, role};

@@ -1,14 +1,14 @@
-//! The program `yepiao`.
+//! The `yepiao` binary.
 
-// Checking ballots in batches takes and gives back megabytes at a time; the system's allocator
-// returns them to the kernel and has every page cleared again, which cost some 5 % there. No pages
-// of 2 MiB (`no_thp`): what little stands in each of them took 50 MB more.
+// Batch verification allocates and frees megabytes at a time. The system allocator returns that
+// memory to the kernel, which zeroes it again and slows verification by about 5%. Transparent huge
+// pages are disabled (`no_thp`), because they stayed mostly empty and used an extra 50 MB.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-// Empty without git or a repository. Tags are excluded, so that this is always a commit. `--dirty`
-// is not used: it rewrites git's index, which the macro watches, and the next `cargo` command would
-// link the program again.
+// The commit hash, or an empty string if git or the repository is unavailable. Tags are excluded.
+// `--dirty` is avoided because it rewrites git's index, which the macro watches, so the next
+// `cargo` command would relink the binary.
 const COMMIT: &str =
     git_version::git_version!(args = ["--always", "--abbrev=8", "--exclude=*"], fallback = "");
 

@@ -66,7 +66,7 @@ impl Client {
         Self::with_proxy(base, ureq::Proxy::try_from_env(), lang)
     }
 
-    /// For a service in this process, which the environment's proxy may be unable to reach.
+    /// Creates a client that bypasses any proxy, which might not reach a service in this process.
     pub(super) fn direct(base: String, lang: Language) -> Self {
         Self::with_proxy(base, None, lang)
     }
@@ -86,7 +86,7 @@ impl Client {
         String::from_utf8(answer.body).map_err(|_| self.transport_error("UTF-8"))
     }
 
-    /// Copies the file at the base URL itself to `out`, unless it has more than `limit` bytes.
+    /// Downloads the base URL to `out`. Fails if the response exceeds `limit` bytes.
     pub(super) fn download(&self, out: &mut impl Write, limit: u64) -> Result<(), Refused> {
         let request = self.agent.get(&self.base).header("Accept-Language", self.lang.tag());
         let config = request.config().timeout_global(Some(DOWNLOAD_TIMEOUT));

@@ -1,8 +1,8 @@
-//! Asks a person to confirm a comparison before something irrevocable happens: digits heard by
-//! telephone, or an address printed on a notice.
+//! Asks the user to confirm a value before an irreversible action, such as digits read out over the
+//! phone or an address printed on a notice.
 //!
-//! The value is an argument or is typed on the terminal. The program never reads it from a file of
-//! its own, because that would prove nothing.
+//! The value must be passed as an argument or typed in. Reading it from one of the command's own
+//! files would prove nothing.
 
 use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 

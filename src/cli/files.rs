@@ -10,7 +10,7 @@ use yepiao_election::language::Language;
 use super::Unusable;
 use super::terminal::{printable, shown};
 
-/// The whole content of a file; `-` is standard input.
+/// Reads a whole file, or standard input if the path is `-`.
 pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, Unusable> {
     let bytes = if path.as_os_str() == "-" {
         // Preallocate, so that growing the buffer does not leave copies of a secret in memory.
@@ -88,7 +88,7 @@ impl<'p> NewFile<'p> {
         Ok(Self { path, file, lang })
     }
 
-    /// A file with this content.
+    /// Creates a temporary file that contains `bytes`.
     pub(super) fn holding(path: &'p Path, bytes: &[u8], lang: Language) -> Result<Self, Unusable> {
         let mut file = Self::create(path, lang)?;
         let written = file.writer().write_all(bytes);
@@ -120,7 +120,7 @@ impl<'p> NewFile<'p> {
     }
 }
 
-/// `path: what: the system's reason`.
+/// Formats an I/O error with the path, the failed operation and the cause.
 pub(super) fn fault(path: &Path, what: &str, error: &io::Error, lang: Language) -> Unusable {
     let reason = match error.kind() {
         io::ErrorKind::NotFound => lang.pick("没有这个文件", "no such file").to_owned(),

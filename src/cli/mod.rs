@@ -205,7 +205,7 @@ fn language(arguments: &[OsString]) -> Language {
     }
 }
 
-/// A generator seeded by the operating system.
+/// Creates a random number generator seeded by the operating system.
 fn random(lang: Language) -> Result<ChaCha20Rng, Unusable> {
     let mut seed = zeroize::Zeroizing::new([0; 32]);
     let text = lang.pick("系统没有给出随机数", "the system gives no random numbers");
@@ -213,7 +213,7 @@ fn random(lang: Language) -> Result<ChaCha20Rng, Unusable> {
     Ok(ChaCha20Rng::from_seed(*seed))
 }
 
-/// The system's clock.
+/// Returns the current Unix time in seconds.
 fn seconds_since_1970(lang: Language) -> Result<u64, Unusable> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map(|time| time.as_secs());
     now.map_err(|_| Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into()))

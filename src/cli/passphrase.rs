@@ -47,7 +47,7 @@ fn file(matches: &ArgMatches) -> Option<&Path> {
     matches.get_one::<PathBuf>("passphrase-file").map(PathBuf::as_path)
 }
 
-/// The passphrase of a file that exists.
+/// Gets the passphrase for an existing file.
 pub(super) fn ask(
     matches: &ArgMatches,
     protected_file: &Path,
@@ -62,7 +62,7 @@ pub(super) fn ask(
     }
 }
 
-/// A passphrase for a new file, typed twice.
+/// Gets a passphrase for a new file. At a prompt, the user must type it twice.
 pub(super) fn choose(
     matches: &ArgMatches,
     protected_file: &Path,
@@ -141,7 +141,7 @@ fn prompt_hidden(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Unus
     })
 }
 
-/// The first line of a file that only its owner can read.
+/// Reads the first line of a file, which must be readable only by its owner.
 fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let bytes = files::as_utf8(vault::read_small(path, MAX_FILE_BYTES, lang)?);
     if vault::others_can_read(path) {

@@ -1,11 +1,11 @@
-//! QR codes in a terminal.
+//! Renders QR codes in a terminal.
 
 use std::fmt::Write as _;
 
 use anstyle::{AnsiColor, Style};
 use qrcode::{Color, EcLevel, QrCode};
 
-/// A QR code of half blocks, dark on white whatever the terminal's colours are.
+/// Draws a QR code with half-block characters, dark on white regardless of the terminal's theme.
 pub(super) fn draw(text: &str) -> String {
     const QUIET: usize = 4;
     let Ok(code) = QrCode::with_error_correction_level(text, EcLevel::L) else {

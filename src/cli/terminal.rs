@@ -20,8 +20,8 @@ pub(crate) const COLUMNS: usize = 78;
 /// A paragraph is rewrapped if its last line is no wider than this.
 const ORPHAN: usize = 4;
 
-/// Writes a finished report to standard output: colours only on a terminal that wants them
-/// (`NO_COLOR`, `TERM=dumb`).
+/// Writes a report to standard output. Colour is only used on a terminal, and is disabled by
+/// `NO_COLOR` or `TERM=dumb`.
 ///
 /// A closed pipe (`| head -1`) is ignored. Other errors, such as a full disk, are reported.
 pub(crate) fn print(text: &str, lang: Language) -> Result<(), Unusable> {

@@ -8,7 +8,7 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 
 use super::terminal::printable;
 
-/// clap's fixed words in a help text.
+/// Translations of the phrases that clap hard-codes in its help.
 const WORDS: [(&str, &str); 17] = [
     ("Usage: ", "用法："),
     ("Commands:", "命令："),
@@ -29,12 +29,12 @@ const WORDS: [(&str, &str); 17] = [
     ("[env: ", "[环境变量："),
 ];
 
-/// A help text in Chinese. What we wrote in it is Chinese already.
+/// Translates clap's own phrases in a help text. Our descriptions are already in Chinese.
 pub(super) fn help(text: &str) -> String {
     WORDS.iter().fold(text.to_owned(), |text, (english, chinese)| text.replace(english, chinese))
 }
 
-/// An error in Chinese: one line that says what is wrong and what to do.
+/// Formats a usage error as one line of Chinese that explains the problem and how to fix it.
 pub(super) fn error(error: &Error, command: &str) -> String {
     let text = |kind: ContextKind| match error.get(kind) {
         Some(ContextValue::String(text)) => printable(text, 200),

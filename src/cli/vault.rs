@@ -18,7 +18,7 @@ use super::terminal::{complain, shown};
 use super::text::Chinese as _;
 use super::{Unusable, random};
 
-/// The largest private file: a list of credentials for 200,000 voters.
+/// The size limit for a private file, enough for the credentials of 200,000 voters.
 pub(super) const LARGEST: u64 = 64 << 20;
 
 /// `--work-factor`: for tests and very small machines.
@@ -55,7 +55,7 @@ pub(super) struct NewVault<'p> {
 }
 
 impl<'p> NewVault<'p> {
-    /// Encrypts `plaintext` into a file that will be `path`. Refuses if there is one already.
+    /// Encrypts `plaintext` into a temporary file. Fails if the final `path` already exists.
     pub(super) fn create(
         path: &'p Path,
         plaintext: &[u8],
@@ -98,7 +98,7 @@ fn temporary(path: &Path) -> io::Result<NamedTempFile> {
 /// An open encrypted file, held under an exclusive lock.
 pub(super) struct Vault<'p> {
     path: &'p Path,
-    /// Locked as long as it is open.
+    /// The file stays locked until this handle is dropped.
     _file: File,
     passphrase: Zeroizing<String>,
     work: Work,
@@ -240,7 +240,7 @@ pub(super) fn not_there(path: &Path, lang: Language) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// A regular file of at most `max_bytes` bytes.
+/// Reads a regular file of at most `max_bytes` bytes.
 pub(super) fn read_small(path: &Path, max_bytes: u64, lang: Language) -> Result<Vec<u8>, Unusable> {
     let to_error =
         |error: &io::Error| fault(path, lang.pick("不能读取", "cannot be read"), error, lang);
@@ -276,7 +276,7 @@ pub(super) fn others_can_read(_path: &Path) -> bool {
     false
 }
 
-/// Whether the name is a link, or the file has other names.
+/// Whether the path is a symbolic link or the file has other hard links.
 #[cfg(unix)]
 fn has_links(path: &Path) -> bool {
     use std::os::unix::fs::MetadataExt as _;

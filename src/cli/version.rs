@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// Only `main.rs` knows the commit. If the library did, each commit would compile it again.
+/// Set by `main.rs`. Embedding the commit in the library would recompile it after every commit.
 static LABEL: OnceLock<String> = OnceLock::new();
 
 /// Only the first call has an effect.

@@ -123,7 +123,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let ballot = sealed.sign(&secret, &mut rng).and_then(|ballot| json::to_canonical(&ballot));
     let ballot = ballot.map_err(|fault| Unusable(fault.say(lang)))?;
 
-    // Every file is written before any of them appears, so that none is left behind alone.
+    // Write all files before moving any into place, so that a write error leaves no partial output.
     let mut files = Vec::new();
     if let Some(path) = path(matches, "hints") {
         let hints =
@@ -144,8 +144,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     Ok(Exit::Good)
 }
 
-/// One selection for each question from rows of 0 and 1, "blank" first where the question allows
-/// it.
+/// Parses one row of zeros and ones per question. If the question allows blank votes, the first
+/// value is the blank flag.
 pub(in crate::cli) fn read_choices(text: &str, questions: &[Question]) -> Option<Vec<Selection>> {
     let rows: Zeroizing<Vec<Vec<u8>>> = Zeroizing::new(serde_json::from_str(text).ok()?);
     if rows.len() != questions.len() || rows.iter().flatten().any(|mark| *mark > 1) {

@@ -1,4 +1,4 @@
-//! `yepiao credentials`: the registrar makes the voters' credentials, outside the service.
+//! `yepiao credentials`: lets the registrar generate voter credentials outside the service.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -236,7 +236,7 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
         .to_bytes()
         .map_err(|fault| say(fault.say(lang)))?;
 
-    // The folder appears with both files in it or not at all: they are made in a folder beside it.
+    // Write both files to a temporary folder and rename it, so that they appear atomically.
     let parent =
         folder.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let write_error = |error: std::io::Error| {

@@ -1,4 +1,4 @@
-//! Where the demo listens, and the address in its links. By default, both are loopback.
+//! The demo's listening address and the origin used in its links. Both default to loopback.
 
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener};
 
@@ -31,7 +31,7 @@ pub(super) fn arguments(lang: Language) -> [Arg; 2] {
     [listen, public_url]
 }
 
-/// Spells an origin as browsers do, because voters sign the origin of their page.
+/// Normalises an origin as browsers do, because voters sign the origin of their page.
 fn parse_origin(text: &str) -> Option<String> {
     let text = text.trim_end_matches('/').to_ascii_lowercase();
     let (scheme, authority) = text.split_once("://")?;
@@ -65,7 +65,7 @@ const fn describe_origin(lang: Language) -> &'static str {
 /// The addresses of one run. They are not saved, so the next run is private again.
 pub(super) struct Address {
     pub(super) listen: SocketAddr,
-    /// What visitors open, such as `http://127.0.0.1:8080`.
+    /// The origin that visitors open, such as `http://127.0.0.1:8080`.
     pub(super) origin: String,
     /// Whether other devices may be able to reach the demo.
     pub(super) is_shared: bool,
@@ -89,7 +89,7 @@ impl Address {
             .ok_or_else(|| Unusable(format!("{listen}: {}", describe_origin(lang))))
     }
 
-    /// Returns `None` if there is no address that a link could name.
+    /// Returns `None` if there is no address that can be used in links.
     pub(super) fn new(listen: SocketAddr, public_url: Option<String>) -> Option<Self> {
         let is_shared = public_url.is_some() || !listen.ip().is_loopback();
         let origin = public_url.or_else(|| parse_origin(&format!("http://{listen}")))?;
@@ -97,7 +97,7 @@ impl Address {
         Some(Self { listen, origin, is_shared })
     }
 
-    /// Where the simulated people connect. The public address may not work from this machine.
+    /// The URL for simulated users. The public URL may be unreachable from this machine.
     pub(super) fn local_url(&self) -> String {
         let mut local = self.listen;
         if local.ip().is_unspecified() {

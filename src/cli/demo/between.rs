@@ -12,14 +12,14 @@ use crate::cli::Unusable;
 /// The detailed accounts, as a scan.
 const ACCOUNTS: &[u8] = include_bytes!("accounts.png");
 
-/// Fills the page of the estate that votes. It has no committee yet, so its preparatory group
-/// signs.
+/// Populates the main community's page. It has no committee yet, so notices are issued by its
+/// preparatory group.
 pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
     let pass = sign_in_owner(stage)?;
     let survey = post_all(stage, stage.chair()?, &stage.community, "preparatory_group", &pass)?;
     let answer = json!({ "id": "0".repeat(32), "answers": [0] });
     post_as_owner(stage, &stage.community, &format!("lists/{survey}/own"), &pass, &answer)?;
-    // A phone gets one code a minute, and the visitor may ask for this owner's at once.
+    // Skip the one-minute SMS cooldown, because the visitor may sign in as this owner right away.
     stage.until(stage.now()?.saturating_add(61_000))
 }
 
@@ -60,7 +60,7 @@ fn post_as_owner(
     Ok(stage.client.json(&answer)?)
 }
 
-/// Fills the page of the estate next door with what only an estate with a committee can show.
+/// Populates the neighbouring community's page with content that requires a committee.
 pub(super) fn fill_neighbour_page(
     stage: &Stage<'_>,
     next_door: &Stage<'_>,
@@ -86,7 +86,7 @@ pub(super) fn today(stage: &Stage<'_>) -> Result<Date, Unusable> {
     Ok(day(stage.now()?).parse().unwrap_or_default())
 }
 
-/// The holder of `pass` raises the issue. Returns the survey's id.
+/// Posts the sample content, using `pass` to raise the issue. Returns the survey's ID.
 fn post_all(
     stage: &Stage<'_>,
     chair: &Person<'_>,
@@ -150,8 +150,8 @@ fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<St
     publish_list(chair, community, &survey)
 }
 
-/// The vote on the lift begins with its notice, so it takes no answers yet. The draft takes
-/// comments at once.
+/// Publishes a vote on the lift and a draft for comment. The vote is still in its notice period,
+/// but the draft accepts comments immediately.
 fn publish_lift_and_draft(chair: &Person<'_>, community: &str) -> Result<(), Unusable> {
     let lift = json!({
         "purpose": "signed_vote",

@@ -69,7 +69,7 @@ pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String,
     Ok(poll)
 }
 
-/// Announces the vote for after the first one.
+/// Announces the poll, with voting scheduled after the first poll ends.
 pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result<(), Unusable> {
     let opens = days.closing.saturating_add(GAP_DAYS * DAY_MS);
     let closes = opens.saturating_add(VOTING_DAYS * DAY_MS);

@@ -50,7 +50,7 @@ pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.tell("投票结束，票箱封存", "voting closes and the ballot box is sealed")
 }
 
-/// Waits until the service has added the ballots up. Returns the progress of the count.
+/// Waits for the encrypted tally, and returns the status of the count.
 fn wait_for_encrypted_tally(stage: &Stage<'_>) -> Result<Value, Unusable> {
     stage.waits(|| {
         stage.look()?;
@@ -60,7 +60,7 @@ fn wait_for_encrypted_tally(stage: &Stage<'_>) -> Result<Value, Unusable> {
     })
 }
 
-/// A trustee hands in a `signature` or a `share`, with a new link if a visitor has replaced the old
+/// Submits a trustee's `signature` or `share`. Uses a new link if a visitor has replaced the old
 /// one.
 fn submit(
     stage: &Stage<'_>,
@@ -94,7 +94,7 @@ fn submit(
     Ok(())
 }
 
-/// Two trustees check the record, sign, and give their shares.
+/// Has two trustees verify the record, sign it and submit their partial decryptions.
 pub(super) fn decrypt(
     stage: &Stage<'_>,
     trustees: &mut [Trustee],
@@ -132,8 +132,7 @@ pub(super) fn decrypt(
         present.push((trustee, place, custody));
     }
 
-    // The record has gained only the signatures, which `decrypt` checks: its ballots need no second
-    // audit.
+    // The ballots need no second audit. Only the signatures are new, and `decrypt` verifies them.
     let closing = open_record(stage)?.file(files::CLOSING).map_err(|fault| wrong(&fault))?;
     let closing = Closing::parse(&closing.ok_or_else(|| wrong(&files::CLOSING))?.bytes)
         .map_err(|fault| wrong(&fault))?;

@@ -6,35 +6,35 @@ use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 use super::turnout::BY_DAY;
 
-/// How long the group takes for the last nominations and the reviews.
+/// The time allowed for the last nominations and their reviews.
 const REVIEWS: Period = Period { count: 10, unit: DayUnit::Days };
 /// The length of the voting period.
 const VOTING_DAYS: i64 = 14;
 /// The longest preparation considered, which allows for a whole year's holidays.
 const MAX_PREPARATION_DAYS: i64 = 120;
-/// Days from the opening to the end of everything: count, publication, objections.
+/// The days from the start of voting until the count, publication and objections are finished.
 const AFTERWARDS: i64 = 38;
 
 /// The dates of the steps in Unix milliseconds, each at 10:00 local time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Days {
-    /// The roll is published.
+    /// When the roll is published.
     pub(super) roll: i64,
-    /// The nomination begins.
+    /// When nominations open.
     pub(super) nomination: i64,
-    /// The candidates are published.
+    /// When the candidates are published.
     pub(super) candidates: i64,
-    /// The meeting is announced.
+    /// When the meeting is announced.
     pub(super) announcement: i64,
-    /// The voting begins.
+    /// When voting opens.
     pub(super) opening: i64,
-    /// The visitor arrives.
+    /// When the visitor arrives.
     pub(super) today: i64,
-    /// The voting ends.
+    /// When voting closes.
     pub(super) closing: i64,
 }
 
-/// Which rule set the community has.
+/// The demo community's rule set.
 pub(super) const RULES: BuiltIn = BuiltIn::JilinChangchun;
 
 /// Plans a demo that starts now. Returns `None` if the rule set has no usable holiday calendar.
@@ -54,13 +54,13 @@ fn plan_around(rules: &Rules, now: i64) -> Option<Days> {
         .find_map(|today| plan_backwards_from(rules, morning(calendar, today)?))
 }
 
-/// 10:00 of a local day.
+/// Returns 10:00 local time on the given day.
 fn morning(calendar: &Calendar, day: Date) -> Option<i64> {
     let midnight = calendar.end_of(day.yesterday().ok()?).ok()?;
     midnight.checked_add(10 * HOUR_MS)
 }
 
-/// 10:00 of the first day after a period that begins then.
+/// Returns 10:00 on the day after the period ends.
 fn morning_after(calendar: &Calendar, begins: i64, period: Period) -> Result<i64, CalendarFault> {
     let last = calendar.last_day(calendar.date_at(begins)?, period)?;
     Ok(calendar.end_of(last)?.saturating_add(10 * HOUR_MS))
@@ -109,8 +109,8 @@ mod tests {
             (at("2026-11-30T02:00:00Z"), at("2026-12-06T02:00:00Z"))
         );
         assert_eq!(days.opening, at("2026-11-22T02:00:00Z"));
-        // The first day is not counted, and each period ends at midnight of its last: the next step
-        // is on the day after.
+        // A period excludes its first day and ends at midnight on its last, so the next step
+        // happens the following day.
         assert_eq!(days.roll, at("2026-10-09T02:00:00Z"));
         assert_eq!(days.nomination, at("2026-10-17T02:00:00Z"));
         assert_eq!(days.candidates, at("2026-10-28T02:00:00Z"));

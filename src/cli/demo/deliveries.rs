@@ -9,10 +9,10 @@ use super::stage::{Stage, rfc3339};
 use super::voting::Slip;
 use crate::cli::Unusable;
 
-/// Days that the delivery takes.
+/// The number of days over which the slips are delivered.
 const DAYS: usize = 3;
 
-/// How a slip is delivered.
+/// Chooses the delivery method for a slip.
 const fn received(slip: &Slip) -> &'static str {
     match slip.number.rem_euclid(10) {
         0 => "letterbox",
@@ -21,7 +21,7 @@ const fn received(slip: &Slip) -> &'static str {
     }
 }
 
-/// Delivers all slips but those of `not_reached`, on the last days before `opening`.
+/// Delivers the slips in the days before `opening`, except those in `not_reached`.
 pub(super) fn deliver(
     stage: &Stage<'_>,
     slips: &[Slip],

@@ -12,11 +12,11 @@ use super::turnout::{self, Turnout};
 use super::{deliveries, objections, opening, paper, roll, voting};
 use crate::cli::Unusable;
 
-/// From 10:00, when the voting begins, to 19:00, when owners are at home; in milliseconds.
+/// The milliseconds between 10:00, when voting opens, and 19:00, when owners are at home.
 const TO_EVENING: i64 = 9 * HOUR_MS;
-/// Voters who do not sign their envelope.
+/// The number of voters who leave their envelope unsigned.
 const UNSIGNED: usize = 2;
-/// Voters who still have their paper, so that a visitor can take an envelope in.
+/// The number of paper ballots not yet returned, so that a visitor can try collecting one.
 const OUTSTANDING: usize = 3;
 
 /// Runs the poll from its announcement until today. Returns the unused slips and the trustees'

@@ -14,7 +14,7 @@ use crate::cli::terminal::shown;
 const FORMAT: &str = "yepiao/demo/v1";
 /// The state file, which also identifies the folder as a demo's.
 const STATE: &str = "demo.json";
-/// The slips that the demo's people have not used.
+/// The file that lists the unused slips.
 const SLIPS: &str = "slips.txt";
 /// The other files that the demo creates. A restart removes only these.
 const DATA_FILES: [&str; 6] =
@@ -35,13 +35,13 @@ pub(super) enum Reached {
 /// A slip that nobody has used yet.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Slip {
-    /// `3-2-101`.
+    /// The flat, such as `3-2-101`.
     pub(super) room: String,
     /// The owner's masked name.
     pub(super) name: String,
-    /// `ABCD-EFGH`.
+    /// The serial number, such as `ABCD-EFGH`.
     pub(super) serial: String,
-    /// The link in its QR code.
+    /// The link in the slip's QR code.
     pub(super) link: String,
 }
 
@@ -51,16 +51,16 @@ impl Slip {
         self.link.rfind("/v/").and_then(|start| self.link.get(start..)).unwrap_or_default()
     }
 
-    /// The same slip for a demo at another address.
+    /// Returns a copy of the slip whose link points to `origin`.
     pub(super) fn at(&self, origin: &str) -> Self {
         Self { link: format!("{origin}{}", self.path()), ..self.clone() }
     }
 }
 
-/// The estate next door, and its election.
+/// The neighbouring community and its election.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Neighbour {
-    /// `api/v1/communities/…`.
+    /// The community's API path, `api/v1/communities/…`.
     pub(super) community: String,
     /// The poll's id.
     pub(super) poll: String,
@@ -69,11 +69,11 @@ pub(super) struct Neighbour {
 /// A trustee's local state.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Trustee {
-    /// Name.
+    /// The trustee's display name.
     pub(super) name: String,
     /// The fragment of the trustee's link.
     pub(super) secret: String,
-    /// The key, as `yepiao trustee` keeps it.
+    /// The key, in the format that `yepiao trustee` stores.
     pub(super) custody: String,
 }
 
@@ -87,7 +87,7 @@ pub(super) struct State {
     pub(super) port: u16,
     /// The password shared by all accounts.
     pub(super) password: String,
-    /// `api/v1/communities/…`.
+    /// The community's API path, `api/v1/communities/…`.
     pub(super) community: String,
     /// The poll's id.
     pub(super) poll: String,
@@ -117,7 +117,7 @@ impl State {
     }
 }
 
-/// The folder.
+/// The folder that holds the demo's data.
 pub(super) struct Folder {
     path: PathBuf,
     lang: Language,
@@ -194,7 +194,7 @@ impl Folder {
         self.path.join(name)
     }
 
-    /// The folder itself.
+    /// The folder's path.
     pub(super) fn path(&self) -> &Path {
         &self.path
     }

@@ -174,7 +174,7 @@ fn password(rng: &mut ChaCha20Rng) -> String {
     groups.join("-")
 }
 
-/// What the demo prints.
+/// The level of detail in the demo's output.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Output {
     /// A progress bar and then one screen, for a person at a terminal.
@@ -231,7 +231,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 impl Demo {
-    /// Starts the service with the estate in the folder, or with a new one.
+    /// Starts the service with the saved community, or creates one if there is none.
     fn begin(&mut self) -> Result<(), Unusable> {
         if self.state.reached != Reached::Making {
             self.update_links()?;
@@ -239,7 +239,7 @@ impl Demo {
             return self.start(self.open()?);
         }
 
-        // A visitor who comes early is told to wait.
+        // Show a waiting page to visitors who arrive before setup has finished.
         self.tour.request_job(Job::Restart);
         self.make(self.lang, true)?;
         self.tour.finish_job(Job::Restart, None);
@@ -292,8 +292,8 @@ impl Demo {
         self.running.as_ref().is_some_and(Running::has_stopped)
     }
 
-    /// Replaces whatever is in the folder by a new estate in which many have voted. The service is
-    /// a new one too, because its clock cannot go back.
+    /// Replaces the folder's data with a new community in which voting is under way. This also
+    /// restarts the service, because its clock cannot go backwards.
     fn make(&mut self, lang: Language, reports_events: bool) -> Result<(), Unusable> {
         let now = i64::try_from(super::seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
         let no_day =
@@ -318,7 +318,7 @@ impl Demo {
 
         road::found(&mut stage, &link, &self.state.password)?;
         road::announced(&mut stage, &days)?;
-        // The neighbour's roll is on display during the weeks that pass next.
+        // Create the neighbour now, so that its roll's display period passes during the next steps.
         self.state.neighbour = neighbour::found(&stage, &self.state.password)?;
         let (slips, trustees) =
             estate::hold_voting(&stage, &self.address.origin, &days, &mut random(lang)?)?;
@@ -370,7 +370,7 @@ impl Demo {
         stage
     }
 
-    /// Goes on to the published result, and puts the record into the folder.
+    /// Advances the poll until its result is published, and saves the record in the folder.
     fn count(&mut self, stage: &Stage<'_>) -> Result<(), Unusable> {
         count::count(stage, &mut self.state.trustees, &mut random(stage.lang)?)?;
         self.folder.write("record.zip", &count::record(stage)?)?;
@@ -398,7 +398,7 @@ impl Demo {
         print(&text, self.lang)
     }
 
-    /// Does what visitors ask for, until a signal stops the service.
+    /// Runs the jobs that visitors request until a signal stops the service.
     fn serve(&mut self) -> Result<(), Unusable> {
         self.print_overview()?;
         while !self.is_interrupted() {

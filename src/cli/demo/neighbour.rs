@@ -1,5 +1,5 @@
-//! The small estate next door, whose committee is near the end of its term. Visitors register and
-//! stand for election here. None of that moves the clock, so the other estate's vote stays open.
+//! A small neighbouring community whose committee's term is about to end. Visitors can register and
+//! stand for election here. Neither advances the clock, so the main community's poll stays open.
 
 use jiff::ToSpan as _;
 use serde_json::{Value, json};
@@ -30,7 +30,7 @@ const RIVALS: [(&str, &str, u16, &str, &str); 5] = [
     ("叶东雪", "female", 1984, "律师", "义务调解邻里纠纷。"),
 ];
 
-/// An owner in the estate's only stairwell.
+/// An owner in the community's only stairwell.
 pub(super) struct Owner {
     room: &'static str,
     area: &'static str,
@@ -52,8 +52,8 @@ impl Owner {
     }
 }
 
-/// Borrows the private owners of one stairwell of the other estate. That leaves out flat 501, which
-/// the tour suggests to the visitor.
+/// Reuses the individual owners from one stairwell of the main community. This omits flat 501,
+/// which the tour suggests to the visitor.
 pub(super) fn list_owners() -> Vec<Owner> {
     let mut member_names = MEMBERS.iter().map(|(name, _)| *name);
     let to_owner = |line: &'static str| {
@@ -79,7 +79,7 @@ fn write_roll() -> String {
     lines.join("\n")
 }
 
-/// The estate's staff. The director is both the chair and the second reviewer.
+/// The neighbouring community's staff. The director is both the chair and the second reviewer.
 pub(super) fn staff<'c>(main: &Stage<'c>, neighbour: &Neighbour) -> Stage<'c> {
     let [operator, ..] = &OFFICES;
     let offices = [operator, &NEIGHBOUR, &DEPUTY, &NEIGHBOUR];
@@ -92,7 +92,7 @@ pub(super) fn staff<'c>(main: &Stage<'c>, neighbour: &Neighbour) -> Stage<'c> {
     stage
 }
 
-/// Founds the estate and publishes the roll for its next election.
+/// Creates the community and publishes the roll for its next election.
 pub(super) fn found(main: &Stage<'_>, password: &str) -> Result<Neighbour, Unusable> {
     let community = found_estate(main, "南湖示范小区", "吉林省长春市朝阳区南湖大路")?;
     let mut stage = staff(main, &Neighbour { community, poll: String::new() });
@@ -144,7 +144,7 @@ fn record_term(stage: &Stage<'_>) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// Opens nominations today, so that they are still open after the other estate's count.
+/// Opens nominations today, so that they are still open after the main community's count.
 pub(super) fn open_nominations(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.step("open-nomination", &json!({}))?;
     road::notice(stage, "call_for_candidates", &[])?;

@@ -1,4 +1,4 @@
-//! Two owners object, and the chair answers them and whatever a visitor has objected to.
+//! Two sample objections. The chair answers these and any that a visitor has submitted.
 
 use serde_json::json;
 
@@ -6,7 +6,7 @@ use super::people::{number, text};
 use super::stage::Stage;
 use crate::cli::Unusable;
 
-/// An objection with the answer that it gets.
+/// An objection and the chair's response.
 pub(super) struct Objection {
     about: &'static str,
     name: &'static str,
@@ -17,7 +17,7 @@ pub(super) struct Objection {
     answer: &'static str,
 }
 
-/// Raised and answered while the roll is published.
+/// An objection that is raised and answered while the roll is on display.
 pub(super) const TO_THE_ROLL: Objection = Objection {
     about: "roll",
     name: "丁云秀",
@@ -28,7 +28,7 @@ pub(super) const TO_THE_ROLL: Objection = Objection {
     answer: "已核对不动产登记簿，名册上的面积与登记一致。表决按登记的面积计算，名册不作修改。",
 };
 
-/// Raised during the voting, and left for the visitor to answer.
+/// An objection that is raised during voting and left for the visitor to answer.
 pub(super) const TO_THE_NOTICE: Objection = Objection {
     about: "notice",
     name: "黄英",
@@ -40,7 +40,7 @@ pub(super) const TO_THE_NOTICE: Objection = Objection {
 };
 
 impl Objection {
-    /// The owner hands it in on the public page.
+    /// Submits the objection through the public API.
     pub(super) fn raise(&self, stage: &Stage<'_>) -> Result<(), Unusable> {
         let Self { about, name, room, text, .. } = self;
         let body = json!({

@@ -1,4 +1,4 @@
-//! What follows the announcement of the meeting: voters, credentials, trustees and slips.
+//! Prepares the voters, credentials, trustees and slips after the meeting is announced.
 
 use chacha20::ChaCha20Rng;
 use serde_json::json;
@@ -11,7 +11,7 @@ use super::trustees::{NAMES, NEEDED, make_key};
 use super::voting::{Slip, slips};
 use crate::cli::Unusable;
 
-/// By how much a visitor may extend the voting, in milliseconds.
+/// The longest extension of voting that a visitor can make, in milliseconds.
 const EXTENSION: i64 = 14 * DAY_MS;
 
 /// Locks the poll for voting. Returns the printed slips and the trustees' secrets.

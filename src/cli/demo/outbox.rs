@@ -1,4 +1,4 @@
-//! The messages that would have gone to phones.
+//! Reads the demo's simulated SMS messages.
 
 use serde_json::Value;
 

@@ -21,12 +21,12 @@ const PRINTED: usize = 290;
 /// The number of counting rounds. A visitor's own entry can spoil the first one.
 const ROUNDS: usize = 2;
 
-/// The sheet that both tellers signed: a drawing.
+/// A placeholder image of the signed tally sheet.
 const SHEET: &[u8] = include_bytes!("sheet.png");
-/// The opened box: a drawing.
+/// A placeholder image of the opened ballot box.
 const BOX: &[u8] = include_bytes!("box.png");
 
-/// People, and area in 0.01 m².
+/// A number of voters and their total area in 0.01 m².
 #[derive(Debug, Clone, Copy, Default, Serialize)]
 struct Votes {
     people: u64,
@@ -100,7 +100,7 @@ pub(super) fn vote(stage: &Stage<'_>, voters: &[&Slip], envelope: &str) -> Resul
     Ok(())
 }
 
-/// Records the opening of the box, unless a visitor has.
+/// Records the opening of the ballot box, unless a visitor has already done so.
 fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
     let (boxes, _) = teller.get(&stage.path("papers/boxes"))?;
     if !list(&boxes, "openings").is_empty() {
@@ -121,7 +121,7 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
     Ok(())
 }
 
-/// The areas of the poll's voters in 0.01 m², by their numbers.
+/// Maps each voter's number to their area in 0.01 m².
 fn areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
     let chair = stage.chair()?;
     let versions = format!("{}/roll/versions", stage.community);
@@ -158,7 +158,7 @@ fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, U
         let authority = used.filter_map(|mandate| mandate.get("authority")).next_back();
         let choices = voting::choice(questions, &mut ChaCha20Rng::seed_from_u64(voter));
         for ((counted, choice), item) in totals.iter_mut().zip(choices).zip(0_u64..) {
-            // A proxy's paper is blank where the owner gave no authority.
+            // A proxy leaves an item blank unless the owner authorised them to vote on it.
             let is_authorised =
                 authority.is_none_or(|authority| list(authority, "items").contains(&item.into()));
             counted.add(
@@ -208,7 +208,7 @@ fn seal(stage: &Stage<'_>, first: &Person<'_>, second: &Person<'_>) -> Result<()
     Ok(())
 }
 
-/// After the close, the tellers do whatever is left of their work.
+/// Completes the tellers' remaining work after voting closes.
 pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.reinstate("teller")?;
     stage.appoint("teller")?;
@@ -228,7 +228,7 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
 
     agree(stage)?;
     match seal(stage, first, second) {
-        // Only those who counted can seal, and a visitor's own teller was one of them.
+        // Only the tellers who counted can seal the sheet, and a visitor added one of them.
         Err(refused) if refused.code == "counted_by_others" => {
             first.post(
                 &stage.path("papers/begin-anew"),

@@ -1,5 +1,5 @@
-//! What the staff next door do between the visitor's steps. They only do work that is still
-//! waiting, because the visitor may have done some of it in the staff console.
+//! Simulates the neighbouring community's staff between the visitor's steps. It only handles
+//! pending work, because the visitor may have done some in the staff console.
 
 use serde_json::{Value, json};
 use yepiao_assembly::course::Phase;

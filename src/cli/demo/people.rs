@@ -12,13 +12,13 @@ use crate::cli::client::{Answer, Client, Refused};
 pub(super) struct Office {
     /// The role's name in the API.
     pub(super) role: &'static str,
-    /// Login.
+    /// The account's login name.
     pub(super) login: &'static str,
     /// The person's name.
     pub(super) name: &'static str,
     /// The role's display name in Chinese and English.
     pub(super) titles: Text,
-    /// A number that no owner on the roll has.
+    /// A phone number that is not on the roll.
     phone: &'static str,
 }
 
@@ -32,7 +32,7 @@ const fn office(
     Office { role, login, name, titles, phone }
 }
 
-/// Everybody with an account. The first is the operator, the second the chair.
+/// The staff accounts, starting with the operator and the chair.
 pub(super) const OFFICES: [Office; 9] = [
     office("operator", "yunwei", "高志远", ["系统管理员", "operator"], "19999990001"),
     office("chair", "zuzhang", "周淑华", ["筹备组组长", "chair"], "19999990002"),
@@ -51,7 +51,7 @@ pub(super) const OFFICES: [Office; 9] = [
     office("auditor", "shenji", "林思齐", ["审计人", "auditor"], "19999990009"),
 ];
 
-/// Who leads the committee of the estate next door.
+/// The director of the neighbouring community's committee.
 pub(super) const NEIGHBOUR: Office = office(
     "chair",
     "zhuren",
@@ -60,7 +60,7 @@ pub(super) const NEIGHBOUR: Office = office(
     "19999990010",
 );
 
-/// The second reviewer of nominations in the estate next door.
+/// The other reviewer of nominations in the neighbouring community.
 pub(super) const DEPUTY: Office = office(
     "member",
     "fuzhuren",
@@ -106,7 +106,7 @@ pub(super) fn escaped(text: &str) -> String {
 }
 
 impl<'c> Person<'c> {
-    /// Somebody who has an account.
+    /// Creates a client for an existing account.
     pub(super) fn new(client: &'c Client, office: &Office) -> Self {
         Self { client, login: office.login, token: Mutex::default() }
     }
@@ -144,7 +144,7 @@ impl<'c> Person<'c> {
         self.token.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// The token of a session that has just begun, for many requests at once.
+    /// Signs in again and returns the new token, for use in concurrent requests.
     pub(super) fn fresh_token(&self) -> Result<Zeroizing<String>, Refused> {
         self.sign_in()?;
         Ok(self.token())
@@ -182,7 +182,7 @@ impl<'c> Person<'c> {
         Ok((self.client.json(&answer)?, answer.etag))
     }
 
-    /// The items of a list, from all its pages.
+    /// Fetches all items of a paginated list.
     pub(super) fn all(&self, path: &str) -> Result<Vec<Value>, Refused> {
         let mut items = Vec::new();
         let mut query = String::new();

@@ -9,10 +9,10 @@ use crate::cli::terminal::{COLUMNS, pad, wrap};
 
 /// How many events the set-up reports.
 const STEPS: usize = 14;
-/// The room that is left beside the bar.
+/// The number of columns available for text next to the bar.
 const EVENT_COLUMNS: usize = COLUMNS - STEPS - 6;
 
-/// The line, and the number of events so far.
+/// The status line and the number of events reported so far.
 pub(super) struct Progress(Mutex<(StatusLine, usize)>);
 
 impl Progress {

@@ -14,7 +14,7 @@ use crate::cli::Unusable;
 
 /// The nominees and their forms.
 const NOMINEES: &str = include_str!("nominees.json");
-/// Drawings of those who are accepted, in the same order.
+/// Portraits of the accepted nominees, in the same order.
 const PORTRAITS: [&[u8]; 9] = [
     include_bytes!("portraits/1.png"),
     include_bytes!("portraits/2.png"),
@@ -98,7 +98,7 @@ fn take_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
     Ok(id)
 }
 
-/// A day as people write it in a notice.
+/// Formats a date for a notice.
 fn spell_day(millis: i64) -> String {
     to_beijing_time(millis).unwrap_or_default().strftime("%Y年%-m月%-d日").to_string()
 }
@@ -162,7 +162,7 @@ pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Re
     chair.send("PUT", &notice_path, "\"1\"", &body)?;
     chair.ask("POST", &format!("{notice_path}/freeze"), "\"2\"", None)?;
 
-    // Two at a time: the service takes only a few files from one address at once.
+    // Post two at a time, because the service limits concurrent uploads from one address.
     let places = list(&body, "places");
     places.par_iter().with_min_len(places.len().div_euclid(2)).try_for_each(|place| {
         let place = escaped(place.as_str().unwrap_or_default());

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-/// The file, as a property company hands it over.
+/// The roll as a CSV file, in the format that a property company would supply.
 pub(super) const FILE: &str = include_str!("roll.csv");
 
 /// Maps each flat (`3-2-101`) to its phone number, if it has exactly one and no other flat shares

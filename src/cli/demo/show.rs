@@ -25,7 +25,7 @@ pub(super) fn beginning(origin: Option<&str>, lang: Language) -> String {
     address + &what
 }
 
-/// The one address that a visitor needs.
+/// Formats the URL of the demo's front page.
 fn address(origin: &str, lang: Language) -> String {
     format!("{}{origin}/\n", lang.pick("在浏览器里打开：", "Open in a browser: "))
 }
@@ -88,7 +88,7 @@ pub(super) fn summary(client: &Client, address: &Address, state: &State, lang: L
     text + how_to_stop(lang) + "\n"
 }
 
-/// Advice for a binary that was built without the web app. Otherwise it is empty.
+/// Returns advice if the binary was built without the web app, or an empty string otherwise.
 fn missing_pages(client: &Client, lang: Language) -> String {
     if client.get("verify").is_ok() {
         return String::new();
@@ -115,7 +115,7 @@ fn counting_instructions(folder: &Folder, lang: Language) -> String {
     )
 }
 
-/// The result, and how to check it.
+/// Formats the result with instructions for verifying it.
 pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> String {
     let mut text = format!("\n{}\n", lang.pick("结果", "The result"));
     for sentence in sentences {
@@ -225,7 +225,7 @@ fn accounts(password: &str, lang: Language) -> String {
     text
 }
 
-/// The program as it was started, for commands to copy.
+/// The path used to start this binary, for use in example commands.
 fn program() -> String {
     let here = std::env::current_dir().unwrap_or_default();
     let own = std::env::current_exe().unwrap_or_default();

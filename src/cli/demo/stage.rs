@@ -21,11 +21,11 @@ const MAX_JUMP_SECONDS: i64 = 4_000_000;
 
 /// The staff, and the community and poll that they are working on.
 pub(super) struct Stage<'c> {
-    /// The service.
+    /// The HTTP client for the service.
     pub(super) client: &'c Client,
     /// The staff who have joined so far, in the order of [`OFFICES`].
     pub(super) people: Vec<Person<'c>>,
-    /// `api/v1/communities/…`.
+    /// The community's API path, `api/v1/communities/…`.
     pub(super) community: String,
     /// The poll's id.
     pub(super) poll: String,
@@ -66,7 +66,7 @@ impl<'c> Stage<'c> {
         self.person(1)
     }
 
-    /// The members who review.
+    /// The two members who review nominations.
     pub(super) fn reviewers(&self) -> Result<[&Person<'c>; 2], Unusable> {
         Ok([self.person(2)?, self.person(3)?])
     }
@@ -113,7 +113,7 @@ impl<'c> Stage<'c> {
         self.people.iter().zip(&OFFICES).filter(|(_, office)| office.role == role).collect()
     }
 
-    /// Gives a role back to the demo's people, where a visitor has taken it away.
+    /// Restores a role to the demo's staff if a visitor has revoked it.
     pub(super) fn reinstate(&self, role: &str) -> Result<(), Unusable> {
         for (person, office) in self.holders(role) {
             let (me, _) = person.get("api/v1/me")?;
@@ -130,7 +130,7 @@ impl<'c> Stage<'c> {
         Ok(())
     }
 
-    /// The chair appoints the tellers or the canvasser for this poll, unless they are appointed.
+    /// Appoints the tellers or the canvasser for this poll, unless they are already appointed.
     pub(super) fn appoint(&self, role: &str) -> Result<(), Unusable> {
         for (person, _) in self.holders(role) {
             let (me, _) = person.get("api/v1/me")?;
@@ -162,7 +162,7 @@ impl<'c> Stage<'c> {
         Ok(chair.send("POST", &self.path(step), &etag, body)?)
     }
 
-    /// The service's time, milliseconds UTC.
+    /// The service's current time in Unix milliseconds.
     pub(super) fn now(&self) -> Result<i64, Refused> {
         let seen = self.client.get("api/v1/public/service")?;
         let seen: Value = serde_json::from_str(&seen).unwrap_or_default();
@@ -221,7 +221,7 @@ impl<'c> Stage<'c> {
         Ok((poll, phase))
     }
 
-    /// Waits until the service has moved the poll by itself, at least to this phase.
+    /// Waits for the service to advance the poll to this phase or a later one.
     pub(super) fn comes_to(&self, phase: Phase) -> Result<(), Unusable> {
         self.waits(|| Ok((self.look()?.1 >= phase).then_some(())))
     }
@@ -248,7 +248,7 @@ pub(super) fn rfc3339(millis: i64) -> String {
     jiff::Timestamp::from_millisecond(millis).unwrap_or_default().to_string()
 }
 
-/// `2026-11-27`, in China.
+/// Formats a date in Beijing time, as in `2026-11-27`.
 pub(super) fn day(millis: i64) -> String {
     yepiao_election::time::to_beijing_time(millis).unwrap_or_default().date().to_string()
 }

@@ -7,39 +7,39 @@ use rand_core::{Rng as _, SeedableRng as _};
 
 use super::voting::Slip;
 
-/// Voters on each day of the voting until today: many at first, and more again when the canvassers
-/// go round.
+/// The number of voters on each day so far. Turnout peaks at the start, and again when the
+/// canvassers visit.
 pub(super) const BY_DAY: [usize; 9] = [96, 118, 74, 52, 38, 33, 55, 43, 18];
 /// Every second voter uses paper. Encrypting and checking the other ballots is most of the demo's
 /// work.
 const ON_PAPER: usize = 2;
 /// Every nth non-voter was never at home and has no slip.
 const NOT_REACHED: usize = 9;
-/// How much voters differ in their readiness to vote.
+/// The range of variation in how likely voters are to vote.
 const VOTER_SPREAD: u32 = 1000;
-/// How much stairwells differ, on the same scale.
+/// The range of variation between stairwells, on the same scale.
 const STAIR_SPREAD: u32 = 450;
 
-/// The voters of one day.
+/// The voters who vote on a given day.
 #[derive(Default)]
 pub(super) struct Day<'s> {
-    /// Those who vote on a phone.
+    /// The voters who use their phones.
     pub(super) electronic: Vec<&'s Slip>,
-    /// Those who vote on paper.
+    /// The voters who use paper ballots.
     pub(super) paper: Vec<&'s Slip>,
 }
 
-/// Every voter, in one of three groups.
+/// All voters, divided into three groups.
 pub(super) struct Turnout<'s> {
-    /// Those who vote, from the first day on.
+    /// The voters who take part, grouped by day.
     pub(super) days: Vec<Day<'s>>,
-    /// Those whose slip was not delivered.
+    /// The voters whose slips were not delivered.
     pub(super) not_reached: Vec<&'s Slip>,
-    /// Those who have a slip and have not voted, in the order of the roll.
+    /// The voters who have a slip but have not voted, in roll order.
     pub(super) waiting: Vec<&'s Slip>,
 }
 
-/// Divides the voters.
+/// Assigns each voter to a group.
 pub(super) fn plan(slips: &[Slip]) -> Turnout<'_> {
     let mut rng = ChaCha20Rng::from_seed([7; 32]);
     let mut stairs = BTreeMap::new();

@@ -31,8 +31,8 @@ const OPINIONS: [[u32; 2]; 3] = [[86, 8], [71, 21], [58, 37]];
 const BLANK: u32 = 3;
 /// Every nth voter uses an SMS code. The others show their ID to a teller.
 const BY_CODE: usize = 10;
-/// Every nth ballot has hints. They save the service less work than they cost the voter, and here
-/// both run on one machine.
+/// Only every nth ballot includes verification hints. Generating them takes more time than they
+/// save, and the demo runs both the voters and the service on one machine.
 const WITH_HINTS: u64 = 10;
 /// The number of concurrent voters.
 const CONCURRENT_VOTERS: usize = 12;
@@ -41,11 +41,11 @@ const CONCURRENT_VOTERS: usize = 12;
 pub(super) struct Slip {
     /// The voter's number in the roll.
     pub(super) number: u64,
-    /// The building to which it goes.
+    /// The building that the slip is delivered to.
     pub(super) building: String,
-    /// The stairwell to which it goes.
+    /// The stairwell that the slip is delivered to.
     pub(super) stair: String,
-    /// Where the voter lives: `3-2-101`.
+    /// The voter's flat, such as `3-2-101`.
     pub(super) room: String,
     /// The owner's masked name.
     pub(super) name: String,
@@ -82,13 +82,13 @@ pub(super) fn slips(stage: &Stage<'_>) -> Result<Vec<Slip>, Unusable> {
     Ok(list(&printed, "slips").iter().map(Slip::of).collect())
 }
 
-/// The poll's election, as every page fetches it.
+/// Fetches the poll's election parameters, as the web app does.
 pub(super) fn election(stage: &Stage<'_>) -> Result<Election, Unusable> {
     let file = stage.client.get(&stage.public("opening/election.json"))?;
     Election::parse(file.as_bytes()).map_err(|fault| Unusable(format!("election.json: {fault}")))
 }
 
-/// A number below a hundred.
+/// Returns a random number from 0 to 99.
 fn percent(rng: &mut ChaCha20Rng) -> u32 {
     rng.next_u32().rem_euclid(100)
 }
@@ -135,7 +135,7 @@ fn candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
     }
 }
 
-/// A sealed and signed ballot, with what its voter needs to cast it.
+/// An encrypted and signed ballot, with the data needed to cast it.
 pub(super) struct Ballot {
     secret: Zeroizing<Scalar>,
     /// The body of the request.
@@ -143,10 +143,10 @@ pub(super) struct Ballot {
     rng: ChaCha20Rng,
 }
 
-/// Ballots by the numbers of their voters.
+/// Ballots keyed by voter number.
 pub(super) type Ballots = BTreeMap<u64, Ballot>;
 
-/// Makes the ballots of these voters. It needs no service, so it can run beside other work.
+/// Encrypts these voters' ballots. It makes no requests, so it can run alongside other work.
 pub(super) fn seal(
     election: &Election,
     slips: &[&Slip],
@@ -210,7 +210,7 @@ impl<'v> Voter<'v> {
         self.poll.client.post(&format!("{}{path}", self.poll.public), body, token)
     }
 
-    /// A body with a fresh proof of possession.
+    /// Adds a fresh proof of possession to a request body.
     fn with_proof(&mut self, mut body: Value) -> Result<Value, Refused> {
         let nonce = text(&self.post("challenges", &json!({}), None)?, "nonce");
         let credential = Point::generator_times(&self.ballot.secret).encode();

@@ -376,7 +376,7 @@ impl Inputs<'_> {
 fn tracker(receipt: &Receipt) -> String {
     match &receipt.leaf.entry {
         yepiao_election::log::leaf::Entry::Ballot { sha256, .. } => sha256.to_base64(),
-        // A receipt of anything else is refused when it is opened.
+        // Receipts for other kinds of entry were already rejected during verification.
         _ => String::new(),
     }
 }

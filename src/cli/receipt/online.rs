@@ -1,5 +1,4 @@
-//! Checks a receipt against a service: asks it for the checkpoint of its log and an inclusion
-//! proof.
+//! Verifies a receipt online by fetching the log's checkpoint and an inclusion proof.
 
 use yepiao_crypto::hash::Digest;
 

@@ -97,7 +97,7 @@ pub(super) fn command(lang: Language) -> Command {
         ))
 }
 
-/// `产权面积=专有面积`. The error's text is the same in both languages.
+/// Parses a column mapping such as `产权面积=专有面积`. The error message is not localised.
 fn parse_mapping(text: &str) -> Result<(String, Field), String> {
     let (column, field) = text.rsplit_once('=').ok_or("COLUMN=FIELD")?;
     let known = || Field::TEMPLATE.iter().map(|field| field.key()).collect::<Vec<_>>().join(", ");
@@ -106,7 +106,7 @@ fn parse_mapping(text: &str) -> Result<(String, Field), String> {
     Ok((column.trim().to_owned(), field))
 }
 
-/// `110=住宅`. The meaning shows which column the word is in.
+/// Parses a value mapping such as `110=住宅`. The right-hand side determines the column.
 fn parse_word(text: &str) -> Result<WordMeaning, &'static str> {
     let (word, meaning) = text.rsplit_once('=').ok_or("WORD=MEANING")?;
     let column = match meaning {

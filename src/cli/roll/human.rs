@@ -31,7 +31,7 @@ pub(super) fn report(path: &Path, preview: &Preview, roll: &Roll, lang: Language
     text
 }
 
-/// The units of a voter, as `3-2-501`.
+/// Lists a voter's flats in the form `3-2-501`.
 pub(super) fn units_of(roll: &Roll, number: u32) -> Vec<String> {
     let voter = roll
         .voters()

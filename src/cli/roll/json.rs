@@ -113,7 +113,7 @@ pub(super) fn report(preview: &Preview, roll: &Roll) -> String {
     json_line(&report)
 }
 
-/// `{"line": …}`, with the sheet where there are several.
+/// Returns `{"line": …}`, and includes the worksheet if the file has more than one.
 fn position_object(preview: &Preview, at: RowPosition) -> Value {
     let mut value = json!({ "line": at.line });
     if preview.layouts.len() > 1 {

@@ -1,10 +1,10 @@
-//! The options that limit SMS and files.
+//! Command-line options for the SMS and file quotas.
 
 use clap::{Arg, ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 use yepiao_flows::base::budgets::{Limits, MAX_LIMIT};
 
-/// Adds the options.
+/// Adds the quota options to a command.
 pub(super) fn with_limits(command: Command, lang: Language) -> Command {
     let Limits { sms_per_day, sms_per_estate, sms_per_address, estate_mib, .. } = Limits::DEFAULT;
     let limit = |name: &'static str,
@@ -62,7 +62,7 @@ pub(super) fn with_limits(command: Command, lang: Language) -> Command {
     ])
 }
 
-/// The limits that the options set.
+/// Reads the quotas from the options.
 pub(super) fn read_limits(matches: &ArgMatches) -> Limits {
     let read = |name: &str| matches.get_one::<i64>(name).copied();
     let default = Limits::DEFAULT;

@@ -60,8 +60,8 @@ fn format_line(finding: &Finding, lang: Language) -> String {
     format!("{mark}  {subject}: {state}{advice}\n")
 }
 
-/// The URL that the service derived from `--listen`, an option that this command lacks. Database
-/// errors are left for the checks to report.
+/// Finds the URL that the service derived from `--listen`, which `doctor` does not accept. Database
+/// errors are ignored here, because the checks report them.
 fn find_local_url(connection: &mut Connection) -> Option<String> {
     let url = public_url::load(connection).ok().flatten()?;
 

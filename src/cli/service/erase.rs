@@ -1,4 +1,4 @@
-//! `yepiao admin erase-community`: erases an estate that leaves the service.
+//! `yepiao admin erase-community`: erases the data of a community that is leaving the service.
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_api::Service;

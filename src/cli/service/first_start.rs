@@ -26,7 +26,7 @@ pub(super) fn database_file(matches: &ArgMatches) -> Option<PathBuf> {
     std::path::absolute(path).ok()
 }
 
-/// Where the secrets belong, unless the operator has configured them.
+/// The default path of the secrets file, or `None` if the operator has configured secrets.
 pub(super) fn default_secrets_file(matches: &ArgMatches) -> Option<PathBuf> {
     if matches.contains_id("secrets-file") || std::env::var_os("YEPIAO_SECRETS").is_some() {
         return None;
@@ -61,12 +61,12 @@ pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<Fil
     if !secrets.exists() {
         check_outside_backups(folder, matches, lang)?;
         secrets::write_private(&secrets, &secrets::generate(false, lang)?).map_err(cannot_write)?;
-        // After a power cut, there must not be a database without its secrets.
+        // Sync the folder first, so that a power cut cannot leave a database without its secrets.
         lock.sync_all().map_err(cannot_write)?;
         serve::tell_operator(&describe_new_secrets(&secrets, lang), matches);
     }
 
-    // Unusable secrets must not leave a database behind, which would prevent creating new ones.
+    // Validate the secrets first, because new ones cannot be generated once the database exists.
     options::read_secrets(matches, lang)?;
 
     // SQLite keeps the file's permissions, and gives them to its journal too.

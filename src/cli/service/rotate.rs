@@ -58,8 +58,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let is_sqlite = store::sqlite_path(url).is_some();
     let path = folder.backup_path(made_at, is_sqlite);
     let mut connection = options::connect(matches, lang)?;
-    // An abandoned file has the same id as its successor, so its backups would look like the
-    // newest.
+    // After `yepiao move`, the old database has the same ID as the new one, so its backups would be
+    // mistaken for current ones.
     if let Some(advice) = moving::find_startup_blocker(&mut connection)
         .map_err(|error| describe_start_fault(&error.into(), lang))?
     {

@@ -108,7 +108,7 @@ fn find_account(
 
 fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, Unusable> {
     let turns_on = matches.get_one::<String>("state").map(|state| state == "on");
-    // Turning it off must work even if the SMS settings are broken.
+    // Disabling sign-in codes must work even if the SMS settings are broken.
     let service =
         if turns_on == Some(false) { service } else { connect_sms(service, matches, lang)? };
     let obstacle = service

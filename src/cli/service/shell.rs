@@ -1,4 +1,4 @@
-//! `yepiao completions` and `yepiao man`: describe the commands to a shell and to `man`.
+//! `yepiao completions` and `yepiao man`: generate shell completions and man pages.
 
 use std::path::PathBuf;
 

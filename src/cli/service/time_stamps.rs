@@ -17,7 +17,7 @@ pub(super) fn url_arg(lang: Language) -> Arg {
         ))
 }
 
-/// The authority, if one is configured. An empty value counts as unset.
+/// Reads the timestamp authority, if one is configured. An empty value counts as unset.
 pub(super) fn read_authority(
     matches: &ArgMatches,
     keys: Option<&Keys>,

@@ -1,4 +1,4 @@
-//! The simulated poll, from the opening to the certificate, and its record.
+//! Runs the simulated poll from its opening to the signed tally, and writes its record.
 
 mod after;
 mod log;
@@ -34,7 +34,7 @@ const CHUNK: usize = 256;
 pub(super) struct Outputs<'o> {
     pub(super) people: &'o mut File,
     pub(super) area: &'o mut File,
-    /// Every ballot, for the record.
+    /// A scratch file that collects every ballot for the record.
     pub(super) cast: &'o mut File,
     pub(super) record: &'o mut File,
 }
@@ -45,7 +45,7 @@ pub(super) struct Outcome {
     pub(super) area: Vec<Vec<u64>>,
 }
 
-/// Holds the poll and writes both archives and the record.
+/// Runs the poll and writes both archives and the record.
 pub(super) fn hold(
     plan: &Plan,
     seed: [u8; 32],

@@ -48,7 +48,7 @@ pub(super) fn rules(plan: &Plan) -> String {
     changed.into_iter().fold(text.to_owned(), |text, (from, to)| text.replacen(from, to, 1))
 }
 
-/// One flat and one owner for each voter.
+/// Builds a roll with one flat and one owner per voter.
 pub(super) fn roll(
     voters: u32,
     source: &Source,

@@ -41,11 +41,11 @@ struct Plan {
     trustees: u32,
     /// The number of trustees needed to decrypt. If all are needed, each gets an individual key.
     threshold: u32,
-    /// Voters who vote on paper.
+    /// The number of voters who vote on paper.
     papers: u32,
-    /// Ballots that are voided.
+    /// The number of ballots to void.
     voids: u32,
-    /// Voters who vote again, not counting those whose ballot was voided.
+    /// The number of voters who vote again, excluding those whose ballot was voided.
     revotes: u32,
     /// The public keys of external trustees. If set, the simulation stops when voting closes and
     /// leaves decryption to them.
@@ -150,7 +150,7 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-/// `3-of-5` → (3, 5). The error's text is the same in both languages.
+/// Parses `3-of-5` as `(3, 5)`. The error message is not localised.
 fn parse_trustees(text: &str) -> Result<(u32, u32), String> {
     let numbers =
         text.split_once("-of-").and_then(|(t, n)| Some((t.parse().ok()?, n.parse().ok()?)));

@@ -7,13 +7,13 @@ use super::Plan;
 pub(super) enum Act {
     /// A voter's first (0) or second (1) ballot, and whether it will count.
     Cast { voter: u32, time: u32, counts: bool },
-    /// A voter's envelope comes back.
+    /// A voter returns a paper ballot.
     Paper { voter: u32 },
     /// A voter's first ballot is voided.
     Void { voter: u32 },
 }
 
-/// Voters who vote on paper: the last ones.
+/// The range of voters who vote on paper, at the end of the list.
 pub(super) fn on_paper(plan: &Plan) -> std::ops::Range<u32> {
     plan.voters.saturating_sub(plan.papers)..plan.voters
 }

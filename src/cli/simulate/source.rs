@@ -9,13 +9,13 @@ use yepiao_crypto::hash::Digest;
 pub(super) struct Source(pub(super) [u8; 32]);
 
 impl Source {
-    /// The generator for a purpose.
+    /// Derives the random number generator for `role` and `index`.
     pub(super) fn of(&self, role: &str, index: u32) -> ChaCha20Rng {
         let text = format!("yepiao/simulate/v1|{}|{role}|{index}", Digest(self.0));
         ChaCha20Rng::from_seed(Digest::of(text.as_bytes()).0)
     }
 
-    /// 32 bytes for a purpose.
+    /// Derives 32 random bytes for `role`.
     pub(super) fn bytes(&self, role: &str) -> [u8; 32] {
         let mut bytes = [0; 32];
         self.of(role, 0).fill_bytes(&mut bytes);

@@ -1,4 +1,5 @@
-//! The simulated trustees: N single keys, or one joint key of T out of N made by the real ceremony.
+//! Generates the simulated trustees' keys: either individual keys, or a threshold key from the real
+//! ceremony.
 
 use yepiao_crypto::group::{Encoding, Point, Scalar};
 use yepiao_election::participants::ceremony::{
@@ -77,7 +78,7 @@ fn joint(plan: &Plan, source: &Source) -> Result<Made, Failure> {
     Ok(Made { items: vec![Item::Pedersen(assembled.joint)], deciders })
 }
 
-/// The election's key.
+/// Computes the election's public key.
 pub(super) fn joint_key(trustees: &[u8]) -> Result<Encoding, Failure> {
     let (trustees, faults) = Trustees::parse(trustees);
     match faults.first() {

@@ -1,4 +1,4 @@
-//! Messages for faults of the archive format. Positions and record numbers are those of the file.
+//! Messages for archive format errors. Offsets and record numbers refer to the file.
 
 use yepiao_crypto::hash::Digest;
 use yepiao_election::archive::{ArchiveFault, EventKind, HeaderField, MAX_MEMBER, Role};

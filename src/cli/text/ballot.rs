@@ -1,5 +1,5 @@
-//! Messages for faults of a ballot. Ciphertexts of a question are counted from 1; where a blank
-//! vote is possible, the first is "blank".
+//! Messages for invalid ballots. A question's ciphertexts are numbered from 1, starting with the
+//! blank flag if blank votes are allowed.
 
 use yepiao_election::ballot::{BallotFault, Part, Place};
 

@@ -1,5 +1,5 @@
-//! Name of each check, and what it means that it passed. Each fits one line of 80 columns.
-//! `election::audit::Check` says why a check is needed.
+//! The name and description of each check, short enough for an 80-column line.
+//! `election::audit::Check` explains why each one is needed.
 
 use yepiao_election::audit::Check;
 use yepiao_election::language::Language;
@@ -26,7 +26,7 @@ pub(crate) const fn name(check: Check, lang: Language) -> &'static str {
     }
 }
 
-/// What a passed check guarantees.
+/// Describes what the check guarantees if it passes.
 pub(crate) const fn meaning(check: Check, lang: Language) -> &'static str {
     match check {
         Check::Bytes => {

@@ -1,4 +1,4 @@
-//! Messages for trustees: faults of a key, a message or a statement.
+//! Error messages about a trustee's key, ceremony messages and closing statement.
 
 use yepiao_crypto::age::AgeFault;
 use yepiao_crypto::channel::EncryptedFault;

@@ -1,8 +1,8 @@
-//! What an archive alone does not prove, and what would prove it.
+//! The limitations of verifying an archive alone, with advice for each.
 
 use yepiao_election::language::Language;
 
-/// Something that no archive can show.
+/// A property that an archive cannot prove.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Limit {
     /// A ballot left out before it was chained leaves no trace in the file.
@@ -17,7 +17,7 @@ pub(crate) enum Limit {
     /// An archive counts electronic ballots by either people or area. The law requires both counts,
     /// including paper ballots.
     LegalOutcome,
-    /// A program cannot vouch for itself.
+    /// The verifier cannot prove its own correctness.
     ThisProgram,
 }
 
@@ -44,7 +44,7 @@ impl Limit {
         }
     }
 
-    /// What is not proved.
+    /// Describes the limitation.
     pub(crate) const fn what(self, lang: Language) -> &'static str {
         match self {
             Self::OmittedBallots => {
@@ -71,7 +71,8 @@ impl Limit {
         }
     }
 
-    /// What to do about it. `compared`: the file was found to continue an older copy.
+    /// Advice for this limitation. `compared` is true if the file was shown to extend an older
+    /// copy.
     pub(crate) const fn remedy(self, compared: bool, lang: Language) -> &'static str {
         match self {
             Self::OmittedBallots if compared => lang.pick(

@@ -1,4 +1,4 @@
-//! Messages for faults of the public log: checkpoints, receipts, leaves.
+//! Error messages about the public log's checkpoints, receipts and entries.
 
 use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::CheckpointFault;

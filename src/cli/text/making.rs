@@ -1,4 +1,4 @@
-//! Messages for faults while making ballots, hints and archives.
+//! Messages for errors in creating ballots, hints and archives.
 
 use yepiao_election::ballot::hints::HintsFault;
 use yepiao_election::ballot::make::SealFault;

@@ -41,10 +41,10 @@ use yepiao_election::language::Language;
 
 /// A value with a Chinese message. `Display` provides the English one.
 pub(crate) trait Chinese: Display {
-    /// The sentence, without a full stop.
+    /// The Chinese message, without a full stop.
     fn zh(&self) -> String;
 
-    /// The sentence in `lang`.
+    /// The message in the given language.
     fn say(&self, lang: Language) -> String {
         match lang {
             Language::Chinese => self.zh(),
@@ -76,7 +76,7 @@ impl Chinese for NotAPoint {
     }
 }
 
-/// A position counted from 1.
+/// Converts a 0-based index to a 1-based position.
 fn nth(index: usize) -> usize {
     index.saturating_add(1)
 }

@@ -1,5 +1,5 @@
-//! Texts of an archive's report: the stage of the election, the result of each check, the
-//! conclusion.
+//! The wording for the election's stage, the check results and the conclusion in an archive's
+//! report.
 
 use yepiao_election::audit::{Report, Stage, Status};
 use yepiao_election::language::Language;

@@ -1,5 +1,5 @@
-//! Texts of a record's report: its checks, the stage of the poll, what a record does not prove, the
-//! conclusion.
+//! The wording for the checks, the poll's stage, the limitations and the conclusion in a record's
+//! report.
 
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::language::Language;
@@ -31,7 +31,7 @@ pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static
     }
 }
 
-/// What a passed check guarantees.
+/// Describes what the check guarantees if it passes.
 pub(crate) const fn record_meaning(check: RecordCheck, lang: Language) -> &'static str {
     match check {
         RecordCheck::Container => {
@@ -125,18 +125,18 @@ pub(crate) const fn record_stage_code(stage: RecordStage) -> &'static str {
     }
 }
 
-/// Something that no record can show.
+/// A property that a record cannot prove.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum RecordLimit {
     /// A record cannot reveal a ballot that was never logged, or a different log shown to others.
     Omitted,
-    /// Whether the roll is correct.
+    /// A record cannot prove that the roll is correct.
     Roll,
-    /// Who held the credentials.
+    /// A record cannot show who held the credentials.
     Credentials,
-    /// What a voter's device did.
+    /// A record cannot prove that a voter's device behaved correctly.
     Devices,
-    /// A program cannot vouch for itself.
+    /// The verifier cannot prove its own correctness.
     ThisProgram,
 }
 
@@ -161,7 +161,7 @@ impl RecordLimit {
         }
     }
 
-    /// What is not proved.
+    /// Describes the limitation.
     pub(crate) const fn what(self, lang: Language) -> &'static str {
         match self {
             Self::Omitted => lang.pick(
@@ -186,7 +186,7 @@ impl RecordLimit {
         }
     }
 
-    /// What to do about it.
+    /// Advice for this limitation.
     pub(crate) const fn remedy(self, lang: Language) -> &'static str {
         match self {
             Self::Omitted => lang.pick(

@@ -1,5 +1,4 @@
-//! Messages for faults of a record, in Chinese: the zip file, and what the other modules do not
-//! cover.
+//! Chinese messages for zip errors and other record errors that have no module of their own.
 
 use yepiao_election::participants::ceremony::ShapeFault;
 use yepiao_election::record::container::{ContainerFault, EntryFault, HeaderField};
@@ -89,7 +88,7 @@ impl Chinese for RecordFault {
     }
 }
 
-/// What the two archives should share.
+/// Translates the name of a part that must be identical in both archives.
 fn part(what: &'static str) -> &'static str {
     match what {
         "election" => "题目",

@@ -1,4 +1,4 @@
-//! Messages for faults in what is fixed before the vote: election, trustees, credentials.
+//! Error messages about the election's parameters, trustees and credentials.
 
 use yepiao_election::credential::CredentialsFault;
 use yepiao_election::parameters::{MAX_BALLOT, ParametersFault};

@@ -1,4 +1,4 @@
-//! Messages for faults of the count: trustees' shares, their number, the result.
+//! Error messages about partial decryptions, the trustee quorum and the result.
 
 use yepiao_election::tally::{QuorumFault, ResultFault, ShareFault};
 

@@ -1,6 +1,6 @@
-//! `yepiao trustee ceremony`: several trustees make one joint key.
+//! `yepiao trustee ceremony`: generates a joint key among several trustees.
 //!
-//! Each runs the same command again and again; the files in the folder show which step comes next.
+//! Each trustee runs the same command repeatedly. The files in the folder determine the next step.
 
 use std::path::{Path, PathBuf};
 

@@ -1,5 +1,4 @@
-//! `yepiao trustee import`: takes over a key made by `belenios-tool` and encrypts it with a
-//! passphrase.
+//! `yepiao trustee import`: imports a `belenios-tool` key and encrypts it with a passphrase.
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;

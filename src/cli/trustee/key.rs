@@ -1,4 +1,4 @@
-//! The key file: a [`Custody`] in a vault.
+//! A trustee's key file, which stores an encrypted [`Custody`].
 
 use std::path::Path;
 
@@ -117,7 +117,7 @@ impl<'p> Key<'p> {
     }
 }
 
-/// A key whose lock is on the disk.
+/// A key that is locked to one statement, with the lock saved to disk.
 pub(super) struct Locked<'p>(Key<'p>);
 
 impl Locked<'_> {

@@ -128,7 +128,7 @@ pub(super) fn with_checked_record(
     }
 }
 
-/// A valid record, and what is to be signed and decrypted.
+/// A verified record, with the statement to sign and the tally to decrypt.
 struct Material {
     request: ToDecrypt,
     report: RecordReport,
@@ -138,8 +138,8 @@ struct Material {
     warnings: Vec<String>,
 }
 
-/// Why there is nothing to sign: the record is wrong (exit code 1), or cannot be used (exit code
-/// 2).
+/// The reason that a record cannot be signed. It is either invalid (exit code 1) or unusable (exit
+/// code 2).
 enum Refused {
     Wrong,
     Unusable(Unusable),
@@ -250,7 +250,7 @@ impl Material {
         Ok(Self { request, report, matching_checkpoints, warnings })
     }
 
-    /// The text that shows a person what would be signed.
+    /// Describes the statement that the trustee is about to sign.
     fn shown(&self, lang: Language) -> String {
         let Self { request, report, matching_checkpoints, warnings } = self;
         let parameters = request.election.parameters();
@@ -333,7 +333,7 @@ impl Material {
     }
 }
 
-/// `350 人，31,250.00 ㎡`.
+/// Formats a number of people and their area, as in `350 人，31,250.00 ㎡`.
 fn weight(Weight { people, area }: Weight, lang: Language) -> String {
     match lang {
         Language::Chinese => format!("{people} 人，{} 平方米", SquareMetres(area)),

@@ -74,7 +74,7 @@ fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusabl
     optional(matches, name).ok_or_else(|| Unusable(format!("--{name}")))
 }
 
-/// `--key`.
+/// The `--key` option.
 fn key_argument(lang: Language) -> Arg {
     path_argument(
         "key",

@@ -1,8 +1,8 @@
-//! `yepiao trustee sign`: signs the statement of what is to be decrypted.
+//! `yepiao trustee sign`: signs the statement that identifies the tally to decrypt.
 //!
-//! The trustee first types the digits of the statement that another trustee reads out by telephone:
-//! an attacker who shows two trustees two different records wants two different sums decrypted.
-//! Then the key is locked to the statement, then it signs.
+//! The trustee first enters the statement's digits as another trustee reads them out over the
+//! phone. This stops an attacker from getting two tallies decrypted by showing the trustees
+//! different records. The key is then locked to the statement before it signs.
 
 use std::path::Path;
 
@@ -91,8 +91,8 @@ fn sign(
     Ok(Exit::Good)
 }
 
-/// Compares the digits with those that another trustee read out. `None` if the key may sign: they
-/// are the same, there is no other trustee, or `--not-compared` was given.
+/// Compares the digits with those that another trustee read out. Returns `None` to allow signing if
+/// they match, there is no other trustee, or `--not-compared` was passed.
 fn compare_digits(
     request: &ToDecrypt,
     matches: &ArgMatches,

@@ -1,4 +1,4 @@
-//! `--against OLDER.bel`: checks that an older copy is the beginning of the file.
+//! `--against OLDER.bel`: checks that an older copy is a prefix of the file.
 
 use yepiao_election::archive::{Comparison, is_prefix};
 use yepiao_election::language::Language;
@@ -36,7 +36,7 @@ impl Against {
         }
     }
 
-    /// Whether the older copy is the beginning of the file.
+    /// Whether the older copy is a prefix of the file.
     pub(super) const fn holds(&self) -> bool {
         matches!(self.outcome, Comparison::Continues { .. })
     }

@@ -8,7 +8,7 @@ use yepiao_election::weight::{SquareMetres, Weight};
 use super::sheet::shorten;
 use crate::cli::terminal::{hanging, pad, width};
 
-/// The columns that a label may take beside its figures on a terminal.
+/// The maximum width of a row's label on a terminal.
 const LABEL_COLUMNS: usize = 26;
 const PEOPLE_COLUMNS: usize = 13;
 const AREA_COLUMNS: usize = 18;
@@ -18,7 +18,7 @@ pub(super) struct Row {
     pub(super) item: Option<String>,
     pub(super) label: String,
     pub(super) part: Weight,
-    /// What the percentages refer to, if that is known.
+    /// The denominator for the percentages, if known.
     pub(super) whole: Option<Weight>,
     pub(super) conclusion: &'static str,
 }
@@ -36,7 +36,7 @@ impl Row {
         Self { conclusion: lang.select(conclusion), ..Self::new(label, took_part, Some(entitled)) }
     }
 
-    /// An option of an item. Only the first one has the item's `title`.
+    /// Assigns the row to an agenda item. Only the item's first row has a `title`.
     pub(super) fn in_item(self, number: usize, title: Option<&str>) -> Self {
         Self {
             item: title.map(|title| format!("{number}. {}", shorten(title))),
@@ -103,7 +103,7 @@ fn format_share(part: u64, whole: u64) -> String {
     format!(" ({}.{}%)", tenths.div_euclid(10), tenths.rem_euclid(10))
 }
 
-/// Says who was entitled to respond.
+/// Describes who was eligible to respond.
 pub(super) fn describe_electorate(extent: &[Part], entitled: Weight, lang: Language) -> String {
     let scope = shorten(&extent_label(extent));
     let [zh, en] = if extent.is_empty() {

@@ -16,7 +16,7 @@ const MAX_DEPTH: usize = MAX_ENCLOSING_FOLDERS + 2;
 pub(super) struct Folder {
     pub(super) listing: Vec<UnpackedFile>,
     length: u64,
-    /// Each file, with its place in the stream.
+    /// Each file's path and its byte range in the stream.
     parts: Vec<(PathBuf, Range<u64>)>,
     /// How many files and folders were found.
     entry_count: usize,

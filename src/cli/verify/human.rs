@@ -43,7 +43,7 @@ pub(super) fn report(
     text
 }
 
-/// The line of a report that names this program, with its label.
+/// The label and value of the report line that identifies the verifier.
 pub(super) fn checked_by(lang: Language) -> (&'static str, String) {
     (lang.pick("核对程序", "Checked by"), format!("yepiao {}", version::label()))
 }
@@ -310,7 +310,7 @@ impl Page<'_> {
     }
 }
 
-/// `✓ 通过  选票  每张都…`
+/// Formats the result of one check, as in `✓ 通过  选票  每张都…`.
 pub(in crate::cli) fn check(lang: Language, status: Status, name: &str, meaning: &str) -> String {
     let (words, names) = match lang {
         Language::Chinese => (8, 10),

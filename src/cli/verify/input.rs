@@ -33,7 +33,7 @@ pub(in crate::cli) enum Obstacle {
     BrokenLink,
     /// A cycle of symbolic links.
     LinkLoop,
-    /// The user may not read it.
+    /// The user has no permission to read the file.
     Forbidden,
     /// A folder.
     Folder,
@@ -45,7 +45,7 @@ pub(in crate::cli) enum Obstacle {
     Certificate(Digest),
     /// A receipt or checkpoint without the file to compare it with.
     NoteAlone,
-    /// A URL that names no poll.
+    /// A URL that does not point to a poll.
     OtherLink,
     NotDownloaded {
         url: String,
@@ -201,7 +201,7 @@ pub(in crate::cli) struct Input {
     file: File,
     /// The size in bytes when the file was opened.
     pub(super) length: u64,
-    /// Whether it begins like an archive.
+    /// Whether the file starts with an archive's magic bytes.
     pub(in crate::cli) is_archive: bool,
 }
 
@@ -282,7 +282,7 @@ fn classify_open_error(path: &Path, error: io::Error) -> Obstacle {
         io::ErrorKind::NotFound if is_link => Obstacle::BrokenLink,
         io::ErrorKind::NotFound => Obstacle::Missing,
         io::ErrorKind::PermissionDenied => Obstacle::Forbidden,
-        // The standard library has no stable name for a loop yet.
+        // The standard library has no stable `ErrorKind` for a symlink loop yet.
         _ if is_link => Obstacle::LinkLoop,
         _ => Obstacle::System(0, error),
     }
@@ -301,7 +301,7 @@ impl<R> Watched<R> {
         Self { input, read: 0, error: None }
     }
 
-    /// The error that ended the reading.
+    /// Returns the I/O error that interrupted reading, if any.
     pub(super) fn obstacle(self) -> Option<Obstacle> {
         let read = self.read;
         self.error.map(|error| Obstacle::System(read, error))

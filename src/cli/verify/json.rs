@@ -59,7 +59,7 @@ struct Unusable<'a> {
     error: &'a str,
 }
 
-/// The object for a file that could not be checked at all.
+/// Builds the JSON report for a file that could not be checked.
 pub(super) fn unusable(file: &str, error: &str) -> String {
     line(&Unusable { format: FORMAT, file, verdict: "unusable", error })
 }
@@ -163,7 +163,7 @@ impl Serialize for Number {
     }
 }
 
-/// The object for a checked file.
+/// Builds the JSON report for a checked archive.
 pub(super) fn object(
     file: &str,
     report: &Report,

@@ -6,7 +6,7 @@ use yepiao_election::language::Language;
 
 use super::input::Obstacle;
 
-/// What comes between the origin and the poll's ID in the URLs that people copy.
+/// The paths that can precede a poll's ID in a URL.
 const POLL_PATHS: [&str; 4] = ["/p/", "/v/", "/verify?poll=", "/api/v1/public/polls/"];
 
 /// The fragment of a slip's link is the voter's secret, so it is never sent or printed.
@@ -28,7 +28,7 @@ pub(super) fn download_record(url: &str, lang: Language) -> Result<File, Obstacl
 
 #[cfg(feature = "service")]
 fn download(url: String, lang: Language) -> Result<File, Obstacle> {
-    /// A zip without zip64 cannot be larger.
+    /// The size limit of a zip file without zip64.
     const MAX_RECORD: u64 = 4 << 30;
 
     let mut file = tempfile::tempfile().map_err(|error| Obstacle::System(0, error))?;

@@ -1,18 +1,16 @@
 //! `yepiao verify`: checks a record, an archive or an evidence file, and prints a report.
 //!
-//! A zip that lists `evidence.json` claims to be evidence; `docs/spec/evidence.md` has its exit
-//! codes.
+//! A zip that contains `evidence.json` is treated as evidence. See `docs/spec/evidence.md` for its
+//! exit codes.
 //!
-//! Exit codes of a record: a zip that can be read and lists `manifest.json` claims to be one, and
-//! anything wrong with it, or a failed `--against`, `--checkpoint`, `--later` or `--receipt`, makes
-//! it invalid (1); any other file cannot be used (2).
+//! A readable zip that contains `manifest.json` is treated as a record. The exit code is 1 if the
+//! record is invalid, or if `--against`, `--checkpoint`, `--later` or `--receipt` fails.
 //!
-//! Exit codes of an archive: the first nine bytes decide. A file that begins with `BELENIOS` and a
-//! NUL claims to be an archive, and anything wrong with it makes it invalid (1). Everything else
-//! cannot be used (2): another file, one that cannot be opened or read to its end, wrong arguments.
-//! The same holds for the older copy: if it is no archive at all, the command cannot do what was
-//! asked (2); if it is one and not the beginning of the file, or breaks off in the middle of an
-//! event, the comparison failed (1).
+//! A file that starts with `BELENIOS` and a NUL byte is treated as an archive. The exit code is 1
+//! if the archive is invalid, or if the older copy is not a prefix of it or ends in the middle of
+//! an event. It is 2 if the older copy is not an archive.
+//!
+//! Unrecognised files, read errors and invalid arguments also exit with 2.
 //!
 //! Verification uses only the `election` and `crypto` crates, so an auditor does not have to read
 //! the service's code.
@@ -53,7 +51,7 @@ use super::terminal::{print, shown};
 use super::vault::not_there;
 use super::{Exit, Unusable};
 
-/// What is printed to standard output.
+/// The format of the report on standard output.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Style {
     /// The verdict, the warnings and the result, for a terminal.
@@ -220,7 +218,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         Ok(subject) => subject,
         Err(obstacle) => return unusable(path, &obstacle),
     };
-    // A record can have a gigabyte, and only its printed report shows the digest.
+    // Only hash a record if the printable report needs its digest, since it can reach a gigabyte.
     let needs_digest = sheet.is_some() || matches!(contents, Contents::Evidence(_));
     let digest = match zip.filter(|_| needs_digest).map(Input::digest).transpose() {
         Ok(digest) => digest,

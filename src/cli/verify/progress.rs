@@ -19,7 +19,7 @@ pub(super) struct Line {
 }
 
 impl Line {
-    /// For a file of `length` bytes.
+    /// Creates a progress line for a file of `length` bytes.
     pub(super) fn new(lang: Language, length: u64) -> Self {
         // Delay the first update too, so that small files show no progress line.
         Self { lang, length, last: Instant::now(), status: StatusLine::new() }
@@ -71,7 +71,7 @@ mod tests {
             text(Language::English, 4 << 20, progress),
             "checking: 75% (3 of 4 MB), 780 ballots"
         );
-        // A file that grows or shrinks while it is read.
+        // The file's size can change while it is being read.
         assert_eq!(text(Language::English, 0, progress), "checking: 100% (3 of 0 MB), 780 ballots");
     }
 }

@@ -26,7 +26,7 @@ const MAX_ROWS: usize = 30;
 /// footer.
 const TYPE_SIZES: [(&str, usize, usize); 5] =
     [("10.5", 94, 27), ("9.5", 104, 33), ("8.5", 116, 39), ("7.5", 132, 47), ("6.5", 152, 57)];
-/// The columns that a term takes beside its text.
+/// The width reserved for a term next to its description.
 const TERM_COLUMNS: usize = 24;
 const SMALLEST_TYPE: &str = "5.5";
 
@@ -35,7 +35,7 @@ pub(super) const FILE_CODE_ADVICE: Text = [
     "identifies the file; zipping it again changes the code",
 ];
 
-/// One thing that was checked.
+/// The result of one check.
 pub(super) struct Finding {
     pub(super) status: Status,
     pub(super) name: &'static str,
@@ -76,7 +76,7 @@ pub(super) fn group_digits(digest: Digest) -> String {
     digest.0.chunks(4).map(hex::encode).collect::<Vec<_>>().join(" ")
 }
 
-/// A sentence for each thing that happened at least once.
+/// Describes each count that is not zero.
 pub(super) fn describe_counts(counts: &[(usize, Text)], lang: Language) -> Vec<String> {
     let mut sentences = Vec::new();
     for (count, [zh, en]) in counts.iter().filter(|(count, _)| *count > 0) {
@@ -89,21 +89,21 @@ pub(super) fn write_warnings(warnings: &[String]) -> String {
     warnings.iter().map(|warning| hanging("! ", warning)).collect()
 }
 
-/// What a report says. Texts from the file must have passed [`shorten`] or `printable`.
+/// The content of a report. Text from the file must go through [`shorten`] or `printable` first.
 pub(super) struct Sheet {
     pub(super) lang: Language,
     pub(super) subject: String,
     pub(super) verdict: Verdict,
     pub(super) headline: String,
-    /// What the verdict does not mean, or what to do.
+    /// A qualification of the verdict, or advice on what to do next.
     pub(super) caveat: String,
     pub(super) period: Option<String>,
-    /// Facts that could change a reader's conclusion. They stand beside the verdict.
+    /// Facts that could change a reader's conclusion, shown next to the verdict.
     pub(super) warnings: Vec<String>,
     pub(super) findings: Vec<Finding>,
-    /// What became of the receipts and other files that the reader saved.
+    /// The results for the reader's saved receipts and other files.
     pub(super) kept: Vec<Finding>,
-    /// Who was entitled to respond.
+    /// A description of who was eligible to respond.
     pub(super) electorate: String,
     pub(super) rows_heading: &'static str,
     pub(super) rows: Vec<Row>,
@@ -114,7 +114,7 @@ pub(super) struct Sheet {
     pub(super) codes: Vec<Code>,
     /// The code that ties the file to a posted notice. Even the brief report has it.
     pub(super) main_code: Option<Code>,
-    /// Commands that check what this program does not.
+    /// External commands for the checks that Yepiao does not perform.
     pub(super) commands: Vec<String>,
     /// The usual name of the file.
     pub(super) file_name: &'static str,
@@ -201,7 +201,7 @@ impl Sheet {
         text
     }
 
-    /// One screen with the verdict first. It leaves out the checks that passed.
+    /// Renders a one-screen summary that starts with the verdict and omits passed checks.
     pub(super) fn to_brief_text(&self) -> String {
         let lang = self.lang;
         let colour = if self.verdict == Verdict::Valid { GOOD } else { BAD };

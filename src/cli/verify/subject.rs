@@ -34,7 +34,7 @@ pub(super) enum Contents {
 
 pub(super) struct Subject {
     pub(super) contents: Contents,
-    /// The zip itself, for its digest. A folder has none.
+    /// The zip file, which is needed to compute its digest. `None` for a folder.
     pub(super) zip: Option<Input>,
 }
 
@@ -83,7 +83,7 @@ impl Subject {
         })?;
         let contents = contents.ok_or(Obstacle::OtherFolder)?;
 
-        // People save their own files in such a folder, which is no reason to accuse anybody.
+        // People save their own files in an unpacked folder, so extra files do not imply tampering.
         let fault = match &contents {
             Contents::Record(record) => record.container().faults().first().cloned(),
             Contents::Evidence(container) => container.faults().first().cloned(),

@@ -1,14 +1,14 @@
-//! Puts the totals beside the questions and answers that they belong to.
+//! Matches the totals to their questions and answers.
 
 use yepiao_election::audit::{Report, Totals};
 use yepiao_election::parameters::Question;
 
-/// One question with its numbers.
+/// A question and its totals.
 pub(super) struct Counted<'r> {
     pub(super) question: &'r Question,
-    /// Blank votes, where they are possible.
+    /// The number of blank votes, if the question allows them.
     pub(super) blank: Option<u64>,
-    /// In the order of the answers.
+    /// Each answer and its total, in ballot order.
     pub(super) answers: Vec<(&'r str, u64)>,
 }
 

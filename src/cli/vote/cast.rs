@@ -29,7 +29,7 @@ fn is_transient(refused: &Refused) -> bool {
     )
 }
 
-/// The receipt of the ballot with this tracker; `None` if the log has no such ballot.
+/// Fetches the receipt for a tracker. Returns `None` if the ballot is not in the log.
 pub(super) fn find_receipt(client: &Client, tracker: &str) -> Result<Option<Value>, Refused> {
     let path = format!("receipts/{}", tracker.replace('+', "-").replace('/', "_"));
     match client.ask("GET", &path, &[], None) {

@@ -33,10 +33,10 @@ pub(in crate::cli) struct Slip<'s> {
     pub(in crate::cli) credential: Encoding,
 }
 
-/// A session that waits for the second factor.
+/// A session that is waiting for the second factor.
 pub(in crate::cli) struct Session {
     secret: Zeroizing<String>,
-    /// The digits that the voter tells a witness.
+    /// The pairing code that the voter reads out to a witness.
     pub(in crate::cli) pairing: String,
     levels: Vec<String>,
     /// The tracker of the last ballot that was cast with the slip.

@@ -1,5 +1,5 @@
-//! The other owners on the programmer's roll. An election needs more than one candidate, and a
-//! turnout of two thirds.
+//! Simulates the other owners on the API user's roll, because an election needs several candidates
+//! and a two-thirds turnout.
 
 use serde_json::{Value, json};
 use yepiao_crypto::group::Point;
@@ -14,8 +14,8 @@ use crate::cli::vote::link::Link;
 use crate::cli::vote::{make_ballot, session};
 use crate::cli::{Unusable, random};
 
-/// Owners hand in paper forms until the poll has `wanted` nominees, or nobody is left. Returns how
-/// many did so.
+/// Submits paper nominations until the poll has `wanted` nominees or no owners remain. Returns the
+/// number submitted.
 pub(super) fn nominate(stage: &Stage<'_>, wanted: u64) -> Result<u64, Unusable> {
     let [clerk, witness] = stage.reviewers()?;
     let nominations = stage.path("nominations");
@@ -79,7 +79,7 @@ fn nomination_form() -> Value {
     })
 }
 
-/// Everybody who has not voted shows a teller their ID and casts a ballot. Returns how many did so.
+/// Casts a ballot for each remaining voter after a teller's ID check. Returns the number cast.
 pub(super) fn vote(stage: &Stage<'_>, url: &str) -> Result<u64, Unusable> {
     stage.appoint("teller")?;
     let [teller, _] = stage.tellers()?;

@@ -25,10 +25,10 @@ const UNTIL_MORNING_MS: i64 = 10 * HOUR_MS;
 
 #[derive(Debug)]
 pub(super) struct DemoShortcut {
-    /// Where this process reaches its own service.
+    /// The local URL of the demo's service.
     url: String,
     lang: Language,
-    /// The trustees of each poll. The lock also makes concurrent requests take turns.
+    /// The trustees of each poll. The lock also serialises concurrent requests.
     trustees: Mutex<BTreeMap<String, Vec<Trustee>>>,
     is_ready: AtomicBool,
 }
@@ -100,7 +100,7 @@ fn find_poll<'c>(
     Ok(stage)
 }
 
-/// One request in progress.
+/// The state of one request to skip ahead.
 struct Skip<'s> {
     stage: &'s Stage<'s>,
     url: &'s str,
@@ -110,7 +110,7 @@ struct Skip<'s> {
 }
 
 impl Skip<'_> {
-    /// Takes steps until the poll has reached the target, and returns the poll.
+    /// Advances the poll to the target stage and returns it.
     fn run(&mut self) -> Result<Value, Unusable> {
         let target = self.request.to;
         loop {
@@ -162,7 +162,7 @@ impl Skip<'_> {
         Unusable(self.stage.lang.select(advice).to_owned())
     }
 
-    /// Whether the poll has this part yet.
+    /// Whether this sub-resource of the poll exists yet.
     fn has(&self, part: &str) -> Result<bool, Unusable> {
         match self.stage.chair()?.get(&self.stage.path(part)) {
             Ok(_) => Ok(true),

@@ -24,7 +24,7 @@ pub(super) fn parse_yes_or_no(answer: &str) -> Option<bool> {
     }
 }
 
-/// The conversation with the operator.
+/// Prompts the operator and reads the answers.
 pub(super) struct Dialogue<'m> {
     pub(super) matches: &'m ArgMatches,
     pub(super) is_interactive: bool,

@@ -129,8 +129,8 @@ fn report(dialogue: &Dialogue<'_>, outcome: &ProgramOutput) -> Result<(), Unusab
     }
 }
 
-/// Asks whether the test message has arrived. Only a typed yes counts, because a wrong one locks
-/// the operator out.
+/// Asks whether the test message arrived. It requires an explicit yes, because enabling sign-in
+/// codes without working SMS would lock the operator out.
 fn confirm_arrival(dialogue: &Dialogue<'_>) -> Result<bool, Unusable> {
     dialogue.say([
         "手机收到以后，业票就开启登录验证码：工作人员在新的电脑或手机上登录，除了密码，还要输入短信里的验证码。",

@@ -1,4 +1,4 @@
-//! After the voting: paper ballots, decryption, certificate, record.
+//! Counts the paper ballots, decrypts and signs the tally, and writes the record.
 
 use std::io::{self, BufWriter, Seek as _, Write as _};
 
@@ -50,7 +50,7 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
     }
 
     let valid = u64::from(plan.papers);
-    // Somebody asked for paper and then voted electronically; a few sheets were left over.
+    // Simulate unreturned ballots from people who voted electronically, and a few unused ones.
     let outstanding = valid.div_euclid(5);
     let unused = 10;
     let issued = valid.saturating_add(outstanding);

@@ -1,4 +1,4 @@
-//! The log of the simulated poll, and the channel by which each vote came.
+//! Builds the simulated poll's log and records how each vote was submitted.
 
 use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::{Channel, Line, minute, serial_digest};
@@ -17,7 +17,7 @@ const HOUR: u64 = 3_600_000;
 pub(super) struct Log {
     replay: Option<Replay>,
     source: [u8; 32],
-    /// The leaves, each with its line feed.
+    /// The log entries, each followed by a newline.
     pub(super) leaves: Vec<u8>,
     pub(super) lines: Vec<Line>,
     /// The log index of each voter's first ballot.

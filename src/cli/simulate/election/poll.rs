@@ -1,4 +1,4 @@
-//! Setup of the simulated poll: everything that is fixed before the voting.
+//! Sets up the parts of the simulated poll that are fixed before voting opens.
 
 use rayon::prelude::*;
 use yepiao_crypto::ed25519::SigningKey;
@@ -21,7 +21,7 @@ use super::{NAME, Plan, Source, estate, json};
 use crate::cli::simulate::failure::Failure;
 use crate::cli::simulate::trustees::{self, Made};
 
-/// How long people may vote.
+/// The length of the voting period in milliseconds.
 const WINDOW: u64 = 20 * DAY_MS.unsigned_abs();
 /// The cosigner of the log.
 const WITNESS: &str = "jiedao.example.cn/log-witness";
@@ -31,7 +31,7 @@ pub(super) struct Voter {
     pub(super) secret: Zeroizing<Scalar>,
     pub(super) point: Point,
     pub(super) encoding: Encoding,
-    /// 0.01 m².
+    /// The voter's area in 0.01 m².
     pub(super) area: u64,
 }
 
@@ -54,7 +54,7 @@ pub(super) struct Poll {
     pub(super) paper_key: SigningKey,
     pub(super) log_signer: NoteSigner,
     pub(super) witness: NoteSigner,
-    /// When the voting begins and ends, Unix milliseconds.
+    /// The start and end of the voting period, in Unix milliseconds.
     pub(super) begin: u64,
     pub(super) end: u64,
 }
@@ -159,7 +159,7 @@ impl Poll {
     }
 }
 
-/// A credential for every voter of the roll.
+/// Generates a credential for every voter on the roll.
 fn voters(full: &roll::Roll, source: &Source, uuid: &str) -> Vec<Voter> {
     let make = |voter: &roll::Voter| {
         let secret = PrivateCredential::random(&mut source.of("voter", voter.number)).secret(uuid);

@@ -26,10 +26,10 @@ use crate::cli::{Exit, Unusable};
 
 /// The results of all checks.
 pub(super) struct Checked {
-    /// The digest of the zip. A folder has none.
+    /// The digest of the zip, or `None` for a folder.
     digest: Option<Digest>,
     audited: Result<Evidence, EvidenceFault>,
-    /// Empty after a fault.
+    /// The outcome for each saved receipt or checkpoint. Empty if verification failed.
     kept: Vec<(Kept, Outcome)>,
 }
 

@@ -103,7 +103,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
 
     if let Some(board) = &evidence.board {
         add_board(sheet, board);
-        // A list's report has figures of its own, which the entry's text repeats.
+        // Omit the entry's text for a consultation, because it would repeat the report's figures.
         if let (Some(entry), None) = (&board.entry, &evidence.list) {
             let text = printable(
                 &entry.text.split_whitespace().collect::<Vec<_>>().join(" "),
@@ -159,7 +159,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     headline.clone_into(&mut sheet.headline);
     caveat.clone_into(&mut sheet.caveat);
 
-    // The exit code stays 0, because the file is valid. A green tick would say more than that.
+    // The file is valid, so the exit code stays 0, but a green tick would endorse the result too.
     let has_other_verdict =
         evidence.list.as_ref().is_some_and(|list| !list_other_verdicts(list, lang).is_empty());
     if sheet.verdict == Verdict::Valid && has_other_verdict {
@@ -278,7 +278,7 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
     }
 }
 
-/// A restore is a warning if it can have cost responses, and otherwise a note.
+/// Reports each restore as a warning if responses may have been lost, or as a note otherwise.
 fn add_restores(sheet: &mut Sheet, evidence: &Evidence) {
     let lang = sheet.lang;
     let list_restores = evidence.list.as_ref().map_or(0, |list| list.end.restores.len());
@@ -421,7 +421,7 @@ fn list_vote_rows(subject: Subject, totals: &Totals, lang: Language) -> Vec<Row>
 }
 
 fn list_answer_rows(list: &CheckedList, totals: &Totals, lang: Language) -> Vec<Row> {
-    // A petition without a roll knows only its signers, who would seem to be 100% of the owners.
+    // Without a roll, a petition's signers would appear to be 100% of the owners.
     let whole = list.has_roll.then_some(totals.entitled);
 
     let mut rows = vec![Row::new(lang.pick("参加", "Took part"), totals.answered, whole)];

@@ -1,4 +1,4 @@
-//! The facts of a valid evidence file that could change what a reader concludes from its result.
+//! Warnings that could change how a reader interprets the result in a valid evidence file.
 
 use yepiao_election::evidence::audit::CheckedList;
 use yepiao_election::evidence::count::{Status, Way};

@@ -71,7 +71,7 @@ pub(super) const KEY: Text<[&str; 2]> = [
     ],
 ];
 
-/// For a receipt that was found in the public form.
+/// The caveat for a receipt that was found in a public evidence file.
 pub(super) const MAYBE_REPLACED: Text = [
     "公开版看不出它是否计入：后来改过或撤回的，这一份就不算，请用最新的回执再查。",
     "The public version does not show whether this response counts. If you later changed or \

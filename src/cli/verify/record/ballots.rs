@@ -107,7 +107,7 @@ pub(super) fn found(record: &AuditedRecord, index: u64, lang: Language) -> Strin
     format!("{place}{status}")
 }
 
-/// One sentence for each loss of the log, and one for the receipts that were handed in.
+/// Describes each loss of log entries, followed by the receipts submitted for lost ballots.
 pub(in crate::cli) fn describe_losses(record: &AuditedRecord, lang: Language) -> Vec<String> {
     record
         .losses

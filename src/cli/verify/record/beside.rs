@@ -19,7 +19,7 @@ use crate::cli::verify::human::TEXT;
 use crate::cli::verify::input::Input;
 use crate::cli::verify::sheet::{Finding, format_time};
 
-/// The files before verification.
+/// The timestamp and proof files, before verification.
 pub(super) struct BesideFiles<'p> {
     stamps: Vec<(&'p Path, Vec<u8>)>,
     extracts: Vec<Note>,
@@ -29,7 +29,7 @@ pub(super) struct BesideFiles<'p> {
 pub(super) struct Beside {
     stamps: Vec<Result<CheckedStamp, StampFault>>,
     extracts: Vec<Result<Extract, ExtractFault>>,
-    /// The worst outcome among them.
+    /// The worst outcome among these files.
     pub(super) agreement: Agreement,
 }
 

@@ -166,7 +166,7 @@ impl RecordPage<'_> {
         text
     }
 
-    /// One line for an archive, and what is wrong with it.
+    /// Formats an archive's summary line and any errors found in it.
     fn archive(&self, side: Side, archive: &Report) -> String {
         let lang = self.lang;
         let title = match side {

@@ -208,7 +208,7 @@ struct KeptReceipt {
     lost_by: Option<u64>,
 }
 
-/// The object for a checked record.
+/// Builds the JSON report for a checked record.
 pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
     let report = &checked.record.report;
     let [people, area] = &report.archives;

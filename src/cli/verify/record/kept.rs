@@ -9,21 +9,22 @@ use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::{Receipt, ReceiptFault};
 use yepiao_election::record::{AuditedRecord, RecordReport};
 
-/// Its signature cannot be checked without the other poll's key, so this does not call it genuine.
+/// The message for a note from another poll. It does not call the note genuine, because checking
+/// the signature would need that poll's key.
 pub(in crate::cli) const OTHER_POLL: Text = [
     "您留存的写的是另一次表决，没有比对，请用那一次的档案再查。如果确实是这次投票时拿到的，请留好它，提出异议。",
     "What you saved is from another poll and was not compared, so check it against that poll's \
      record. If you did get it in this poll, keep it and object.",
 ];
 
-/// How something that was saved relates to the record, from the best to the worst.
+/// The result of comparing a saved file with the record, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Agreement {
     Confirmed,
     OtherPoll,
     /// A checkpoint is newer than the record, and the entries in between were not given.
     Newer,
-    /// It was lost in a restore that the log declares.
+    /// The entry was lost in a restore that the log declares.
     Lost,
     Contradicted,
 }
@@ -33,7 +34,7 @@ impl Agreement {
         if matches { Self::Confirmed } else { Self::Contradicted }
     }
 
-    /// For a note that this poll's keys do not confirm.
+    /// Classifies a note that failed verification with this poll's keys.
     pub(super) fn for_refused(note: &Note, report: &RecordReport) -> Self {
         match &report.opening {
             Some(opening) if names_other_poll(note, &opening.origin) => Self::OtherPoll,
@@ -118,20 +119,20 @@ impl KeptReceipt {
     }
 }
 
-/// The head that somebody kept, if the service signed it.
+/// Verifies the service's signature on a saved checkpoint.
 fn open_checkpoint(note: &Note, record: &AuditedRecord) -> Result<Checkpoint, CheckpointFault> {
     let keys = record
         .report
         .opening
         .as_ref()
         .and_then(|opening| Some((opening.log_key().ok()?, opening.cosigner_keys().ok()?)));
-    // Without a readable opening nobody's signature can be believed.
+    // The keys come from the opening, so no signature can be verified if it is unreadable.
     let (log, cosigners) = keys.ok_or(CheckpointFault::Form)?;
     let (checkpoint, _) = Checkpoint::open(note, &log, &cosigners)?;
     Ok(checkpoint)
 }
 
-/// The promise that a voter was given, if the service signed it.
+/// Verifies the service's signature on a voter's receipt.
 fn open_receipt(note: &Note, record: &AuditedRecord) -> Result<Receipt, ReceiptFault> {
     let opening = record.report.opening.as_ref();
     let key = opening

@@ -23,7 +23,7 @@ struct Item {
     entry: Option<String>,
 }
 
-/// The entries of a file.
+/// Reads the log entries from a saved API response.
 pub(in crate::cli) fn entries(path: &Path) -> Result<Vec<String>, Obstacle> {
     let bytes = Input::open(path).and_then(|input| input.beginning(MAX_PAGE_BYTES))?;
     if bytes.len() > MAX_PAGE_BYTES {

@@ -1,4 +1,4 @@
-//! Checks a record, with the checkpoints, receipts and older copies given beside it.
+//! Checks a record, along with any checkpoints, receipts and older copies.
 
 mod ballots;
 mod beside;
@@ -97,7 +97,7 @@ pub(super) struct Given<'p> {
     pub(super) path: &'p Path,
     pub(super) older: Option<&'p Path>,
     pub(super) checkpoint: Option<&'p Path>,
-    /// Pages of the log.
+    /// Saved pages of the log entries that were added after the record was made.
     pub(super) later: Vec<&'p Path>,
     pub(super) receipts: Vec<&'p Path>,
     pub(super) stamps: Vec<&'p Path>,
@@ -169,7 +169,7 @@ impl Checked {
         self.record.report.is_valid() && self.agreement() == Agreement::Confirmed
     }
 
-    /// The worst outcome among the files that were given beside the record.
+    /// The worst outcome among the additional files.
     fn agreement(&self) -> Agreement {
         let continues = self
             .against
@@ -223,7 +223,7 @@ pub(in crate::cli) fn kept_note(bytes: &[u8]) -> Result<Note, NoteFault> {
     copy.map_or_else(|| Note::parse(bytes), Ok)
 }
 
-/// Reads the file or link of such a note for another command.
+/// Reads a saved note from a file or link, for use by other commands.
 pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unusable> {
     let bytes = match as_link(path) {
         Some(link) => link.as_bytes().to_vec(),

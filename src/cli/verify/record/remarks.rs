@@ -251,7 +251,7 @@ pub(super) fn list_printed_notes(record: &AuditedRecord, lang: Language) -> Vec<
     assumptions.into_iter().chain(describe_channels(record, lang)).collect()
 }
 
-/// A sentence for each way of voting whose totals may reveal choices.
+/// Describes each voting channel whose totals may reveal choices.
 fn describe_channels(record: &AuditedRecord, lang: Language) -> Vec<String> {
     let exposed = record.totals.count_exposed();
     let log = record.report.log;

@@ -50,7 +50,7 @@ const LIMITS: [Text<[&str; 2]>; 4] = [
     ],
 ];
 
-/// `digest` is that of the whole file.
+/// Builds the report. `digest` is the hash of the whole record file.
 pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Language) -> Sheet {
     let report = &checked.record.report;
     let [people, _] = &report.archives;
@@ -167,7 +167,7 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
     }
 }
 
-/// The checks in four groups.
+/// Summarises the checks in four groups.
 fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
     let online = report.log.counting;
     let paper = report.log.papers;
@@ -309,7 +309,7 @@ fn list_rows(decision: &Decision, lang: Language) -> Vec<Row> {
     rows
 }
 
-/// The options of an item that decide it, each with its conclusion.
+/// Selects the options that determine an item's result, each with its outcome.
 fn choose_options(item: &DecisionItem, lang: Language) -> Vec<(&OptionTotals, &'static str)> {
     let options = item.options();
     let find_leader = |count: usize| {

@@ -1,4 +1,4 @@
-//! The facts of a valid record that could change what a reader concludes from its result.
+//! Warnings that could change how a reader interprets the result in a valid record.
 
 use yepiao_election::certificate::DecisionItem;
 use yepiao_election::envelope::EnvelopeCounts;
