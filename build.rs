@@ -1,13 +1,13 @@
-//! Builds the pages in `src/web` and makes them part of a release.
+//! Builds the web app in `src/web` and embeds it in release builds.
 //!
-//! A debug build reads them from `src/web/dist` while it runs, so that a changed line of Rust never
-//! starts npm. A release builds them again when their sources changed, in cargo's output folder:
-//! the sources may be an unpacked package, which has to stay as it is. Without pages owners could
-//! not vote on their phones, so a release that cannot have them fails here and says what to do.
+//! Debug builds read `src/web/dist` at run time, so editing Rust code never triggers npm. Release
+//! builds rebuild the app when its sources change. They do so in Cargo's output folder, because an
+//! unpacked source package must not be modified. Owners need the app to vote on their phones, so a
+//! release build fails with instructions if it is unavailable.
 //!
-//! `YEPIAO_PAGES` names a folder of pages that were built elsewhere, for machines without Node.js
-//! or a network, or is `none`. `YEPIAO_SYSROOT` names a folder with an older glibc to link against;
-//! `packaging/with-old-glibc` sets it.
+//! On machines without Node.js or network access, set `YEPIAO_PAGES` to a folder with a prebuilt
+//! app, or to `none`. `YEPIAO_SYSROOT`, which `packaging/with-old-glibc` sets, points to an older
+//! glibc to link against.
 
 use std::env;
 use std::fs;
@@ -15,7 +15,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// What the pages are built from, in `src/web`.
+/// The web app's source files and folders, relative to `src/web`.
 const SOURCES: [&str; 17] = [
     "api-docs.html",
     "assembly",
@@ -35,9 +35,9 @@ const SOURCES: [&str; 17] = [
     "vite.config.ts",
     "vote.html",
 ];
-/// The manual, which becomes pages too. It is read where it lies.
+/// The user manual, which is built into the web app. It is read in place rather than copied.
 const MANUAL: &str = "docs/manual";
-/// What `npm run build` makes of them.
+/// The expected output of `npm run build`.
 const BUILT: [&str; 17] = [
     "api-docs.html",
     "assets",
@@ -57,8 +57,8 @@ const BUILT: [&str; 17] = [
     "yepiao-trustee.html",
     "yepiao-verify.html",
 ];
-/// Without a network npm gives up soon, and takes what it has of an earlier time. No package of
-/// ours needs a script when it is installed.
+/// These options make npm prefer its cache and fail quickly when offline. Install scripts are
+/// disabled, because none of our dependencies needs one.
 const INSTALL: [&str; 8] = [
     "ci",
     "--include=dev",
@@ -69,9 +69,9 @@ const INSTALL: [&str; 8] = [
     "--fetch-retries=1",
     "--fetch-retry-mintimeout=1000",
 ];
-/// The value of `YEPIAO_PAGES` for a program without pages.
+/// The value of `YEPIAO_PAGES` that leaves out the web app.
 const NONE: &str = "none";
-/// What to do where the pages cannot be had.
+/// The advice shown when the web app cannot be built.
 const ADVICE: [&str; 3] = [
     "Install Node.js 20.19 or later with npm (Debian: apt-get install nodejs npm), and build again with a network.",
     "Or take pages built elsewhere: there `npm ci --prefix src/web` makes src/web/dist; copy it here and set YEPIAO_PAGES=/path/to/dist.",
@@ -81,7 +81,7 @@ const ADVICE: [&str; 3] = [
 fn main() {
     println!("cargo::rerun-if-env-changed=YEPIAO_PAGES");
     link_against_sysroot();
-    // The verifier serves nothing.
+    // The standalone verifier does not need the web app.
     if env::var_os("CARGO_FEATURE_SERVICE").is_none() {
         println!("cargo::rerun-if-changed=build.rs");
         return;
@@ -104,13 +104,13 @@ fn main() {
     }
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
     let done = pages(&out).and_then(|folder| {
-        // If a release's folder is gone when it is compiled, that must be an error.
+        // A release build must fail if the folder is missing at compile time.
         let optional = !is_release() || folder == out.join(NONE);
         let folder = folder.to_str().ok_or("the path of the pages is not UTF-8")?;
         // Tests compare what the program serves with the files in this folder.
         println!("cargo::rustc-env=YEPIAO_BUILT_PAGES={folder}");
 
-        // The derive macro takes a literal only.
+        // Generate the code, because the derive macro only accepts a literal path.
         let code = format!(
             "#[derive(RustEmbed)]\n#[folder = {folder:?}]\n#[allow_missing = {optional}]\nstruct Built;\n"
         );
@@ -121,8 +121,8 @@ fn main() {
     }
 }
 
-/// These flags are set here because `RUSTFLAGS` would replace those of `.cargo/config.toml`, and
-/// have every library compiled again.
+/// Sets the linker flags for the sysroot. Using `RUSTFLAGS` would override the flags in
+/// `.cargo/config.toml` and recompile every dependency.
 fn link_against_sysroot() {
     println!("cargo::rerun-if-env-changed=YEPIAO_SYSROOT");
     let Some(sysroot) = env::var("YEPIAO_SYSROOT").ok().filter(|sysroot| !sysroot.is_empty())
@@ -130,21 +130,21 @@ fn link_against_sysroot() {
         return;
     };
     println!("cargo::rustc-link-arg=--sysroot={sysroot}");
-    // Without these two, GCC finds the machine's own start files and libraries first.
+    // Without these two flags, GCC prefers the host's startup files and libraries.
     println!("cargo::rustc-link-arg=-B{sysroot}/usr/lib64");
     println!("cargo::rustc-link-arg=-L{sysroot}/usr/lib64");
-    // This machine's libgcc_s calls functions of a newer glibc. The machine that runs the program
-    // has a libgcc_s of its own.
+    // The host's libgcc_s needs symbols from a newer glibc. That is harmless, because the target
+    // machine uses its own libgcc_s.
     println!("cargo::rustc-link-arg=-Wl,--allow-shlib-undefined");
 }
 
-/// Fuzzers are compiled as releases, but serve nobody.
+/// Whether this is a release build. Fuzz builds are excluded, because they need no web app.
 fn is_release() -> bool {
     env::var_os("PROFILE").is_some_and(|profile| profile == "release")
         && env::var_os("CARGO_CFG_FUZZING").is_none()
 }
 
-/// The folder that the program takes its pages from.
+/// Returns the folder that contains the built web app.
 fn pages(out: &Path) -> Result<PathBuf, String> {
     // A build script runs in the package's folder.
     let package = env::current_dir().map_err(|error| error.to_string())?;
@@ -170,7 +170,7 @@ fn pages(out: &Path) -> Result<PathBuf, String> {
     }
 }
 
-/// Builds the pages in the folder `work`.
+/// Builds the web app in the `work` folder.
 fn build(package: &Path, work: &Path) -> Result<PathBuf, String> {
     let sources = package.join("src/web");
     let manual = package.join(MANUAL);
@@ -194,7 +194,7 @@ fn build(package: &Path, work: &Path) -> Result<PathBuf, String> {
     Ok(work.join("dist"))
 }
 
-/// Copies a file or a folder to a place where an older copy may be.
+/// Copies a file or folder, replacing any existing copy.
 fn replace(from: &Path, to: &Path) -> io::Result<()> {
     if !from.is_dir() {
         fs::create_dir_all(to.parent().unwrap_or(to))?;
@@ -209,11 +209,11 @@ fn replace(from: &Path, to: &Path) -> io::Result<()> {
     })
 }
 
-/// Runs npm. What it complains of is part of the error.
+/// Runs npm. If it fails, the error includes the start of its standard error.
 fn npm(folder: &Path, manual: &Path, arguments: &[&str]) -> Result<(), String> {
     let program = if cfg!(windows) { "npm.cmd" } else { "npm" };
-    // In production mode Vue's checks are left out; whoever compiles may have set another one for
-    // programs of their own.
+    // Force production mode, which omits Vue's runtime checks. The user's environment may select
+    // another mode.
     let run = Command::new(program)
         .args(arguments)
         .current_dir(folder)

@@ -1,4 +1,4 @@
-//! Counting and auditing: the weighted sums, and whole archives of the reference ballot.
+//! Benchmarks the weighted tally and the audit of whole archives, using the reference ballot.
 
 #![allow(missing_docs, clippy::unwrap_used, reason = "a benchmark may stop")]
 
@@ -14,7 +14,7 @@ use yepiao::election::ballot::check::check;
 use yepiao::election::ballot_box::{BallotBox, Countable};
 use yepiao::election::parameters::Election;
 
-/// `area.bel` of a simulated election, made once and kept below the target folder.
+/// Returns the path of a simulated election's `area.bel`, which is cached in the target folder.
 fn archive(voters: u64) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("audit-{voters}"));
     let path = folder.join("area.bel");

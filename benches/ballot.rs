@@ -1,5 +1,5 @@
-//! The reference ballot: a committee election (9 candidates, at most 5, blank possible) and three
-//! matters.
+//! Benchmarks the reference ballot, which has three proposals and a committee election (up to 5 of
+//! 9 candidates, or a blank vote).
 
 #![allow(missing_docs, clippy::unwrap_used, clippy::indexing_slicing)]
 

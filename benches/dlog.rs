@@ -1,4 +1,4 @@
-//! Opening totals: the table of small logarithms, and the searches in it.
+//! Benchmarks building and searching the discrete logarithm table that is used to decrypt totals.
 
 #![allow(missing_docs, clippy::unwrap_used, reason = "a benchmark may stop")]
 
@@ -14,8 +14,7 @@ fn logarithms(c: &mut Criterion) {
             b.iter(|| Table::new(*bound));
         });
         let table = Table::new(bound);
-        // The searches go upwards: the largest number takes longest, and so does one that is not
-        // there.
+        // The search counts upwards, so the worst cases are the largest value and a missing one.
         for (name, number) in [("largest", bound), ("none", bound.saturating_add(1))] {
             let point = Point::generator_times(&Scalar::from(number));
             group.bench_with_input(BenchmarkId::new(name, bound), &point, |b, point| {

@@ -17,9 +17,9 @@ mod visitors;
 /// A running demo process.
 struct Demo {
     child: Child,
-    /// Its standard output so far.
+    /// The demo's standard output so far.
     said: String,
-    /// Its base URL.
+    /// The demo's base URL.
     origin: String,
     /// The printed slip's link. Empty after voting has closed.
     link: String,
@@ -28,7 +28,7 @@ struct Demo {
 /// The number of paper voters in the demo.
 const PAPERS: u64 = 263;
 
-/// Ends a test that hangs. It is far longer than any step takes, even on a busy machine.
+/// The timeout for a hung test. It is far longer than any step takes, even on a busy machine.
 const HANG_LIMIT: Duration = Duration::from_secs(900);
 
 fn yepiao(arguments: &[&str]) -> Command {
@@ -41,7 +41,7 @@ fn items(list: &Value) -> &[Value] {
     list.as_array().unwrap()
 }
 
-/// Sends a request, with a body unless that is null. Returns the status and the answer.
+/// Sends a request and returns the response's status and body. A null `body` is omitted.
 fn answer(request: Request, body: &Value) -> (i32, Value) {
     let request = request.with_timeout(HANG_LIMIT.as_secs());
     let request = if body.is_null() {
@@ -246,7 +246,7 @@ impl Demo {
             .send()
         {
             Ok(second) => assert_eq!(second.status_code, 202),
-            // The first click may have begun to replace the service.
+            // The first click may already be restarting the service.
             Err(error) => assert_eq!(name, "restart", "{error}"),
         }
 
@@ -290,7 +290,7 @@ impl Demo {
             .iter()
             .find(|(name, _)| name.eq_ignore_ascii_case("etag"))
             .map(|(_, tag)| tag.clone());
-        // A role has a version of its own, and nobody has changed one.
+        // Roles are versioned separately, and all are still at version 1.
         let version = if path.starts_with("staff/") { Some("\"1\"".to_owned()) } else { version };
 
         let (status, answer) = answer(
@@ -328,7 +328,7 @@ impl Demo {
         papers
     }
 
-    /// The papers that owners still have.
+    /// Lists the paper ballots that have not been returned.
     fn outstanding(&self) -> Vec<Value> {
         self.papers("handed_over")
     }
@@ -443,8 +443,8 @@ impl Drop for Demo {
     }
 }
 
-/// What the demo's first run leaves behind. The tests share it, because it takes hundreds of
-/// ballots to make.
+/// The files and output of the demo's first run. The tests share them, because that run casts
+/// hundreds of ballots.
 struct FirstRun {
     folder: String,
     said: String,
@@ -563,7 +563,7 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
     assert_eq!(again.return_envelope(&again.outstanding()[0], "sound"), "valid");
     again.stop();
 
-    // Visitors may type passwords that they use elsewhere.
+    // Passwords must not be stored in plaintext, because visitors may reuse real ones.
     let database = std::fs::read(folder.join("yepiao.db")).unwrap();
     assert!(String::from_utf8_lossy(&database).contains("$argon2id$v=19$m=19456,t=2,p=1$"));
 
@@ -594,7 +594,7 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
     result.stop();
 }
 
-/// Does things during voting that could break the tour.
+/// Makes changes during voting that could break the tour.
 fn meddles_with_the_voting(demo: &Demo) {
     let slip = || demo.post("api/demo/slips", &Value::Null).1["link"].as_str().unwrap().to_owned();
     let links = [slip(), slip(), slip()];
@@ -669,12 +669,12 @@ fn meddles_with_the_voting(demo: &Demo) {
     });
     assert_eq!(demo.post(&format!("api/v1/public/polls/{poll}/objections"), &objection).0, 201);
 
-    // Past the end that was announced.
+    // Advance the clock past the announced deadline.
     demo.post("api/test-clock", &json!({ "seconds": 7 * 86_400 }));
     assert_eq!(demo.tour("stage"), "voting");
 }
 
-/// Does things after voting that could break the tour.
+/// Makes changes after voting that could break the tour.
 fn meddles_with_the_count(demo: &Demo) {
     let versions = demo.in_community("zuzhang", Method::Get, "roll/versions", &Value::Null);
     let voters =

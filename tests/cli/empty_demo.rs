@@ -1,4 +1,4 @@
-//! `yepiao demo --empty` away from the tutorial's path, which `tests/checks/api-docs` follows.
+//! Tests edge cases of `yepiao demo --empty`. `tests/checks/api-docs` covers the tutorial.
 
 use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;

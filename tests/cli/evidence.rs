@@ -1,5 +1,5 @@
-//! `yepiao verify` with `evidence.zip`, and its one-page report. The pages' verifier is held to the
-//! same vectors.
+//! Tests `yepiao verify` and its one-page report on evidence files. The web app's verifier is
+//! tested with the same vectors.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -36,7 +36,7 @@ impl Folder {
         folder
     }
 
-    /// With one of the notes of a case as the file `kept`.
+    /// Creates a folder for a test case, with one of its notes saved as `kept`.
     fn with_kept(name: &str, index: usize) -> Self {
         let case = find_case(name);
         let folder = Self::new(&decode_zip(case));
@@ -48,7 +48,7 @@ impl Folder {
         fs::write(self.0.path().join(name), bytes).unwrap();
     }
 
-    /// The exit code, and all that was printed.
+    /// Runs `yepiao verify` and returns its exit code and output.
     fn verify(&self, arguments: &[&str]) -> (i32, String) {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
         command
@@ -71,7 +71,7 @@ impl Folder {
         answer
     }
 
-    /// The exit code and the page.
+    /// Writes the HTML report, and returns the exit code and the report.
     fn write_report(&self, lang: &str, arguments: &[&str]) -> (i32, String) {
         let name = format!("report-{lang}.html");
         let (code, _) = self.verify(&[arguments, &["--lang", lang, "--report", &name]].concat());

@@ -1,5 +1,5 @@
-//! The commands of the program, run as their users run them. `roll check` is in `tests/roll`; the
-//! service's commands are in `tests/service`.
+//! End-to-end tests of the command line. `roll check` is tested in `tests/roll`, and the service
+//! commands in `tests/service`.
 
 #![allow(
     clippy::unwrap_used,

@@ -167,7 +167,7 @@ fn simulate_supports_threshold_keys_and_all_ballot_events() {
     assert_eq!(object["participation"]["took_part"]["people"], 11);
 }
 
-/// A setup with one known voter, made from the reference archive's own credential.
+/// The reference election, for which one voter's credential is known.
 fn election() -> &'static str {
     concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/archives/mini.bel")
 }
@@ -314,7 +314,7 @@ fn simulate_has_defaults_and_prints_only_its_files_to_a_script() {
     assert!(yepiao(folder.path(), &["verify", "simulation/record.zip"]).status.success());
 }
 
-// Other systems have a `script` with different options.
+// The `script` command takes different options on other platforms.
 #[cfg(target_os = "linux")]
 #[test]
 fn simulate_shows_progress_on_a_terminal() {

@@ -182,7 +182,7 @@ impl CommandOutput {
         assert!(self.err().contains(why), "{}", self.err());
     }
 
-    /// The digits that are compared by telephone.
+    /// Extracts the digits that trustees compare over the phone.
     fn digits(text: &str) -> Option<&str> {
         let is_code = |line: &&str| {
             let groups: Vec<&str> = line.trim().split(' ').collect();
@@ -195,8 +195,8 @@ impl CommandOutput {
     }
 }
 
-/// Keys and records take a while, so they are made once. They are kept as a tar archive in memory:
-/// a static is never dropped, and its folder would stay behind.
+/// Keys and records are slow to generate, so the tests share them. They are stored as an in-memory
+/// tar archive, because a temporary folder in a static would never be deleted.
 static AFTER_THE_VOTE: LazyLock<Vec<u8>> = LazyLock::new(|| {
     let office = Office::new();
     office.make_keys();
@@ -302,7 +302,7 @@ fn ceremony_names_the_sender_of_an_invalid_message() {
     change("{\\\"coefexps\\\":[\\\"", "{\\\"coefexps\\\":[\\\"f");
     office.continue_ceremony(1).refused(2, "table: member 2: ");
 
-    // Somebody else's message under this name.
+    // Replace member 2's message with member 3's.
     office.write("table/2-polynomial-2.json", &office.text("table/2-polynomial-3.json"));
     office
         .continue_ceremony(1)
@@ -385,7 +385,7 @@ fn quorum_of_trustees_decrypts_the_tally() {
         Some(code)
     );
 
-    // Nobody decrypts before enough have signed.
+    // Decryption is refused until enough trustees have signed.
     office
         .decrypt(FIRST, "1.key", "1.part", &[])
         .refused(2, "not enough signatures to decrypt: trustee 1 has not signed");
@@ -403,7 +403,7 @@ fn quorum_of_trustees_decrypts_the_tally() {
     office.sign(FIRST, "3.key", "3.sig").assert_success();
     let signatures = ["officer.sig", "1.sig", "3.sig"];
 
-    // A member who did not sign may decrypt; the key is locked then, too.
+    // A member who did not sign can still decrypt, which also locks their key.
     for (key, out) in [("officer.key", "officer.part"), ("2.key", "2.part"), ("3.key", "3.part")] {
         office.decrypt(FIRST, key, out, &signatures).assert_success();
     }
@@ -422,7 +422,7 @@ fn quorum_of_trustees_decrypts_the_tally() {
     let signed = ["--signature", "officer.sig", "--signature", "1.sig", "--signature", "3.sig"];
     add(FIRST, "signed.zip", &signed).assert_success();
 
-    // A record with the signatures in it takes the place of the files.
+    // Signature files are not needed if the record already contains the signatures.
     office.decrypt("signed.zip", "1.key", "1.part", &[]).assert_success();
     add("signed.zip", "some.zip", &["--part", "officer.part", "--part", "3.part"]).assert_success();
     add("some.zip", "open.zip", &["--part", "2.part"]).assert_success();
@@ -464,7 +464,7 @@ fn a_trustee_asked_for_a_second_statement_refuses() {
     // A trustee who lost the signature file can sign the same statement again.
     office.sign(FIRST, "1.key", "again.sig").assert_success();
 
-    // A signature for the other statement does not open this one.
+    // A signature on the other statement does not authorise this decryption.
     office
         .decrypt(FIRST, "1.key", "1.part", &["2.sig"])
         .refused(2, "2.sig: this signature is for a different statement, so nothing was decrypted");
@@ -560,7 +560,7 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
         .sign(FIRST, "officer.json", "1.sig")
         .refused(2, "officer.json: not a passphrase-encrypted file");
 
-    // A key that is not among this poll's trustees.
+    // Try a key that belongs to none of this poll's trustees.
     office
         .trustee(&[
             "keygen",
@@ -577,7 +577,7 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
         .sign(FIRST, "stranger.key", "1.sig")
         .refused(2, "stranger.key: this key does not belong to a trustee of this poll");
 
-    // A member whose joint key is not finished.
+    // Try a member who has not finished the key ceremony.
     fs::create_dir(office.at("other table")).unwrap();
     let begin = ["--member", "1", "--members", "3", "--threshold", "2", "--work-factor", "4"];
     office

@@ -20,7 +20,7 @@ const BUNDLE: &[u8] = include_bytes!("../vectors/archives.tar.zst");
 /// The test archives by name.
 static ARCHIVES: LazyLock<BTreeMap<String, Vec<u8>>> = LazyLock::new(|| pack::files(BUNDLE));
 
-/// A folder in which the program runs, so that reports name files without their folder.
+/// A temporary working directory, so that reports contain only relative file names.
 struct Workspace(TempDir);
 
 impl Workspace {
@@ -70,7 +70,7 @@ impl RunOutput {
     }
 }
 
-/// Where events end in an archive: after the padded body of every member `….event.json`.
+/// Finds the offset where each event ends, after the padded body of its `….event.json` member.
 fn events(archive: &[u8]) -> Vec<usize> {
     let mut at = 0;
     let mut ends = Vec::new();
@@ -527,7 +527,7 @@ fn the_version_names_the_commit_where_git_knows_it() {
     let ran = workspace.run(&["--version"]);
     assert_eq!((ran.code, &ran.out), (Some(0), &version));
 
-    // The snapshots have this line for an archive.
+    // Use a record, because the snapshots already cover this line for archives.
     workspace.put("record.zip", include_bytes!("../vectors/record.zip"));
     let report = workspace.run(&["verify", "record.zip", "--lang", "en"]).out;
     assert!(report.contains(&format!("\nChecked by   {version}")), "{report}");

@@ -1,4 +1,4 @@
-//! `yepiao verify` with what people bring instead of the original file. The web app's verifier is
+//! Tests `yepiao verify` on repacked zips, unpacked folders and URLs. The web app's verifier is
 //! tested with the same zips.
 
 use std::fs::{self, File};

@@ -1,5 +1,5 @@
-//! What `yepiao verify` says beside its verdict. The web app's report is tested with the same
-//! vectors.
+//! Tests the details that `yepiao verify` reports with its verdict. The web app's report is tested
+//! with the same vectors.
 
 use std::fs;
 use std::path::Path;
@@ -79,7 +79,7 @@ fn the_printed_report_has_the_facts_of_the_shared_vectors() {
     }
 }
 
-// Other systems have a `script` with different options.
+// The `script` command takes different options on other platforms.
 #[cfg(target_os = "linux")]
 #[test]
 fn a_terminal_gets_the_verdict_first_on_one_screen_unless_verbose_is_given() {
