@@ -231,12 +231,12 @@ fn npm(folder: &Path, manual: &Path, arguments: &[&str]) -> Result<(), String> {
         .map(|output| output.stdout)
         .unwrap_or_default();
     let node = String::from_utf8_lossy(&node);
-    let said = String::from_utf8_lossy(&output.stderr);
-    let said: Vec<&str> = said.lines().filter(|line| !line.trim().is_empty()).take(8).collect();
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    let stderr: Vec<&str> = stderr.lines().filter(|line| !line.trim().is_empty()).take(8).collect();
     Err(format!(
         "The pages cannot be built: `npm {}` failed, with Node.js {}.\n{}",
         arguments.join(" "),
         node.trim(),
-        said.join("\n")
+        stderr.join("\n")
     ))
 }

@@ -39,11 +39,11 @@ pub(super) fn commands(_: Language) -> [Command; 15] {
 
 /// Rejects the command `name`. Returns `None` if it is not a service command.
 pub(super) fn run(name: &str, _: &ArgMatches, lang: Language) -> Option<Result<Exit, Unusable>> {
-    NAMES.contains(&name).then(|| Err(only_in_full(&format!("yepiao {name}"), lang)))
+    NAMES.contains(&name).then(|| Err(full_binary_required(&format!("yepiao {name}"), lang)))
 }
 
 /// The error for a feature that requires the full binary.
-pub(super) fn only_in_full(what: &str, lang: Language) -> Unusable {
+pub(super) fn full_binary_required(what: &str, lang: Language) -> Unusable {
     let text = lang.pick(
         "本程序是单独的核验程序，没有这项功能；请用完整的 yepiao（编译：cargo build --release）",
         "not available in the standalone verifier; use the full yepiao (to build it: cargo build \

@@ -39,7 +39,7 @@ fn ask(prompt: &str, lang: Language) -> Result<Option<String>, Unusable> {
 }
 
 /// Whether the user entered the expected value.
-pub(super) enum Stated {
+pub(super) enum Confirmation {
     Right,
     /// The mismatch has already been reported, and the command must stop.
     Wrong,
@@ -49,26 +49,26 @@ pub(super) enum Stated {
 
 /// Checks the `given` value, or prompts for one. `describe_mismatch` returns an error message if the value is
 /// incorrect.
-pub(super) fn stated(
+pub(super) fn confirm_value(
     given: Option<&str>,
     prompt: &str,
     describe_mismatch: impl Fn(&str) -> Option<String>,
     lang: Language,
-) -> Result<Stated, Unusable> {
+) -> Result<Confirmation, Unusable> {
     if let Some(given) = given {
         let fault = describe_mismatch(given);
-        return Ok(fault.map_or(Stated::Right, |fault| {
-            super::terminal::complain(&fault);
-            Stated::Wrong
+        return Ok(fault.map_or(Confirmation::Right, |fault| {
+            super::terminal::print_error(&fault);
+            Confirmation::Wrong
         }));
     }
 
     for _ in 0..ATTEMPTS {
-        let Some(typed) = ask(prompt, lang)? else { return Ok(Stated::Nothing) };
-        let Some(fault) = describe_mismatch(&typed) else { return Ok(Stated::Right) };
-        super::terminal::complain(&fault);
+        let Some(typed) = ask(prompt, lang)? else { return Ok(Confirmation::Nothing) };
+        let Some(fault) = describe_mismatch(&typed) else { return Ok(Confirmation::Right) };
+        super::terminal::print_error(&fault);
     }
-    Ok(Stated::Wrong)
+    Ok(Confirmation::Wrong)
 }
 
 /// The digest that trustee number `speaker` reads out from the trustee page. It differs for each
@@ -79,7 +79,7 @@ fn digest_of_speaker(digest: Digest, speaker: u8) -> Digest {
 
 /// Returns `None` if the digits match the digest as shown by the CLI or on any trustee's page.
 /// Otherwise returns the [`first_difference`] from the closest match.
-pub(super) fn heard_otherwise(digest: Digest, heard: &str) -> Option<usize> {
+pub(super) fn find_digit_mismatch(digest: Digest, heard: &str) -> Option<usize> {
     let accepted = (1..=u8::MAX).map(|speaker| digest_of_speaker(digest, speaker)).chain([digest]);
     accepted
         .map(|digest| first_difference(digest, heard))
@@ -123,24 +123,24 @@ mod tests {
             .map(|c| c.to_digit(10).map_or('　', |d| char::from_u32(0xff10 + d).unwrap()))
             .collect();
         for same in [spoken.clone(), spoken.replace(' ', ""), spoken.replace(' ', "-"), wide] {
-            assert_eq!(heard_otherwise(digest, &same), None, "{same}");
+            assert_eq!(find_digit_mismatch(digest, &same), None, "{same}");
         }
 
         // The digits on the second trustee's page, from `participants.test.ts`. They must not match
         // another digest.
         let of_page = "133 209 259 129 819 327 645 858 863 505 507 684 076";
-        assert_eq!(heard_otherwise(digest, of_page), None);
-        assert!(heard_otherwise(Digest([0x5b; 32]), of_page).is_some());
+        assert_eq!(find_digit_mismatch(digest, of_page), None);
+        assert!(find_digit_mismatch(Digest([0x5b; 32]), of_page).is_some());
 
         let flip = |at: usize| {
             let digit = if &spoken[at..=at] == "7" { "8" } else { "7" };
             format!("{}{digit}{}", &spoken[..at], &spoken[at + 1..])
         };
         assert_eq!(first_difference(digest, &flip(0)), Some(1));
-        assert_eq!(heard_otherwise(digest, &flip(spoken.len() - 1)), Some(13));
+        assert_eq!(find_digit_mismatch(digest, &flip(spoken.len() - 1)), Some(13));
         for malformed in ["", &spoken[..47], &format!("{spoken} 1"), &format!("{spoken}x"), "same"]
         {
-            assert_eq!(heard_otherwise(digest, malformed), Some(0), "{malformed}");
+            assert_eq!(find_digit_mismatch(digest, malformed), Some(0), "{malformed}");
         }
     }
 }

@@ -89,7 +89,11 @@ impl<'p> NewFile<'p> {
     }
 
     /// Creates a temporary file that contains `bytes`.
-    pub(super) fn holding(path: &'p Path, bytes: &[u8], lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn with_content(
+        path: &'p Path,
+        bytes: &[u8],
+        lang: Language,
+    ) -> Result<Self, Unusable> {
         let mut file = Self::create(path, lang)?;
         let written = file.writer().write_all(bytes);
         written.map_err(|error| {

@@ -77,7 +77,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Ok(Exit::Invalid) => ExitCode::from(1),
         Ok(Exit::Incomplete) => ExitCode::from(3),
         Err(Unusable(message)) => {
-            terminal::complain(&message);
+            terminal::print_error(&message);
             ExitCode::from(2)
         }
     }
@@ -103,13 +103,13 @@ fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitC
     };
 
     if error.use_stderr() {
-        terminal::complain(text.trim_end());
+        terminal::print_error(text.trim_end());
         return ExitCode::from(2);
     }
     match terminal::print(&text, lang) {
         Ok(()) => ExitCode::SUCCESS,
         Err(Unusable(message)) => {
-            terminal::complain(&message);
+            terminal::print_error(&message);
             ExitCode::from(2)
         }
     }
@@ -214,7 +214,7 @@ fn random(lang: Language) -> Result<ChaCha20Rng, Unusable> {
 }
 
 /// Returns the current Unix time in seconds.
-fn seconds_since_1970(lang: Language) -> Result<u64, Unusable> {
+fn unix_seconds(lang: Language) -> Result<u64, Unusable> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map(|time| time.as_secs());
     now.map_err(|_| Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into()))
 }

@@ -39,7 +39,7 @@ pub(crate) fn print(text: &str, lang: Language) -> Result<(), Unusable> {
 }
 
 /// Writes a line to standard error. Failures are ignored, since there is nowhere to report them.
-pub(crate) fn complain(line: &str) {
+pub(crate) fn print_error(line: &str) {
     let _ = writeln!(io::stderr().lock(), "{line}");
 }
 
@@ -48,7 +48,7 @@ pub(crate) fn printable(text: &str, max_chars: usize) -> String {
     let mut shown = String::new();
     let mut characters = text.chars();
     for character in characters.by_ref().take(max_chars) {
-        if is_obeyed(character) {
+        if needs_escaping(character) {
             shown.extend(character.escape_unicode());
         } else {
             shown.push(character);
@@ -67,7 +67,7 @@ pub(crate) fn shown(path: &Path) -> String {
 
 /// Whether a character must be escaped: controls, line and paragraph separators, and bidirectional
 /// or other zero-width format characters.
-pub(crate) fn is_obeyed(character: char) -> bool {
+pub(crate) fn needs_escaping(character: char) -> bool {
     character.is_control()
         || matches!(character,
             '\u{ad}' | '\u{61c}' | '\u{180e}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
@@ -81,7 +81,7 @@ pub(crate) fn json_line<T: serde::Serialize>(value: &T) -> String {
     let text = serde_json::to_string(value).unwrap_or_default();
     let mut line = String::with_capacity(text.len());
     for character in text.chars() {
-        if is_obeyed(character) {
+        if needs_escaping(character) {
             let mut units = [0; 2];
             for unit in character.encode_utf16(&mut units) {
                 line.push_str(&format!("\\u{unit:04x}"));
@@ -105,7 +105,7 @@ pub(crate) fn pad(text: &str, columns: usize) -> String {
 }
 
 /// Wraps `text` to [`COLUMNS`] with a hanging indent after `head`, and adds a final newline.
-pub(crate) fn hanging(head: &str, text: &str) -> String {
+pub(crate) fn wrap_hanging(head: &str, text: &str) -> String {
     let indent = width(head);
     let columns = COLUMNS.saturating_sub(indent);
     let mut lines = wrap(text, columns);
@@ -124,9 +124,10 @@ pub(crate) fn hanging(head: &str, text: &str) -> String {
 }
 
 /// Wraps `text` to [`COLUMNS`]. Indented lines are left intact so that they can be copied.
-pub(crate) fn flowing(text: &str) -> String {
-    let line =
-        |line: &str| if line.starts_with(' ') { format!("{line}\n") } else { hanging("", line) };
+pub(crate) fn wrap_prose(text: &str) -> String {
+    let line = |line: &str| {
+        if line.starts_with(' ') { format!("{line}\n") } else { wrap_hanging("", line) }
+    };
     text.lines().map(line).collect()
 }
 
@@ -206,7 +207,7 @@ mod tests {
         assert_eq!(wrap("abcdefghij", 4), ["abcd", "efgh", "ij"]);
         assert_eq!(wrap("", 4), [""]);
         assert_eq!(
-            hanging("  1. ", &"票".repeat(40)).lines().map(width).collect::<Vec<_>>(),
+            wrap_hanging("  1. ", &"票".repeat(40)).lines().map(width).collect::<Vec<_>>(),
             [77, 13]
         );
     }
@@ -214,7 +215,7 @@ mod tests {
     #[test]
     fn wraps_prose_but_not_indented_lines() {
         let code = "x".repeat(100);
-        let text = flowing(&format!("{}\n\n  {code}\n", "票".repeat(40)));
+        let text = wrap_prose(&format!("{}\n\n  {code}\n", "票".repeat(40)));
         assert_eq!(text.lines().map(width).collect::<Vec<_>>(), [74, 6, 0, 102]);
     }
 

@@ -14,12 +14,12 @@ use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::files::fault;
-use super::terminal::{complain, shown};
+use super::terminal::{print_error, shown};
 use super::text::Chinese as _;
 use super::{Unusable, random};
 
 /// The size limit for a private file, enough for the credentials of 200,000 voters.
-pub(super) const LARGEST: u64 = 64 << 20;
+pub(super) const MAX_VAULT_BYTES: u64 = 64 << 20;
 
 /// `--work-factor`: for tests and very small machines.
 pub(super) fn work_argument(lang: Language) -> Arg {
@@ -38,7 +38,7 @@ pub(super) fn work(matches: &ArgMatches, lang: Language) -> Work {
         .and_then(|log_n| Work::new(*log_n))
         .unwrap_or(Work::USUAL);
     if asked.log_n() < Work::USUAL.log_n() {
-        complain(lang.pick(
+        print_error(lang.pick(
             "警告：--work-factor 低于 18，口令容易被猜出，只可用于试验",
             "warning: with --work-factor below 18 the passphrase is easy to guess; use this for \
              testing only",
@@ -63,7 +63,7 @@ impl<'p> NewVault<'p> {
         work: Work,
         lang: Language,
     ) -> Result<Self, Unusable> {
-        not_there(path, lang)?;
+        ensure_absent(path, lang)?;
         Ok(Self { path, file: write_encrypted(path, plaintext, passphrase, work, lang)?, lang })
     }
 
@@ -80,7 +80,7 @@ impl<'p> NewVault<'p> {
 
 /// Writes an unencrypted file that only its owner can read. Fails if it already exists.
 pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result<(), Unusable> {
-    not_there(path, lang)?;
+    ensure_absent(path, lang)?;
     let to_error = |error: io::Error| cannot_write(path, &error, lang);
     let mut file = temporary(path).map_err(to_error)?;
     file.write_all(bytes).and_then(|()| file.as_file().sync_all()).map_err(to_error)?;
@@ -133,7 +133,7 @@ impl<'p> Vault<'p> {
         }
 
         // This checks the file type first, because opening a pipe would block.
-        let encrypted = read_small(path, LARGEST, lang)?;
+        let encrypted = read_small(path, MAX_VAULT_BYTES, lang)?;
         let opened = OpenOptions::new().read(true).write(true).open(path);
         let file = opened.map_err(|error| {
             fault(path, lang.pick("不能打开", "cannot be opened"), &error, lang)
@@ -229,7 +229,7 @@ fn write_encrypted(
 }
 
 /// Fails if the path already exists.
-pub(super) fn not_there(path: &Path, lang: Language) -> Result<(), Unusable> {
+pub(super) fn ensure_absent(path: &Path, lang: Language) -> Result<(), Unusable> {
     if fs::symlink_metadata(path).is_ok() {
         let what = lang.pick(
             "已经存在；请换一个名字或文件夹",

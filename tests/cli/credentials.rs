@@ -96,15 +96,15 @@ impl Workspace {
     }
 }
 
-fn said(output: &Output) -> String {
+fn output_text(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
 #[test]
 fn registrar_keeps_private_credentials_and_exports_public_ones() {
     let workspace = Workspace::new();
-    let made = workspace.generate("made");
-    assert_eq!(made.status.code(), Some(0), "{}", said(&made));
+    let generated = workspace.generate("made");
+    assert_eq!(generated.status.code(), Some(0), "{}", output_text(&generated));
 
     let private = workspace.path().join("made/credentials.age");
     assert_eq!(fs::metadata(&private).unwrap().mode() & 0o777, 0o600);
@@ -123,8 +123,8 @@ fn registrar_keeps_private_credentials_and_exports_public_ones() {
     );
 
     // Each printed credential matches the public one given to the service.
-    let taken = workspace.slips(&NOTICE);
-    assert_eq!(taken.status.code(), Some(0), "{}", said(&taken));
+    let exported = workspace.slips(&NOTICE);
+    assert_eq!(exported.status.code(), Some(0), "{}", output_text(&exported));
     let slips = workspace.path().join("slips.csv");
     assert_eq!(fs::metadata(&slips).unwrap().mode() & 0o777, 0o600);
     let slips = fs::read_to_string(&slips).unwrap();
@@ -141,19 +141,19 @@ fn registrar_keeps_private_credentials_and_exports_public_ones() {
     assert_eq!(credentials.len(), 3);
 
     // No credential appears in the command output.
-    for output in [&made, &taken] {
-        let all = said(output) + std::str::from_utf8(&output.stdout).unwrap();
+    for output in [&generated, &exported] {
+        let all = output_text(output) + std::str::from_utf8(&output.stdout).unwrap();
         assert!(credentials.iter().all(|credential| !all.contains(credential)));
     }
 }
 
 #[test]
-fn files_are_read_as_notepad_saves_them() {
+fn accepts_files_in_notepad_encodings() {
     let workspace = Workspace::new();
     workspace.write("voters.json", &format!("\u{feff}{}\r\n", voters()));
     workspace.write("passphrase", "\u{feff}四个互不相干的词\r\n");
-    let made = workspace.generate("made");
-    assert_eq!(made.status.code(), Some(0), "{}", said(&made));
+    let generated = workspace.generate("made");
+    assert_eq!(generated.status.code(), Some(0), "{}", output_text(&generated));
 
     let wide: Vec<u8> =
         "\u{feff}四个互不相干的词".encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -164,8 +164,8 @@ fn files_are_read_as_notepad_saves_them() {
         &encoding_rs::GB18030.encode("四个互不相干的词").0,
     ] {
         fs::write(workspace.path().join("passphrase"), saved).unwrap();
-        let taken = workspace.slips(&NOTICE);
-        assert_eq!(taken.status.code(), Some(0), "{}", said(&taken));
+        let exported = workspace.slips(&NOTICE);
+        assert_eq!(exported.status.code(), Some(0), "{}", output_text(&exported));
         fs::remove_file(workspace.path().join("slips.csv")).unwrap();
     }
 }
@@ -176,7 +176,11 @@ fn never_overwrites_files_or_leaves_partial_output() {
     fs::create_dir(workspace.path().join("there")).unwrap();
     let refused = workspace.generate("there");
     assert_eq!(refused.status.code(), Some(2));
-    assert!(said(&refused).starts_with("there: is already there"), "{}", said(&refused));
+    assert!(
+        output_text(&refused).starts_with("there: is already there"),
+        "{}",
+        output_text(&refused)
+    );
 
     let nowhere = workspace.generate("no/such/folder");
     assert_eq!(nowhere.status.code(), Some(2));
@@ -195,7 +199,7 @@ fn never_overwrites_files_or_leaves_partial_output() {
         workspace.write("voters.json", &voters().replacen(from, to, 1));
         let refused = workspace.generate("made");
         assert_eq!(refused.status.code(), Some(2));
-        assert!(said(&refused).contains(why), "{}", said(&refused));
+        assert!(output_text(&refused).contains(why), "{}", output_text(&refused));
     }
     assert_eq!(workspace.names(), ["passphrase", "there", "voters.json"]);
 }
@@ -208,27 +212,30 @@ fn a_passphrase_that_others_can_read_or_guess_is_refused() {
     let refused = workspace.generate("made");
     assert_eq!(refused.status.code(), Some(2));
     assert!(
-        said(&refused).contains("other users can read this passphrase file"),
+        output_text(&refused).contains("other users can read this passphrase file"),
         "{}",
-        said(&refused)
+        output_text(&refused)
     );
 
     fs::set_permissions(workspace.path().join("passphrase"), fs::Permissions::from_mode(0o600))
         .unwrap();
     workspace.write("passphrase", "1234567\n");
     let refused = workspace.generate("made");
-    assert!(said(&refused).contains("too short"), "{}", said(&refused));
-    assert!(!said(&refused).contains("1234567"));
+    assert!(output_text(&refused).contains("too short"), "{}", output_text(&refused));
+    assert!(!output_text(&refused).contains("1234567"));
 
     workspace.write("passphrase", "12345678\n");
-    assert!(said(&workspace.generate("made")).contains("too easy to guess"));
+    assert!(output_text(&workspace.generate("made")).contains("too easy to guess"));
 
     workspace.write("passphrase", "tq7vhx2m\n");
     assert_eq!(workspace.generate("made").status.code(), Some(0));
     workspace.write("passphrase", "tq7vhx2n\n");
     let refused = workspace.slips(&NOTICE);
     assert_eq!(refused.status.code(), Some(2));
-    assert_eq!(said(&refused), "made/credentials.age: this passphrase does not open the file\n");
+    assert_eq!(
+        output_text(&refused),
+        "made/credentials.age: this passphrase does not open the file\n"
+    );
     assert_eq!(workspace.names(), ["made", "passphrase", "voters.json"]);
 }
 
@@ -257,8 +264,8 @@ fn slips_require_confirming_the_url_on_the_notice() {
         ),
     ] {
         let refused = workspace.generate_as("made", &notice);
-        assert_eq!(refused.status.code(), Some(code), "{}", said(&refused));
-        assert!(said(&refused).contains(why), "{}", said(&refused));
+        assert_eq!(refused.status.code(), Some(code), "{}", output_text(&refused));
+        assert!(output_text(&refused).contains(why), "{}", output_text(&refused));
         assert!(
             shown(&refused).contains("https://vote.example\n") && shown(&refused).contains(UUID),
             "{}",
@@ -268,8 +275,9 @@ fn slips_require_confirming_the_url_on_the_notice() {
     assert_eq!(workspace.names(), ["passphrase", "voters.json"]);
 
     // A missing scheme and a trailing slash are accepted.
-    let made = workspace.generate_as("made", &["--weborigin", "vote.example/", "--uuid", UUID]);
-    assert_eq!(made.status.code(), Some(0), "{}", said(&made));
+    let generated =
+        workspace.generate_as("made", &["--weborigin", "vote.example/", "--uuid", UUID]);
+    assert_eq!(generated.status.code(), Some(0), "{}", output_text(&generated));
     let refused = workspace.slips(&["--weborigin", "vote.other", "--uuid", UUID]);
     assert_eq!(refused.status.code(), Some(1));
     assert_eq!(workspace.slips(&[]).status.code(), Some(2));

@@ -18,7 +18,7 @@ mod visitors;
 struct Demo {
     child: Child,
     /// The demo's standard output so far.
-    said: String,
+    transcript: String,
     /// The demo's base URL.
     origin: String,
     /// The printed slip's link. Empty after voting has closed.
@@ -60,25 +60,27 @@ impl Demo {
         let mut child =
             command.args(more).stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
 
-        let mut said = String::new();
+        let mut transcript = String::new();
         for line in BufReader::new(child.stdout.take().unwrap()).lines() {
             let line = line.unwrap() + "\n";
-            said.push_str(&line);
+            transcript.push_str(&line);
             if line.contains("Ctrl-C") {
                 break;
             }
         }
 
         let word = |sought: &str| {
-            said.split_whitespace()
+            transcript
+                .split_whitespace()
                 .find(|word| word.contains(sought))
                 .unwrap_or_default()
                 .to_owned()
         };
         let link = word("/v/");
         let page = word("/verify");
-        let origin = page.strip_suffix("/verify").unwrap_or_else(|| panic!("{said}")).to_owned();
-        Self { child, said, origin, link }
+        let origin =
+            page.strip_suffix("/verify").unwrap_or_else(|| panic!("{transcript}")).to_owned();
+        Self { child, transcript, origin, link }
     }
 
     fn get(&self, path: &str) -> minreq::Response {
@@ -94,7 +96,7 @@ impl Demo {
 
     /// The poll's ID, taken from the printed URL.
     fn poll(&self) -> &str {
-        self.said.split_once("/p/").unwrap().1.split_whitespace().next().unwrap()
+        self.transcript.split_once("/p/").unwrap().1.split_whitespace().next().unwrap()
     }
 
     fn took_part(&self) -> u64 {
@@ -204,9 +206,9 @@ impl Demo {
         let mut input = voter.stdin.take().unwrap();
         input.write_all("1 3 5\n1\n2\n3\n".as_bytes()).unwrap();
 
-        let begun = Instant::now();
+        let started = Instant::now();
         let code = loop {
-            assert!(begun.elapsed() < HANG_LIMIT, "no code came");
+            assert!(started.elapsed() < HANG_LIMIT, "no code came");
             match self.codes().pop().filter(|newest| Some(newest) != before.as_ref()) {
                 Some(text) => {
                     break text
@@ -250,7 +252,7 @@ impl Demo {
             Err(error) => assert_eq!(name, "restart", "{error}"),
         }
 
-        let begun = Instant::now();
+        let started = Instant::now();
         loop {
             // Requests fail while the service restarts.
             let asked = minreq::get(format!("{}/api/demo/tour", self.origin))
@@ -263,7 +265,7 @@ impl Demo {
             if tour["busy"] == false {
                 return tour;
             }
-            assert!(begun.elapsed() < HANG_LIMIT, "{name}: {tour}");
+            assert!(started.elapsed() < HANG_LIMIT, "{name}: {tour}");
             std::thread::sleep(Duration::from_millis(250));
         }
     }
@@ -356,9 +358,12 @@ impl Demo {
             "{people}"
         );
 
-        let estates = self.json("api/v1/public/communities");
+        let communities = self.json("api/v1/public/communities");
         let [own, next_door] = [0, 1].map(|at| {
-            format!("api/v1/public/communities/{}", estates["items"][at]["id"].as_str().unwrap())
+            format!(
+                "api/v1/public/communities/{}",
+                communities["items"][at]["id"].as_str().unwrap()
+            )
         });
         let find_list = |estate: &str, purpose: &str| {
             let lists = self.json(&format!("{estate}/lists"));
@@ -447,7 +452,7 @@ impl Drop for Demo {
 /// hundreds of ballots.
 struct FirstRun {
     folder: String,
-    said: String,
+    transcript: String,
     files: Vec<(OsString, Vec<u8>)>,
 }
 
@@ -457,7 +462,7 @@ impl FirstRun {
         let folder = temp_dir.path().join("demo");
 
         let demo = Demo::start(&folder, &["--port", "0"]);
-        let said = demo.said.clone();
+        let transcript = demo.transcript.clone();
         demo.stop();
 
         let entries = std::fs::read_dir(&folder).unwrap().map(Result::unwrap);
@@ -465,7 +470,7 @@ impl FirstRun {
             .map(|entry| (entry.file_name(), std::fs::read(entry.path()).unwrap()))
             .collect();
 
-        Self { folder: folder.display().to_string(), said, files }
+        Self { folder: folder.display().to_string(), transcript, files }
     }
 
     fn shared() -> &'static Self {
@@ -505,12 +510,15 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
     let first_run = FirstRun::shared();
     let demo = first_run.start_copy(&folder, &[]);
 
-    let FirstRun { said, folder: data, .. } = first_run;
-    assert_eq!(said.lines().next(), Some(format!("Open in a browser: {}/", demo.origin).as_str()));
+    let FirstRun { transcript, folder: data, .. } = first_run;
+    assert_eq!(
+        transcript.lines().next(),
+        Some(format!("Open in a browser: {}/", demo.origin).as_str())
+    );
     demo.assert_data_is_realistic();
 
     // The output warns that this is not a real vote.
-    assert!(said.contains("nothing is secret"));
+    assert!(transcript.contains("nothing is secret"));
     // All addresses and commands are printed ready to copy.
     for printed in [
         format!("{}/p/", demo.origin),
@@ -522,18 +530,22 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
         format!(" verify {data}/record.zip"),
         format!("{data}/slips.txt"),
     ] {
-        assert!(said.contains(&printed), "{printed}: {said}");
+        assert!(transcript.contains(&printed), "{printed}: {transcript}");
     }
     // The slip's QR code is drawn with half blocks.
     assert!(
-        said.lines().filter(|line| line.matches(['█', '▀', '▄']).count() > 10).count() > 15,
-        "{said}"
+        transcript.lines().filter(|line| line.matches(['█', '▀', '▄']).count() > 10).count() > 15,
+        "{transcript}"
     );
 
     for path in ["api/v1/public/service", "health/live", "nothing"] {
         let answer = demo.get(path);
-        let said = answer.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("yepiao-demo"));
-        assert!(said.is_some_and(|(_, said)| said.contains("nothing here is secret")), "{path}");
+        let header =
+            answer.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("yepiao-demo"));
+        assert!(
+            header.is_some_and(|(_, value)| value.contains("nothing here is secret")),
+            "{path}"
+        );
     }
     let service = demo.json("api/v1/public/service");
     assert_eq!(
@@ -563,7 +575,7 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
     assert_eq!(again.return_envelope(&again.outstanding()[0], "sound"), "valid");
     again.stop();
 
-    // Passwords must not be stored in plaintext, because visitors may reuse real ones.
+    // Passwords get the full-strength hash, because visitors may reuse real ones.
     let database = std::fs::read(folder.join("yepiao.db")).unwrap();
     assert!(String::from_utf8_lossy(&database).contains("$argon2id$v=19$m=19456,t=2,p=1$"));
 
@@ -571,14 +583,14 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
     let counted = yepiao(&["demo", "--data", folder.to_str().unwrap(), "--until", "counted"])
         .output()
         .unwrap();
-    let said = String::from_utf8(counted.stdout).unwrap();
-    assert!(counted.status.success(), "{said}{}", String::from_utf8_lossy(&counted.stderr));
-    assert!(said.contains("The result"), "{said}");
+    let transcript = String::from_utf8(counted.stdout).unwrap();
+    assert!(counted.status.success(), "{transcript}{}", String::from_utf8_lossy(&counted.stderr));
+    assert!(transcript.contains("The result"), "{transcript}");
 
     let record = folder.join("record.zip");
     let verified = yepiao(&["verify", record.to_str().unwrap()]).output().unwrap();
-    let said = String::from_utf8(verified.stdout).unwrap();
-    assert!(verified.status.success(), "{said}");
+    let transcript = String::from_utf8(verified.stdout).unwrap();
+    assert!(verified.status.success(), "{transcript}");
 
     let result = Demo::start(&folder, &[]);
     let shown = result.json(&format!("api/v1/public/polls/{}/result", result.poll()));
@@ -595,7 +607,7 @@ fn demo_starts_an_election_in_which_a_visitor_can_vote() {
 }
 
 /// Makes changes during voting that could break the tour.
-fn meddles_with_the_voting(demo: &Demo) {
+fn interfere_with_voting(demo: &Demo) {
     let slip = || demo.post("api/demo/slips", &Value::Null).1["link"].as_str().unwrap().to_owned();
     let links = [slip(), slip(), slip()];
     demo.votes(&format!("{}{}", demo.origin, links[0]));
@@ -675,7 +687,7 @@ fn meddles_with_the_voting(demo: &Demo) {
 }
 
 /// Makes changes after voting that could break the tour.
-fn meddles_with_the_count(demo: &Demo) {
+fn interfere_with_count(demo: &Demo) {
     let versions = demo.in_community("zuzhang", Method::Get, "roll/versions", &Value::Null);
     let voters =
         format!("roll/versions/{}/voters?limit=200", versions["items"][0]["id"].as_str().unwrap());
@@ -734,11 +746,11 @@ fn tour_reaches_the_result_and_restarts_despite_visitor_changes() {
     let folder = temp_dir.path().join("demo");
     let demo = FirstRun::shared().start_copy(&folder, ANY_PORT);
 
-    meddles_with_the_voting(&demo);
+    interfere_with_voting(&demo);
     demo.reaches("close", "closed");
     let (status, refusal) = demo.post("api/demo/slips", &Value::Null);
     assert_eq!((status, &refusal["code"]), (409, &json!("voting_ended")));
-    meddles_with_the_count(&demo);
+    interfere_with_count(&demo);
     demo.stop();
 
     let demo = Demo::start(&folder, ANY_PORT);
@@ -807,7 +819,7 @@ fn no_shortcut_exists_outside_the_demo() {
         let origin = log
             .find_map(|line| Some(line.unwrap().split_once("listening on ")?.1.to_owned()))
             .unwrap();
-        let service = Demo { child, said: String::new(), origin, link: String::new() };
+        let service = Demo { child, transcript: String::new(), origin, link: String::new() };
 
         assert_eq!(service.json("api/v1/public/service")["test_clock"], clock.is_some());
         for path in ["people", "tour", "sms", "slips/K7P492XD"] {

@@ -122,7 +122,7 @@ fn shortcut_names_what_is_missing_and_then_finishes_a_poll_without_candidates() 
 }
 
 #[test]
-fn vote_reports_a_failure_as_json_with_the_code_of_the_api() {
+fn vote_includes_the_api_error_code_in_json_output() {
     let demo = EmptyDemo::start();
     let origin = demo.api.strip_suffix("/api").unwrap();
     let unknown_poll =

@@ -152,7 +152,7 @@ fn valid_files_pass_and_saved_notes_get_the_expected_outcome() {
 }
 
 #[test]
-fn a_flipped_bit_is_refused_unless_it_changes_nothing_that_is_shown() {
+fn flipped_bit_is_rejected_or_leaves_the_report_unchanged() {
     let zip = decode_zip(find_case("survey"));
     let folder = Folder::new(&zip);
     let honest = folder.verify(&["--json"]);

@@ -28,7 +28,7 @@ fn simulate(folder: &Path, out: &str, trustees: &str) -> Output {
     yepiao(folder, &[&["simulate", "--trustees", trustees, "--out", out], plan.as_slice()].concat())
 }
 
-fn said(output: &Output) -> String {
+fn output_text(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
@@ -66,7 +66,10 @@ fn the_same_seed_gives_the_same_files_and_nothing_is_overwritten() {
     fs::remove_file(folder.path().join("b/people.bel")).unwrap();
     let again = simulate(folder.path(), "b", "2-of-2");
     assert_eq!(again.status.code(), Some(2));
-    assert_eq!(said(&again), "b/area.bel: is already there; choose another name or folder\n");
+    assert_eq!(
+        output_text(&again),
+        "b/area.bel: is already there; choose another name or folder\n"
+    );
     assert_eq!(
         names(&folder.path().join("b")),
         ["area.bel", "expected.json", "record.zip"],
@@ -82,7 +85,7 @@ fn simulate_explains_invalid_parameters() {
     {
         let refused = simulate(folder.path(), "out", trustees);
         assert_eq!(refused.status.code(), Some(2));
-        assert!(said(&refused).contains(message), "{}", said(&refused));
+        assert!(output_text(&refused).contains(message), "{}", output_text(&refused));
         assert!(!folder.path().join("out").exists());
     }
 
@@ -112,15 +115,19 @@ fn simulate_explains_invalid_parameters() {
         .unwrap();
     assert_eq!(refused.status.code(), Some(2));
     assert!(
-        said(&refused).contains("out: a record holds at most ")
-            && said(&refused).contains(" ballots"),
+        output_text(&refused).contains("out: a record holds at most ")
+            && output_text(&refused).contains(" ballots"),
         "{}",
-        said(&refused)
+        output_text(&refused)
     );
     assert!(!folder.path().join("out").exists());
 
     let refused = yepiao(folder.path(), &["simulate", "--voters", "50001", "--lang", "en"]);
-    assert!(said(&refused).contains("50001 is not in 1..=50000"), "{}", said(&refused));
+    assert!(
+        output_text(&refused).contains("50001 is not in 1..=50000"),
+        "{}",
+        output_text(&refused)
+    );
 
     for (candidates, seats) in [("2", "3"), ("4", "5"), ("4", "0")] {
         let plan = [
@@ -140,7 +147,7 @@ fn simulate_explains_invalid_parameters() {
             &[&["simulate"], plan.as_slice(), &["--out", "out", "--lang", "zh"]].concat(),
         );
         let message = "--seats: 至少 1，不超过候选人数\n";
-        assert_eq!((refused.status.code(), said(&refused).as_str()), (Some(2), message));
+        assert_eq!((refused.status.code(), output_text(&refused).as_str()), (Some(2), message));
     }
 }
 
@@ -152,7 +159,7 @@ fn simulate_supports_threshold_keys_and_all_ballot_events() {
     let more =
         ["--trustees", "2-of-3", "--paper", "2", "--voids", "2", "--revotes", "3", "--out", "out"];
     let made = yepiao(folder.path(), &[&["simulate"], plan.as_slice(), &more].concat());
-    assert_eq!(made.status.code(), Some(0), "{}", said(&made));
+    assert_eq!(made.status.code(), Some(0), "{}", output_text(&made));
 
     let verified = yepiao(folder.path(), &["verify", "out/record.zip", "--json"]);
     assert_eq!(verified.status.code(), Some(0));
@@ -200,13 +207,13 @@ fn check(folder: &Path, ballot: &str) -> Output {
 }
 
 #[test]
-fn a_ballot_is_made_and_checked_and_a_changed_one_refused() {
+fn ballot_check_accepts_a_new_ballot_and_rejects_a_modified_one() {
     let folder = tempfile::tempdir().unwrap();
     let made = make(folder.path(), CREDENTIAL, "[[0,1],[1,0,0]]\n");
-    assert_eq!(made.status.code(), Some(0), "{}", said(&made));
+    assert_eq!(made.status.code(), Some(0), "{}", output_text(&made));
     let checked = check(folder.path(), "ballot.json");
-    assert_eq!((checked.status.code(), said(&checked).as_str()), (Some(0), ""));
-    let tracker = said(&made).trim().to_owned();
+    assert_eq!((checked.status.code(), output_text(&checked).as_str()), (Some(0), ""));
+    let tracker = output_text(&made).trim().to_owned();
     assert!(tracker.starts_with("tracker: "));
     assert_eq!(
         String::from_utf8(checked.stdout).unwrap(),
@@ -219,17 +226,17 @@ fn a_ballot_is_made_and_checked_and_a_changed_one_refused() {
     let refused = check(folder.path(), "longer.json");
     assert_eq!(refused.status.code(), Some(1));
     assert!(
-        said(&refused)
+        output_text(&refused)
             .starts_with("longer.json: the ballot is not valid: not canonical from byte "),
         "{}",
-        said(&refused)
+        output_text(&refused)
     );
 
     fs::write(folder.path().join("hints"), "AAAA").unwrap();
     let slow = check(folder.path(), "ballot.json");
     assert_eq!(slow.status.code(), Some(0), "bad hints never decide");
     assert_eq!(
-        said(&slow),
+        output_text(&slow),
         "hints: the hints cannot be used: expected 32-byte strings in base64\n"
     );
 }
@@ -263,11 +270,11 @@ fn secrets_are_not_repeated_in_errors() {
     ] {
         let refused = make(folder.path(), credential, choices);
         assert_eq!(refused.status.code(), Some(2));
-        assert!(said(&refused).starts_with(message), "{}", said(&refused));
+        assert!(output_text(&refused).starts_with(message), "{}", output_text(&refused));
         assert!(
-            !said(&refused).contains("ruuhJC") && !said(&refused).contains("[["),
+            !output_text(&refused).contains("ruuhJC") && !output_text(&refused).contains("[["),
             "{}",
-            said(&refused)
+            output_text(&refused)
         );
         assert_eq!(names(folder.path()), ["choices", "credential"]);
     }
@@ -295,9 +302,9 @@ fn any_number_of_seats_can_be_filled() {
         ];
         let made =
             yepiao(folder.path(), &[&["simulate"], plan.as_slice(), &["--out", "."]].concat());
-        assert_eq!(made.status.code(), Some(0), "{}", said(&made));
+        assert_eq!(made.status.code(), Some(0), "{}", output_text(&made));
         let verified = yepiao(folder.path(), &["verify", "record.zip"]);
-        assert_eq!(verified.status.code(), Some(0), "{}", said(&verified));
+        assert_eq!(verified.status.code(), Some(0), "{}", output_text(&verified));
     }
 }
 
@@ -309,7 +316,7 @@ fn simulate_has_defaults_and_prints_only_its_files_to_a_script() {
 
     let made = yepiao(folder.path(), &["simulate", "--voters", "2"]);
 
-    assert_eq!(said(&made), "");
+    assert_eq!(output_text(&made), "");
     assert_eq!(made.stdout, b"simulation/people.bel\nsimulation/area.bel\nsimulation/record.zip\n");
     assert!(yepiao(folder.path(), &["verify", "simulation/record.zip"]).status.success());
 }

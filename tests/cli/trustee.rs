@@ -11,17 +11,17 @@ use yepiao::election::record::Record;
 
 /// A folder with all trustees' files. Members 1 to 3 share a joint key, and the official has her
 /// own key.
-struct Office(tempfile::TempDir);
+struct Workspace(tempfile::TempDir);
 
 const MEMBERS: [usize; 3] = [1, 2, 3];
 
-impl Office {
+impl Workspace {
     fn new() -> Self {
-        let office = Self(tempfile::tempdir().unwrap());
-        office.write("passphrase", "四个互不相干的词\n");
-        fs::set_permissions(office.at("passphrase"), fs::Permissions::from_mode(0o600)).unwrap();
-        fs::create_dir(office.at("table")).unwrap();
-        office
+        let workspace = Self(tempfile::tempdir().unwrap());
+        workspace.write("passphrase", "四个互不相干的词\n");
+        fs::set_permissions(workspace.at("passphrase"), fs::Permissions::from_mode(0o600)).unwrap();
+        fs::create_dir(workspace.at("table")).unwrap();
+        workspace
     }
 
     fn at(&self, name: &str) -> std::path::PathBuf {
@@ -198,24 +198,24 @@ impl CommandOutput {
 /// Keys and records are slow to generate, so the tests share them. They are stored as an in-memory
 /// tar archive, because a temporary folder in a static would never be deleted.
 static AFTER_THE_VOTE: LazyLock<Vec<u8>> = LazyLock::new(|| {
-    let office = Office::new();
-    office.make_keys();
+    let workspace = Workspace::new();
+    workspace.make_keys();
     for (folder, voids) in [("first", 0), ("second", 1)] {
-        office.simulate_poll(folder, voids);
+        workspace.simulate_poll(folder, voids);
         let record =
-            Record::open(fs::File::open(office.at(folder).join("record.zip")).unwrap()).unwrap();
+            Record::open(fs::File::open(workspace.at(folder).join("record.zip")).unwrap()).unwrap();
         let checkpoint = record.file("checkpoint").unwrap().unwrap();
-        fs::write(office.at(folder).join("checkpoint"), checkpoint.bytes).unwrap();
+        fs::write(workspace.at(folder).join("checkpoint"), checkpoint.bytes).unwrap();
     }
     let mut archive = tar::Builder::new(Vec::new());
-    archive.append_dir_all(".", office.0.path()).unwrap();
+    archive.append_dir_all(".", workspace.0.path()).unwrap();
     archive.into_inner().unwrap()
 });
 
-fn office_after_the_vote() -> Office {
-    let office = Office(tempfile::tempdir().unwrap());
-    tar::Archive::new(AFTER_THE_VOTE.as_slice()).unpack(office.0.path()).unwrap();
-    office
+fn workspace_after_voting() -> Workspace {
+    let workspace = Workspace(tempfile::tempdir().unwrap());
+    tar::Archive::new(AFTER_THE_VOTE.as_slice()).unpack(workspace.0.path()).unwrap();
+    workspace
 }
 
 const FIRST: &str = "first/record.zip";
@@ -223,29 +223,31 @@ const SECOND: &str = "second/record.zip";
 
 #[test]
 fn three_people_make_one_key_by_passing_files() {
-    let office = Office::new();
-    let first = office.begin(2).assert_success();
+    let workspace = Workspace::new();
+    let first = workspace.begin(2).assert_success();
     assert!(first.contains("Round 1: 1-certificate-2.json is ready"), "{first}");
     assert!(
         first.contains("Still missing in table: 1-certificate-1.json, 1-certificate-3.json."),
         "{first}"
     );
-    assert_eq!(fs::metadata(office.at("2.key")).unwrap().mode() & 0o777, 0o600);
-    assert!(office.read("2.key").starts_with(b"age-encryption.org/v1\n"));
+    assert_eq!(fs::metadata(workspace.at("2.key")).unwrap().mode() & 0o777, 0o600);
+    assert!(workspace.read("2.key").starts_with(b"age-encryption.org/v1\n"));
 
-    office.begin(1).assert_success();
+    workspace.begin(1).assert_success();
     // Imitate a mail client that appends a newline.
-    office
-        .write("table/1-certificate-1.json", &(office.text("table/1-certificate-1.json") + "\r\n"));
+    workspace.write(
+        "table/1-certificate-1.json",
+        &(workspace.text("table/1-certificate-1.json") + "\r\n"),
+    );
     let mut codes = vec![];
     for member in [3, 1, 2, 3, 1, 2, 3] {
-        let said = if office.exists(&format!("{member}.key")) {
-            office.continue_ceremony(member)
+        let printed = if workspace.exists(&format!("{member}.key")) {
+            workspace.continue_ceremony(member)
         } else {
-            office.begin(member)
+            workspace.begin(member)
         }
         .assert_success();
-        codes.extend(CommandOutput::digits(&said).map(str::to_owned));
+        codes.extend(CommandOutput::digits(&printed).map(str::to_owned));
     }
     assert!(codes.len() >= 6);
     codes.dedup();
@@ -256,100 +258,101 @@ fn three_people_make_one_key_by_passing_files() {
         rounds.iter().flat_map(|round| MEMBERS.map(|member| format!("{round}-{member}.json")));
     let mut expected: Vec<String> = messages.chain(["joint-key.json".to_owned()]).collect();
     expected.sort();
-    assert_eq!(office.names("table"), expected);
-    let joint = office.text("table/joint-key.json");
+    assert_eq!(workspace.names("table"), expected);
+    let joint = workspace.text("table/joint-key.json");
     assert!(joint.starts_with("[\"Pedersen\",{\"threshold\":2,"));
 
     // Running it again changes nothing.
-    assert!(office.continue_ceremony(1).assert_success().contains("The joint key is ready"));
-    assert_eq!(office.text("table/joint-key.json"), joint);
+    assert!(workspace.continue_ceremony(1).assert_success().contains("The joint key is ready"));
+    assert_eq!(workspace.text("table/joint-key.json"), joint);
 
     // A different joint key file is rejected.
-    office.write("table/joint-key.json", &joint.replacen("\"threshold\":2", "\"threshold\":1", 1));
-    office
+    workspace
+        .write("table/joint-key.json", &joint.replacen("\"threshold\":2", "\"threshold\":1", 1));
+    workspace
         .continue_ceremony(1)
         .refused(2, "table/joint-key.json: does not match the joint key from this ceremony");
 }
 
 #[test]
 fn ceremony_names_the_sender_of_an_invalid_message() {
-    let office = Office::new();
+    let workspace = Workspace::new();
     for member in MEMBERS {
-        office.begin(member).assert_success();
+        workspace.begin(member).assert_success();
     }
     for member in MEMBERS {
-        office.continue_ceremony(member).assert_success();
+        workspace.continue_ceremony(member).assert_success();
     }
-    assert!(office.exists("table/2-polynomial-2.json"));
-    let honest = office.text("table/2-polynomial-2.json");
+    assert!(workspace.exists("table/2-polynomial-2.json"));
+    let honest = workspace.text("table/2-polynomial-2.json");
 
     let change = |from: &str, to: &str| {
         let changed = honest.replacen(from, to, 1);
         assert_ne!(changed, honest);
-        office.write("table/2-polynomial-2.json", &changed);
+        workspace.write("table/2-polynomial-2.json", &changed);
     };
     // Corrupt the first secret's authentication tag, and then the public polynomial.
     let secrets = honest.find("\"secrets\":[").unwrap();
     let place = secrets + honest[secrets..].find("\\\"}\",").unwrap() - 1;
     let digit = if &honest[place..=place] == "0" { "1" } else { "0" };
-    office.write(
+    workspace.write(
         "table/2-polynomial-2.json",
         &format!("{}{digit}{}", &honest[..place], &honest[place + 1..]),
     );
-    office.continue_ceremony(1).refused(2, "table: member 2: the secret for member 1: ");
+    workspace.continue_ceremony(1).refused(2, "table: member 2: the secret for member 1: ");
     change("coefexps", "coefexpz");
-    office.continue_ceremony(1).refused(2, "table: member 2: ");
+    workspace.continue_ceremony(1).refused(2, "table: member 2: ");
     change("{\\\"coefexps\\\":[\\\"", "{\\\"coefexps\\\":[\\\"f");
-    office.continue_ceremony(1).refused(2, "table: member 2: ");
+    workspace.continue_ceremony(1).refused(2, "table: member 2: ");
 
     // Replace member 2's message with member 3's.
-    office.write("table/2-polynomial-2.json", &office.text("table/2-polynomial-3.json"));
-    office
+    workspace.write("table/2-polynomial-2.json", &workspace.text("table/2-polynomial-3.json"));
+    workspace
         .continue_ceremony(1)
         .refused(2, "table: member 2: the polynomial is not signed by the member");
 
     // A replaced certificate is noticed both by its owner and by members who have already answered
     // it.
-    office.write("table/2-polynomial-2.json", &honest);
-    let certificate = office.text("table/1-certificate-3.json");
-    let other = Office::new();
+    workspace.write("table/2-polynomial-2.json", &honest);
+    let certificate = workspace.text("table/1-certificate-3.json");
+    let other = Workspace::new();
     other.begin(3).assert_success();
-    office.write("table/1-certificate-3.json", &other.text("table/1-certificate-3.json"));
-    office
+    workspace.write("table/1-certificate-3.json", &other.text("table/1-certificate-3.json"));
+    workspace
         .continue_ceremony(1)
         .refused(2, "table: the step 1 messages have changed since you answered them");
-    office
+    workspace
         .continue_ceremony(3)
         .refused(2, "table: the step 1 message in your name is not the one you wrote");
 
     // The ceremony continues once the original files are restored.
-    office.write("table/1-certificate-3.json", &certificate);
+    workspace.write("table/1-certificate-3.json", &certificate);
     for member in MEMBERS {
-        office.continue_ceremony(member).assert_success();
+        workspace.continue_ceremony(member).assert_success();
     }
-    assert!(office.continue_ceremony(1).assert_success().contains("The joint key is ready"));
+    assert!(workspace.continue_ceremony(1).assert_success().contains("The joint key is ready"));
 }
 
 #[test]
 fn key_files_are_private_written_atomically_and_never_overwritten() {
-    let office = Office::new();
-    let made = office.keygen().assert_success();
+    let workspace = Workspace::new();
+    let made = workspace.keygen().assert_success();
     assert!(made.contains("Your key has been generated and verified."));
-    assert_eq!(fs::metadata(office.at("officer.key")).unwrap().mode() & 0o777, 0o600);
-    let key = office.read("officer.key");
-    let public = office.text("officer.json");
+    assert_eq!(fs::metadata(workspace.at("officer.key")).unwrap().mode() & 0o777, 0o600);
+    let key = workspace.read("officer.key");
+    let public = workspace.text("officer.json");
     assert!(public.starts_with("[\"Single\",{\"pok\":") && public.contains("网格员"));
 
-    office.keygen().refused(2, "officer.key: is already there");
-    fs::rename(office.at("officer.key"), office.at("elsewhere.key")).unwrap();
-    office.keygen().refused(2, "officer.json: is already there");
-    assert!(!office.exists("officer.key"));
-    assert_eq!((office.read("elsewhere.key"), office.text("officer.json")), (key, public));
+    workspace.keygen().refused(2, "officer.key: is already there");
+    fs::rename(workspace.at("officer.key"), workspace.at("elsewhere.key")).unwrap();
+    workspace.keygen().refused(2, "officer.json: is already there");
+    assert!(!workspace.exists("officer.key"));
+    assert_eq!((workspace.read("elsewhere.key"), workspace.text("officer.json")), (key, public));
 
     let nowhere =
         ["keygen", "--key", "new.key", "--out", "no/such/folder.json", "--work-factor", "4"];
-    office.trustee(&nowhere).refused(2, "no such file");
-    office.begin(4).refused(2, "--member: there is no member 4");
+    workspace.trustee(&nowhere).refused(2, "no such file");
+    workspace.begin(4).refused(2, "--member: there is no member 4");
     let too_low = [
         "ceremony",
         "--key",
@@ -363,141 +366,141 @@ fn key_files_are_private_written_atomically_and_never_overwritten() {
         "--threshold",
         "2",
     ];
-    office
+    workspace
         .trustee(&too_low)
         .refused(2, "the threshold must be more than half the number of members");
-    office.continue_ceremony(1).refused(2, "1.key: there is no such key file");
-    assert_eq!(office.names("."), ["elsewhere.key", "officer.json", "passphrase", "table"]);
-    assert!(office.names("table").is_empty());
+    workspace.continue_ceremony(1).refused(2, "1.key: there is no such key file");
+    assert_eq!(workspace.names("."), ["elsewhere.key", "officer.json", "passphrase", "table"]);
+    assert!(workspace.names("table").is_empty());
 }
 
 #[test]
 fn quorum_of_trustees_decrypts_the_tally() {
-    let office = office_after_the_vote();
-    let seen = office.yepiao(&["trustee", "check", FIRST]).assert_success();
+    let workspace = workspace_after_voting();
+    let seen = workspace.yepiao(&["trustee", "check", FIRST]).assert_success();
     let code = CommandOutput::digits(&seen).unwrap();
     assert!(
         seen.starts_with("The record is valid: ") && seen.contains("yepiao/close/v1|"),
         "{seen}"
     );
     assert_ne!(
-        CommandOutput::digits(&office.yepiao(&["trustee", "check", SECOND]).assert_success()),
+        CommandOutput::digits(&workspace.yepiao(&["trustee", "check", SECOND]).assert_success()),
         Some(code)
     );
 
     // Decryption is refused until enough trustees have signed.
-    office
+    workspace
         .decrypt(FIRST, "1.key", "1.part", &[])
         .refused(2, "not enough signatures to decrypt: trustee 1 has not signed");
     for (key, out) in [("officer.key", "officer.sig"), ("1.key", "1.sig")] {
-        let said = office.sign(FIRST, key, out).assert_success();
-        assert_eq!(CommandOutput::digits(&said), Some(code));
+        let printed = workspace.sign(FIRST, key, out).assert_success();
+        assert_eq!(CommandOutput::digits(&printed), Some(code));
     }
     let two = ["officer.sig", "1.sig"];
-    office
+    workspace
         .decrypt(FIRST, "1.key", "1.part", &two)
         .refused(2, "joint key 2: 1 members have signed, but 2 are required");
-    office
+    workspace
         .decrypt(FIRST, "1.key", "1.part", &["officer.sig", "1.sig", "1.sig"])
         .refused(2, "joint key 2: 1 members");
-    office.sign(FIRST, "3.key", "3.sig").assert_success();
+    workspace.sign(FIRST, "3.key", "3.sig").assert_success();
     let signatures = ["officer.sig", "1.sig", "3.sig"];
 
     // A member who did not sign can still decrypt, which also locks their key.
     for (key, out) in [("officer.key", "officer.part"), ("2.key", "2.part"), ("3.key", "3.part")] {
-        office.decrypt(FIRST, key, out, &signatures).assert_success();
+        workspace.decrypt(FIRST, key, out, &signatures).assert_success();
     }
-    office
+    workspace
         .sign(SECOND, "2.key", "2.sig")
         .refused(2, "2.key: this key has already signed another statement for this poll");
 
     // Decrypting again returns the same bytes.
-    office.decrypt(FIRST, "2.key", "again.part", &signatures).assert_success();
-    assert_eq!(office.read("2.part"), office.read("again.part"));
+    workspace.decrypt(FIRST, "2.key", "again.part", &signatures).assert_success();
+    assert_eq!(workspace.read("2.part"), workspace.read("again.part"));
 
     let add = |record: &str, out: &str, more: &[&str]| {
-        office.yepiao(&[&["record", "add", record, "--out", out], more].concat())
+        workspace.yepiao(&[&["record", "add", record, "--out", out], more].concat())
     };
     add(FIRST, "early.zip", &["--part", "officer.part"]).refused(2, "not enough signatures");
     let signed = ["--signature", "officer.sig", "--signature", "1.sig", "--signature", "3.sig"];
     add(FIRST, "signed.zip", &signed).assert_success();
 
     // Signature files are not needed if the record already contains the signatures.
-    office.decrypt("signed.zip", "1.key", "1.part", &[]).assert_success();
+    workspace.decrypt("signed.zip", "1.key", "1.part", &[]).assert_success();
     add("signed.zip", "some.zip", &["--part", "officer.part", "--part", "3.part"]).assert_success();
     add("some.zip", "open.zip", &["--part", "2.part"]).assert_success();
     for record in [FIRST, "signed.zip", "some.zip", "open.zip"] {
-        office.yepiao(&["verify", record]).assert_success();
+        workspace.yepiao(&["verify", record]).assert_success();
     }
 
     // A signature for another tally and a modified partial decryption are both rejected.
     add(SECOND, "mixed.zip", &signed).refused(2, "officer.sig: signs another statement");
-    let part = office.text("2.part");
+    let part = workspace.text("2.part");
     let place = part.find("\"response\":\"").unwrap() + 12;
     let digit = if &part[place..=place] == "1" { "2" } else { "1" };
-    office.write("2.part", &format!("{}{digit}{}", &part[..place], &part[place + 1..]));
+    workspace.write("2.part", &format!("{}{digit}{}", &part[..place], &part[place + 1..]));
     add("some.zip", "false.zip", &["--part", "2.part"]).refused(2, "2.part: ");
     for name in ["early.zip", "mixed.zip", "false.zip", "2.sig"] {
-        assert!(!office.exists(name), "{name}");
+        assert!(!workspace.exists(name), "{name}");
     }
 }
 
 #[test]
 fn a_trustee_asked_for_a_second_statement_refuses() {
-    let office = office_after_the_vote();
+    let workspace = workspace_after_voting();
     let refused = "1.key: this key has already signed another statement for this poll";
-    office.sign(FIRST, "1.key", "1.sig").assert_success();
-    let before = office.read("1.key");
-    office.sign(SECOND, "1.key", "second.sig").refused(2, refused);
+    workspace.sign(FIRST, "1.key", "1.sig").assert_success();
+    let before = workspace.read("1.key");
+    workspace.sign(SECOND, "1.key", "second.sig").refused(2, refused);
     for key in ["officer.key", "3.key"] {
-        office.sign(SECOND, key, &format!("{key}.sig")).assert_success();
+        workspace.sign(SECOND, key, &format!("{key}.sig")).assert_success();
     }
 
     // The key refuses even if all other trustees have signed.
-    fs::copy(office.at("2.key"), office.at("backup.key")).unwrap();
-    office.sign(SECOND, "2.key", "2.sig").assert_success();
+    fs::copy(workspace.at("2.key"), workspace.at("backup.key")).unwrap();
+    workspace.sign(SECOND, "2.key", "2.sig").assert_success();
     let signatures = ["officer.key.sig", "2.sig", "3.key.sig"];
-    office.decrypt(SECOND, "1.key", "1.part", &signatures).refused(2, refused);
-    assert!(!office.exists("second.sig") && !office.exists("1.part"));
-    assert_eq!(office.read("1.key"), before, "a refusal changed the key");
+    workspace.decrypt(SECOND, "1.key", "1.part", &signatures).refused(2, refused);
+    assert!(!workspace.exists("second.sig") && !workspace.exists("1.part"));
+    assert_eq!(workspace.read("1.key"), before, "a refusal changed the key");
 
     // A trustee who lost the signature file can sign the same statement again.
-    office.sign(FIRST, "1.key", "again.sig").assert_success();
+    workspace.sign(FIRST, "1.key", "again.sig").assert_success();
 
     // A signature on the other statement does not authorise this decryption.
-    office
+    workspace
         .decrypt(FIRST, "1.key", "1.part", &["2.sig"])
         .refused(2, "2.sig: this signature is for a different statement, so nothing was decrypted");
 
     // As the warning says, a backup of the key is not locked.
-    office.sign(FIRST, "backup.key", "backup.sig").assert_success();
+    workspace.sign(FIRST, "backup.key", "backup.sig").assert_success();
 }
 
 #[test]
 fn key_stays_locked_if_signing_is_interrupted() {
-    let office = office_after_the_vote();
+    let workspace = workspace_after_voting();
     // Writing the signature fails after the lock has been saved.
-    office.sign(FIRST, "3.key", "lost/3.sig").refused(2, "cannot be written");
-    office
+    workspace.sign(FIRST, "3.key", "lost/3.sig").refused(2, "cannot be written");
+    workspace
         .sign(SECOND, "3.key", "3.sig")
         .refused(2, "3.key: this key has already signed another statement for this poll");
-    assert!(!office.exists("3.sig"));
-    office.sign(FIRST, "3.key", "3.sig").assert_success();
-    assert!(!office.names(".").iter().any(|name| name.starts_with(".yepiao-")));
+    assert!(!workspace.exists("3.sig"));
+    workspace.sign(FIRST, "3.key", "3.sig").assert_success();
+    assert!(!workspace.names(".").iter().any(|name| name.starts_with(".yepiao-")));
 }
 
 /// An attacker could get two tallies decrypted by showing trustees different records. The key must
 /// therefore stay unlocked and unused until the digits are compared.
 #[test]
 fn nothing_is_signed_before_the_digits_were_compared() {
-    let office = office_after_the_vote();
-    let before = office.read("1.key");
+    let workspace = workspace_after_voting();
+    let before = workspace.read("1.key");
     let sign = |more: &[&str]| {
-        office.trustee(&[&["sign", FIRST, "--key", "1.key", "--out", "1.sig"], more].concat())
+        workspace.trustee(&[&["sign", FIRST, "--key", "1.key", "--out", "1.sig"], more].concat())
     };
-    let shown = office.yepiao(&["trustee", "check", FIRST]).assert_success();
+    let shown = workspace.yepiao(&["trustee", "check", FIRST]).assert_success();
     let digits = CommandOutput::digits(&shown).unwrap().trim().to_owned();
-    let other = office.yepiao(&["trustee", "check", SECOND]).assert_success();
+    let other = workspace.yepiao(&["trustee", "check", SECOND]).assert_success();
     let other = CommandOutput::digits(&other).unwrap().trim().to_owned();
 
     let silent = sign(&[]);
@@ -512,19 +515,19 @@ fn nothing_is_signed_before_the_digits_were_compared() {
         "differs. Ask to hear it again. If it still differs, you have different records",
     );
     sign(&["--heard", &digits[..47]]).refused(1, "enter all 13 groups of three digits");
-    assert_eq!(office.read("1.key"), before, "locked to nothing");
-    assert!(!office.exists("1.sig"));
+    assert_eq!(workspace.read("1.key"), before, "locked to nothing");
+    assert!(!workspace.exists("1.sig"));
     sign(&["--heard", &digits.replace(' ', "-")]).assert_success();
-    assert!(office.exists("1.sig") && office.read("1.key") != before);
+    assert!(workspace.exists("1.sig") && workspace.read("1.key") != before);
 
-    let warned = office.sign(FIRST, "2.key", "2.sig");
+    let warned = workspace.sign(FIRST, "2.key", "2.sig");
     assert!(
         warned.err().contains("warning: the digits were not compared with another trustee"),
         "{}",
         warned.err()
     );
     warned.assert_success();
-    let both = office.trustee(&[
+    let both = workspace.trustee(&[
         "sign",
         FIRST,
         "--heard",
@@ -540,28 +543,28 @@ fn nothing_is_signed_before_the_digits_were_compared() {
 
 #[test]
 fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
-    let office = office_after_the_vote();
-    let before = office.read("1.key");
-    let mut record = office.read(FIRST);
+    let workspace = workspace_after_voting();
+    let before = workspace.read("1.key");
+    let mut record = workspace.read(FIRST);
     let middle = record.len() / 2;
     record[middle] ^= 1;
-    fs::write(office.at("changed.zip"), &record).unwrap();
-    office
+    fs::write(workspace.at("changed.zip"), &record).unwrap();
+    workspace
         .sign("changed.zip", "1.key", "1.sig")
         .refused(1, "the record is not valid, so do not sign");
-    office.sign("first/people.bel", "1.key", "1.sig").refused(2, "first/people.bel: ");
+    workspace.sign("first/people.bel", "1.key", "1.sig").refused(2, "first/people.bel: ");
 
-    office.write("passphrase", "另外四个不相干的词\n");
-    office
+    workspace.write("passphrase", "另外四个不相干的词\n");
+    workspace
         .sign(FIRST, "1.key", "1.sig")
         .refused(2, "1.key: this passphrase does not open the file");
-    office.write("passphrase", "四个互不相干的词\n");
-    office
+    workspace.write("passphrase", "四个互不相干的词\n");
+    workspace
         .sign(FIRST, "officer.json", "1.sig")
         .refused(2, "officer.json: not a passphrase-encrypted file");
 
     // Try a key that belongs to none of this poll's trustees.
-    office
+    workspace
         .trustee(&[
             "keygen",
             "--key",
@@ -572,45 +575,45 @@ fn key_is_not_locked_when_record_passphrase_or_key_is_wrong() {
             "4",
         ])
         .assert_success();
-    let stranger = office.read("stranger.key");
-    office
+    let stranger = workspace.read("stranger.key");
+    workspace
         .sign(FIRST, "stranger.key", "1.sig")
         .refused(2, "stranger.key: this key does not belong to a trustee of this poll");
 
     // Try a member who has not finished the key ceremony.
-    fs::create_dir(office.at("other table")).unwrap();
+    fs::create_dir(workspace.at("other table")).unwrap();
     let begin = ["--member", "1", "--members", "3", "--threshold", "2", "--work-factor", "4"];
-    office
+    workspace
         .trustee(
             &[&["ceremony", "--key", "new.key", "--folder", "other table"], begin.as_slice()]
                 .concat(),
         )
         .assert_success();
-    office
+    workspace
         .sign(FIRST, "new.key", "1.sig")
         .refused(2, "new.key: this trustee's key ceremony is not finished yet");
 
     assert_eq!(
-        (office.read("1.key"), office.read("stranger.key")),
+        (workspace.read("1.key"), workspace.read("stranger.key")),
         (before, stranger),
         "locked to nothing"
     );
-    assert!(!office.exists("1.sig"));
-    office.sign(FIRST, "1.key", "1.sig").assert_success();
+    assert!(!workspace.exists("1.sig"));
+    workspace.sign(FIRST, "1.key", "1.sig").assert_success();
 }
 
 #[test]
 fn refuses_to_sign_a_truncated_or_forked_log() {
-    let office = office_after_the_vote();
+    let workspace = workspace_after_voting();
     // The trustee saved a checkpoint of the first log. The same key signed both logs.
-    office
+    workspace
         .yepiao(&["trustee", "check", FIRST, "--checkpoint", "first/checkpoint"])
         .assert_success();
-    let check = office.yepiao(&["trustee", "check", SECOND, "--checkpoint", "first/checkpoint"]);
+    let check = workspace.yepiao(&["trustee", "check", SECOND, "--checkpoint", "first/checkpoint"]);
     check.refused(1, "the record contradicts your saved checkpoint, so do not sign");
 
     // A checkpoint of a longer log cannot be checked without the later entries.
-    let check = office.yepiao(&["trustee", "check", FIRST, "--checkpoint", "second/checkpoint"]);
+    let check = workspace.yepiao(&["trustee", "check", FIRST, "--checkpoint", "second/checkpoint"]);
     check.refused(1, "the checkpoint is newer than the record, so do not sign");
 
     let sign = [
@@ -624,69 +627,69 @@ fn refuses_to_sign_a_truncated_or_forked_log() {
         "--checkpoint",
         "second/checkpoint",
     ];
-    office.trustee(&sign).refused(1, "second/checkpoint: ");
-    assert!(!office.exists("1.sig"));
+    workspace.trustee(&sign).refused(1, "second/checkpoint: ");
+    assert!(!workspace.exists("1.sig"));
 }
 
 /// Uses a trustee list and a member's key files generated by belenios-tool 3.3.
 #[test]
 fn imported_belenios_key_signs_and_decrypts() {
     use yepiao::election::archive::{Payload, Reader};
-    let office = Office::new();
+    let workspace = Workspace::new();
     let archive =
         fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/archives/mini.bel")).unwrap();
     let trustees = Reader::new(archive.as_slice()).find_map(|entry| match entry.content?.payload {
         Payload::Setup { trustees, .. } => trustees,
         _ => None,
     });
-    fs::write(office.at("trustees.json"), trustees.unwrap()).unwrap();
+    fs::write(workspace.at("trustees.json"), trustees.unwrap()).unwrap();
 
     let vectors =
         fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/belenios-v1-ed25519.json"))
             .unwrap();
     let vectors: serde_json::Value = serde_json::from_slice(&vectors).unwrap();
-    office.write("id.key", vectors["dkg_seed"].as_str().unwrap());
-    office.write("id.dkey", &format!("{}\n", vectors["dkey"].as_str().unwrap()));
-    office.simulate_poll("poll", 0);
+    workspace.write("id.key", vectors["dkg_seed"].as_str().unwrap());
+    workspace.write("id.dkey", &format!("{}\n", vectors["dkey"].as_str().unwrap()));
+    workspace.simulate_poll("poll", 0);
 
     let import = |more: &[&str]| {
-        office.trustee(&[&["import", "--work-factor", "4", "--key", "my.key"], more].concat())
+        workspace.trustee(&[&["import", "--work-factor", "4", "--key", "my.key"], more].concat())
     };
     let files = ["--member-key", "id.key", "--dkey", "id.dkey", "--trustees"];
     import(&[files.as_slice(), &["id.dkey"]].concat()).refused(2, "id.key: ");
     import(&["--member-key", "id.key"]).refused(2, "--dkey");
     import(&[]).refused(2, "--member-key");
-    assert!(!office.exists("my.key"));
+    assert!(!workspace.exists("my.key"));
 
-    let said = import(&[files.as_slice(), &["trustees.json"]].concat()).assert_success();
-    assert!(said.contains("never decrypt with"), "{said}");
-    assert_eq!(fs::metadata(office.at("my.key")).unwrap().mode() & 0o777, 0o600);
-    office.sign("poll/record.zip", "my.key", "my.sig").assert_success();
-    assert!(office.text("my.sig").contains("\"owner\":2"));
+    let printed = import(&[files.as_slice(), &["trustees.json"]].concat()).assert_success();
+    assert!(printed.contains("never decrypt with"), "{printed}");
+    assert_eq!(fs::metadata(workspace.at("my.key")).unwrap().mode() & 0o777, 0o600);
+    workspace.sign("poll/record.zip", "my.key", "my.sig").assert_success();
+    assert!(workspace.text("my.sig").contains("\"owner\":2"));
 
     // An imported key is locked like any other.
-    office.simulate_poll("other", 1);
-    office
+    workspace.simulate_poll("other", 1);
+    workspace
         .sign("other/record.zip", "my.key", "other.sig")
         .refused(2, "this key has already signed another statement");
 
     // Its ceremony is already complete, so only the joint key is written.
-    office.trustee(&["ceremony", "--key", "my.key", "--folder", "table"]).assert_success();
-    assert_eq!(office.names("table"), ["joint-key.json"]);
+    workspace.trustee(&["ceremony", "--key", "my.key", "--folder", "table"]).assert_success();
+    assert_eq!(workspace.names("table"), ["joint-key.json"]);
 }
 
 #[test]
 fn imported_belenios_key_decrypts_a_single_trustee_poll() {
     use chacha20::ChaCha20Rng;
     use rand_core::SeedableRng as _;
-    let office = Office::new();
-    office.write("id.privkey", "\"4711\"\n");
+    let workspace = Workspace::new();
+    workspace.write("id.privkey", "\"4711\"\n");
     let custody =
         yepiao::election::custody::Custody::of_private_key("网格员", b"\"4711\"").unwrap();
     let item = custody.single_item(&mut ChaCha20Rng::from_seed([7; 32])).unwrap();
     let list = yepiao::election::json::to_canonical(&[item]).unwrap();
-    fs::write(office.at("trustees.json"), list).unwrap();
-    office.simulate_poll("poll", 0);
+    fs::write(workspace.at("trustees.json"), list).unwrap();
+    workspace.simulate_poll("poll", 0);
 
     let import = [
         "import",
@@ -699,14 +702,14 @@ fn imported_belenios_key_decrypts_a_single_trustee_poll() {
         "--name",
         "网格员",
     ];
-    office.trustee(&import).assert_success();
-    office.trustee(&import).refused(2, "my.key: is already there");
+    workspace.trustee(&import).assert_success();
+    workspace.trustee(&import).refused(2, "my.key: is already there");
 
     // A sole trustee does not have to compare digits.
-    office
+    workspace
         .trustee(&["sign", "poll/record.zip", "--key", "my.key", "--out", "my.sig"])
         .assert_success();
-    office.decrypt("poll/record.zip", "my.key", "my.part", &["my.sig"]).assert_success();
+    workspace.decrypt("poll/record.zip", "my.key", "my.part", &["my.sig"]).assert_success();
     let add = [
         "record",
         "add",
@@ -718,13 +721,13 @@ fn imported_belenios_key_decrypts_a_single_trustee_poll() {
         "--out",
         "open.zip",
     ];
-    office.yepiao(&add).assert_success();
-    office.yepiao(&["verify", "open.zip"]).assert_success();
+    workspace.yepiao(&add).assert_success();
+    workspace.yepiao(&["verify", "open.zip"]).assert_success();
 }
 
 #[test]
 fn every_page_of_help_fits_the_screen_in_both_languages() {
-    let office = Office::new();
+    let workspace = Workspace::new();
     let pages = [
         "trustee",
         "trustee keygen",
@@ -743,7 +746,7 @@ fn every_page_of_help_fits_the_screen_in_both_languages() {
         for (lang, foreign) in [("zh", "Print help"), ("en", "显示")] {
             let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
             let ran = command
-                .current_dir(office.0.path())
+                .current_dir(workspace.0.path())
                 .args(page.split(' '))
                 .args(["--help", "--lang", lang])
                 .output()
@@ -759,9 +762,11 @@ fn every_page_of_help_fits_the_screen_in_both_languages() {
 
 #[test]
 fn key_file_uses_a_high_work_factor_by_default() {
-    let office = Office::new();
-    office.trustee(&["keygen", "--key", "officer.key", "--out", "officer.json"]).assert_success();
-    let file = office.read("officer.key");
+    let workspace = Workspace::new();
+    workspace
+        .trustee(&["keygen", "--key", "officer.key", "--out", "officer.json"])
+        .assert_success();
+    let file = workspace.read("officer.key");
     let file = String::from_utf8_lossy(&file);
     let stanza = file.lines().find(|line| line.starts_with("-> scrypt ")).unwrap();
     assert!(stanza.ends_with(" 18"), "{stanza}");

@@ -377,7 +377,7 @@ fn unreadable_files_are_reported_as_unusable() {
 
 #[cfg(unix)]
 #[test]
-fn a_file_name_may_be_any_bytes() {
+fn accepts_a_file_name_that_is_not_utf8() {
     use std::ffi::OsStr;
     use std::os::unix::ffi::OsStrExt;
     let workspace = Workspace::new();
@@ -394,7 +394,7 @@ fn a_file_name_may_be_any_bytes() {
 }
 
 #[test]
-fn hostile_texts_do_not_reach_the_terminal() {
+fn control_characters_in_an_archive_are_escaped() {
     let workspace = Workspace::new();
     // Drop two optional fields to make room, so that the length is unchanged and only the digest is
     // wrong.
@@ -510,7 +510,7 @@ fn help_and_version_exit_successfully() {
 }
 
 #[test]
-fn the_version_names_the_commit_where_git_knows_it() {
+fn version_includes_the_git_commit_when_available() {
     let mut git = Command::new("git");
     let head = git
         .args(["rev-parse", "--short=8", "HEAD"])

@@ -52,7 +52,7 @@ fn list_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
 }
 
 #[test]
-fn the_printed_report_has_the_facts_of_the_shared_vectors() {
+fn printed_report_matches_the_shared_vectors() {
     let cases: Vec<Case> = serde_json::from_slice(&read_vector("report-v1.json")).unwrap();
     let evidence: Value = serde_json::from_slice(&read_vector("evidence-v1.json")).unwrap();
     let forged = pack::files(&read_vector("forged.tar.zst"));
@@ -82,7 +82,7 @@ fn the_printed_report_has_the_facts_of_the_shared_vectors() {
 // The `script` command takes different options on other platforms.
 #[cfg(target_os = "linux")]
 #[test]
-fn a_terminal_gets_the_verdict_first_on_one_screen_unless_verbose_is_given() {
+fn terminal_report_is_brief_and_starts_with_the_verdict_unless_verbose() {
     let show = |option: &str| {
         let line = format!("\"$PROGRAM\" verify record-struck.zip --lang zh {option} 2>/dev/null");
         let output = Command::new("script")

@@ -10,7 +10,7 @@ use yepiao_election::credential::CredentialList;
 use yepiao_election::language::Language;
 
 use super::{election, election_argument, file, path};
-use crate::cli::terminal::{complain, print, shown};
+use crate::cli::terminal::{print, print_error, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files};
 
@@ -59,7 +59,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     };
     if let (Err(fault), Some(path)) = (hints, path(matches, "hints")) {
         let what = lang.pick("提示不可用", "the hints cannot be used");
-        complain(&format!("{}: {what}: {}", shown(path), fault.say(lang)));
+        print_error(&format!("{}: {what}: {}", shown(path), fault.say(lang)));
     }
 
     let fault = match verdict {
@@ -70,7 +70,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     };
     if let Some(fault) = fault {
         let what = lang.pick("选票无效", "the ballot is not valid");
-        complain(&format!("{}: {what}: {fault}", shown(ballot_path)));
+        print_error(&format!("{}: {what}: {fault}", shown(ballot_path)));
         return Ok(Exit::Invalid);
     }
 

@@ -16,7 +16,7 @@ use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
 use super::{election, election_argument, file, path};
-use crate::cli::terminal::{complain, shown};
+use crate::cli::terminal::{print_error, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files};
 
@@ -128,10 +128,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if let Some(path) = path(matches, "hints") {
         let hints =
             Hints::of_ballot(&election, &ballot).map_err(|fault| Unusable(fault.say(lang)))?;
-        files.push(files::NewFile::holding(path, hints.to_text().as_bytes(), lang)?);
+        files.push(files::NewFile::with_content(path, hints.to_text().as_bytes(), lang)?);
     }
     match path(matches, "out") {
-        Some(path) => files.push(files::NewFile::holding(path, &ballot, lang)?),
+        Some(path) => files.push(files::NewFile::with_content(path, &ballot, lang)?),
         // No trailing newline, because any extra byte would make it a different ballot.
         None => std::io::stdout()
             .lock()
@@ -140,7 +140,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     }
     files.into_iter().try_for_each(files::NewFile::finish)?;
 
-    complain(&format!("{}: {}", lang.pick("查票码", "tracker"), tracker(&ballot)));
+    print_error(&format!("{}: {}", lang.pick("查票码", "tracker"), tracker(&ballot)));
     Ok(Exit::Good)
 }
 

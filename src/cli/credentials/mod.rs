@@ -7,9 +7,9 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 use yepiao_election::participants::registrar::{PrivateList, Voters};
 
-use super::confirm::{Stated, stated};
+use super::confirm::{Confirmation, confirm_value};
 use super::files::{as_utf8, fault};
-use super::terminal::{flowing, print, printable, shown};
+use super::terminal::{print, printable, shown, wrap_prose};
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
 use super::{Exit, Unusable, passphrase, random};
@@ -156,7 +156,7 @@ fn confirm_against_notice(
             )
         }
     };
-    print(&flowing(&text), lang)?;
+    print(&wrap_prose(&text), lang)?;
 
     let asked = [
         ("weborigin", weborigin, lang.pick("公告上的网址: ", "URL on the notice: ")),
@@ -191,15 +191,15 @@ fn confirm_against_notice(
                 }
             })
         };
-        match stated(
+        match confirm_value(
             matches.get_one::<String>(name).map(String::as_str),
             prompt,
             describe_mismatch,
             lang,
         )? {
-            Stated::Right => {}
-            Stated::Wrong => return Ok(false),
-            Stated::Nothing => {
+            Confirmation::Right => {}
+            Confirmation::Wrong => return Ok(false),
+            Confirmation::Nothing => {
                 let text =
                     lang.pick("请照公告写明", "copy the value from the notice and pass it with");
                 return Err(Unusable(format!("{text} --{name}")));
@@ -215,7 +215,7 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let bytes = as_utf8(vault::read_small(list, MAX_VOTERS_BYTES, lang)?);
     let voters = Voters::parse(bytes.trim_ascii())
         .map_err(|fault| Unusable(format!("{}: {}", shown(list), fault.say(lang))))?;
-    vault::not_there(folder, lang)?;
+    vault::ensure_absent(folder, lang)?;
     if !confirm_against_notice(&voters.weborigin, &voters.uuid, matches, lang)? {
         return Ok(Exit::Invalid);
     }
@@ -246,7 +246,7 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let work = vault::work(matches, lang);
     NewVault::create(&hidden.path().join(PRIVATE), &text, &passphrase, work, lang)?.finish()?;
     vault::write_private(&hidden.path().join(POINTS), &public, lang)?;
-    vault::not_there(folder, lang)?;
+    vault::ensure_absent(folder, lang)?;
     fs::rename(hidden.path(), folder).map_err(write_error)?;
     // The folder has been renamed, so there is nothing to clean up.
     let _ = hidden.keep();
@@ -272,14 +272,14 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
              slips.csv\n"
         ),
     };
-    print(&flowing(&text), lang)?;
+    print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }
 
 fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let private = required(matches, "private")?;
     let out = required(matches, "out")?;
-    vault::not_there(out, lang)?;
+    vault::ensure_absent(out, lang)?;
 
     let passphrase = passphrase::ask(matches, private, lang)?;
     let (_vault, plaintext) = Vault::open(private, passphrase, lang)?;
@@ -304,6 +304,6 @@ fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
             )
         }
     };
-    print(&flowing(&text), lang)?;
+    print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }

@@ -7,7 +7,7 @@ use yepiao_election::language::Language;
 
 use super::folder::State;
 use crate::cli::Unusable;
-use crate::cli::terminal::flowing;
+use crate::cli::terminal::wrap_prose;
 
 pub(super) fn arguments(lang: Language) -> [Arg; 2] {
     let listen = Arg::new("listen")
@@ -122,7 +122,7 @@ impl Address {
             ),
         };
 
-        self.is_shared.then(|| flowing(&warning))
+        self.is_shared.then(|| wrap_prose(&warning))
     }
 }
 

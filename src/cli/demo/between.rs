@@ -20,7 +20,7 @@ pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
     let answer = json!({ "id": "0".repeat(32), "answers": [0] });
     post_as_owner(stage, &stage.community, &format!("lists/{survey}/own"), &pass, &answer)?;
     // Skip the one-minute SMS cooldown, because the visitor may sign in as this owner right away.
-    stage.until(stage.now()?.saturating_add(61_000))
+    stage.advance_clock_to(stage.now()?.saturating_add(61_000))
 }
 
 /// Returns the token of the owner shown on the demo's My Home page. It must be the same owner as in
@@ -34,7 +34,8 @@ fn sign_in_owner(stage: &Stage<'_>) -> Result<String, Unusable> {
     let earlier = outbox::codes(stage.client, phone)?.len();
     let sent =
         stage.client.post(&format!("{path}/code"), &json!({ "unit": unit, "name": name }), None)?;
-    let code = stage.waits(|| Ok(outbox::codes(stage.client, phone)?.into_iter().nth(earlier)))?;
+    let code =
+        stage.wait_for(|| Ok(outbox::codes(stage.client, phone)?.into_iter().nth(earlier)))?;
 
     let proof =
         json!({ "unit": unit, "name": name, "challenge": text(&sent, "challenge"), "code": code });
@@ -71,10 +72,10 @@ pub(super) fn fill_neighbour_page(
 
     post_all(stage, director, community, "owners_committee", "")?;
     publish_lift_and_draft(director, community)?;
-    hand_in_petition(stage, community, owners.get(MEMBERS.len()..).unwrap_or_default())?;
-    found_street_office(stage, [&stage.community, community])?;
+    submit_petition(stage, community, owners.get(MEMBERS.len()..).unwrap_or_default())?;
+    create_subdistrict_office(stage, [&stage.community, community])?;
 
-    stage.tell(
+    stage.report_event(
         "小区主页上有了账目、一次意见调查和一件办结的事；隔壁的南湖示范小区已经有业委会，有一次加装电梯的记名表决、一份征求意见的草案，还收到了一份联名",
         "the community page has financial statements, a survey and an answered issue; the Nanhu \
          community next door already has a committee, a recorded vote on a lift, a draft open \
@@ -209,7 +210,7 @@ fn answer_issue(
 }
 
 /// Submits a petition. The first owner starts it and collects the others' signatures on paper.
-fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Result<(), Unusable> {
+fn submit_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Result<(), Unusable> {
     let Some((initiator, signers)) = owners.split_first() else {
         return Err(Unusable("demo: nobody there".into()));
     };
@@ -217,7 +218,7 @@ fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Res
     let public = community.replace("v1/", "v1/public/");
     let sent =
         stage.client.post(&format!("{public}/petition-code"), &initiator.identity(), None)?;
-    let code = stage.waits(|| Ok(outbox::codes(stage.client, &initiator.phone())?.pop()))?;
+    let code = stage.wait_for(|| Ok(outbox::codes(stage.client, &initiator.phone())?.pop()))?;
 
     let petition = json!({
         "owner": initiator.identity(), "challenge": text(&sent, "challenge"), "code": code,
@@ -243,13 +244,13 @@ fn hand_in_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Res
 }
 
 /// Assigns both communities to a subdistrict office, and adds the supervisor to its staff.
-fn found_street_office(stage: &Stage<'_>, estates: [&str; 2]) -> Result<(), Unusable> {
+fn create_subdistrict_office(stage: &Stage<'_>, communities: [&str; 2]) -> Result<(), Unusable> {
     let operator = stage.operator()?;
     let office = text(
         &operator.post("api/v1/offices", &json!({ "kind": "street", "name": "湖滨示范街道" }))?,
         "id",
     );
-    for estate in estates {
+    for estate in communities {
         operator.send("PUT", &format!("{estate}/office"), "", &json!({ "office": office }))?;
     }
 

@@ -80,7 +80,7 @@ pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result
     })?;
 
     let opens = day(opens);
-    stage.tell(
+    stage.report_event(
         &format!("第二次表决也已公告：{opens} 起，从三家物业公司里选一家"),
         &format!(
             "a second vote is announced for {opens}, to choose among three property companies"

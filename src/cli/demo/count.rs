@@ -16,7 +16,7 @@ use yepiao_election::rules::BlankBallots;
 use super::folder::Trustee;
 use super::people::{list, number, secret, text};
 use super::stage::Stage;
-use super::trustees::wrong;
+use super::trustees::to_error;
 use super::{objections, paper, road};
 use crate::cli::Unusable;
 
@@ -29,31 +29,31 @@ pub(super) fn record(stage: &Stage<'_>) -> Result<Vec<u8>, Unusable> {
 }
 
 fn open_record(stage: &Stage<'_>) -> Result<Record<Cursor<Vec<u8>>>, Unusable> {
-    Record::open(Cursor::new(record(stage)?)).map_err(|fault| wrong(&fault))
+    Record::open(Cursor::new(record(stage)?)).map_err(|fault| to_error(&fault))
 }
 
 /// Advances the clock to the current voting deadline and waits for the poll to close.
 pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.reinstate("chair")?;
-    if stage.look()?.1 > Phase::Open {
+    if stage.fetch_poll()?.1 > Phase::Open {
         return Ok(());
     }
 
-    stage.waits(|| {
-        let (poll, phase) = stage.look()?;
+    stage.wait_for(|| {
+        let (poll, phase) = stage.fetch_poll()?;
         let voting =
             list(&poll, "periods").iter().find(|period| text(period, "period") == "vote_window");
         let ends = voting.and_then(|period| text(period, "ends").parse().ok());
-        stage.until(ends.map_or(0, jiff::Timestamp::as_millisecond))?;
+        stage.advance_clock_to(ends.map_or(0, jiff::Timestamp::as_millisecond))?;
         Ok((phase > Phase::Open).then_some(()))
     })?;
-    stage.tell("投票结束，票箱封存", "voting closes and the ballot box is sealed")
+    stage.report_event("投票结束，票箱封存", "voting closes and the ballot box is sealed")
 }
 
 /// Waits for the encrypted tally, and returns the status of the count.
 fn wait_for_encrypted_tally(stage: &Stage<'_>) -> Result<Value, Unusable> {
-    stage.waits(|| {
-        stage.look()?;
+    stage.wait_for(|| {
+        stage.fetch_poll()?;
         let count: Value =
             serde_json::from_str(&stage.client.get(&stage.public("count"))?).unwrap_or_default();
         Ok(count.get("statement").is_some().then_some(count))
@@ -110,40 +110,41 @@ pub(super) fn decrypt(
         return Ok(());
     }
 
-    let request =
-        audit(&open_record(stage)?, &mut |_| {}).decryption.ok_or_else(|| wrong(&"record.zip"))?;
+    let request = audit(&open_record(stage)?, &mut |_| {})
+        .decryption
+        .ok_or_else(|| to_error(&"record.zip"))?;
     let mut present = Vec::with_capacity(ATTENDING_TRUSTEES.len());
     for (trustee, place) in
         trustees.iter_mut().zip(1..).filter(|(_, place)| ATTENDING_TRUSTEES.contains(place))
     {
         let mut custody =
-            Custody::parse(trustee.custody.as_bytes()).map_err(|fault| wrong(&fault))?;
-        custody.lock(&request.statement).map_err(|fault| wrong(&fault))?;
+            Custody::parse(trustee.custody.as_bytes()).map_err(|fault| to_error(&fault))?;
+        custody.lock(&request.statement).map_err(|fault| to_error(&fault))?;
         if !has(place, "signed_at") {
-            let signed = custody.sign(&request, rng).map_err(|fault| wrong(&fault))?;
+            let signed = custody.sign(&request, rng).map_err(|fault| to_error(&fault))?;
             submit(
                 stage,
                 trustee,
                 place,
                 "signature",
-                &to_canonical(&signed).map_err(|fault| wrong(&fault))?,
+                &to_canonical(&signed).map_err(|fault| to_error(&fault))?,
             )?;
         }
         present.push((trustee, place, custody));
     }
 
     // The ballots need no second audit. Only the signatures are new, and `decrypt` verifies them.
-    let closing = open_record(stage)?.file(files::CLOSING).map_err(|fault| wrong(&fault))?;
-    let closing = Closing::parse(&closing.ok_or_else(|| wrong(&files::CLOSING))?.bytes)
-        .map_err(|fault| wrong(&fault))?;
+    let closing = open_record(stage)?.file(files::CLOSING).map_err(|fault| to_error(&fault))?;
+    let closing = Closing::parse(&closing.ok_or_else(|| to_error(&files::CLOSING))?.bytes)
+        .map_err(|fault| to_error(&fault))?;
     for (trustee, place, mut custody) in
         present.into_iter().filter(|(_, place, _)| !has(*place, "shared_at"))
     {
-        let share = custody.decrypt(&request, &closing, rng).map_err(|fault| wrong(&fault))?;
+        let share = custody.decrypt(&request, &closing, rng).map_err(|fault| to_error(&fault))?;
         submit(stage, trustee, place, "share", &share)?;
     }
 
-    stage.tell(
+    stage.report_event(
         "两位保管人各自核对公开的档案，签名后提交解密份额",
         "two trustees each check the public record, sign it and submit their decryption shares",
     )
@@ -156,17 +157,17 @@ pub(super) fn count(
     rng: &mut ChaCha20Rng,
 ) -> Result<(), Unusable> {
     close(stage)?;
-    if stage.look()?.1 == Phase::Closed {
+    if stage.fetch_poll()?.1 == Phase::Closed {
         paper::count(stage)?;
         decrypt(stage, trustees, rng)?;
-        stage.comes_to(Phase::Counted)?;
+        stage.wait_for_phase(Phase::Counted)?;
     }
 
-    if stage.look()?.1 == Phase::Counted {
+    if stage.fetch_poll()?.1 == Phase::Counted {
         objections::answer_all(stage)?;
         stage.step("publish-result", &Value::Null)?;
         road::notice(stage, "result", &[])?;
-        stage.tell(
+        stage.report_event(
             "开票；异议都已答复，结果公示",
             "the totals are decrypted, all objections are answered and the result is published",
         )?;
@@ -183,14 +184,16 @@ pub(super) fn sentences(stage: &Stage<'_>) -> Result<Vec<String>, Unusable> {
     let other = [Some(BlankBallots::Participates), Some(BlankBallots::DoesNotParticipate), None];
     let other = other.map(|blank| reading_label(language, blank));
 
-    let mut said: Vec<String> = Vec::new();
+    let mut unique_sentences: Vec<String> = Vec::new();
     let items = list(result.get("certified").unwrap_or(&Value::Null), "items");
     for sentence in
         items.iter().flat_map(|item| list(item, "sentences")).map(|sentence| text(sentence, name))
     {
-        if !other.iter().any(|label| sentence.starts_with(label)) && !said.contains(&sentence) {
-            said.push(sentence);
+        if !other.iter().any(|label| sentence.starts_with(label))
+            && !unique_sentences.contains(&sentence)
+        {
+            unique_sentences.push(sentence);
         }
     }
-    Ok(said)
+    Ok(unique_sentences)
 }

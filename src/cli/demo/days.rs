@@ -13,7 +13,7 @@ const VOTING_DAYS: i64 = 14;
 /// The longest preparation considered, which allows for a whole year's holidays.
 const MAX_PREPARATION_DAYS: i64 = 120;
 /// The days from the start of voting until the count, publication and objections are finished.
-const AFTERWARDS: i64 = 38;
+const DAYS_AFTER_OPENING: i64 = 38;
 
 /// The dates of the steps in Unix milliseconds, each at 10:00 local time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -71,7 +71,7 @@ fn plan_backwards_from(rules: &Rules, today: i64) -> Option<Days> {
     let calendar = &rules.calendar.value;
     let later = |time: i64, days: i64| time.saturating_add(days.saturating_mul(DAY_MS));
     let opening = later(today, 1_i64.checked_sub(BY_DAY.len().try_into().ok()?)?);
-    calendar.is_rest_day(calendar.date_at(later(opening, AFTERWARDS)).ok()?).ok()?;
+    calendar.is_rest_day(calendar.date_at(later(opening, DAYS_AFTER_OPENING)).ok()?).ok()?;
 
     (1..=MAX_PREPARATION_DAYS).find_map(|days| {
         let roll = later(opening, days.saturating_neg());

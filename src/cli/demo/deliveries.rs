@@ -13,7 +13,7 @@ use crate::cli::Unusable;
 const DAYS: usize = 3;
 
 /// Chooses the delivery method for a slip.
-const fn received(slip: &Slip) -> &'static str {
+const fn delivery_method(slip: &Slip) -> &'static str {
     match slip.number.rem_euclid(10) {
         0 => "letterbox",
         1 | 5 => "household",
@@ -33,7 +33,7 @@ pub(super) fn deliver(
     let (doors, _) = canvasser.get(&stage.path("doors"))?;
 
     for (round, days_before) in slips.chunks(slips.len().div_ceil(DAYS).max(1)).zip([3_i64, 2, 1]) {
-        stage.until(opening.saturating_sub(days_before.saturating_mul(DAY_MS)))?;
+        stage.advance_clock_to(opening.saturating_sub(days_before.saturating_mul(DAY_MS)))?;
         let at = rfc3339(stage.now()?);
         for slip in round {
             let is_home = not_reached.iter().all(|absent| absent.number != slip.number);
@@ -41,7 +41,7 @@ pub(super) fn deliver(
                 list(&doors, "doors").iter().find(|door| number(door, "number") == slip.number)
             {
                 let (outcome, handed) = if is_home {
-                    (received(slip), door.get("slip"))
+                    (delivery_method(slip), door.get("slip"))
                 } else {
                     ("nobody_home", None)
                 };
@@ -58,7 +58,7 @@ pub(super) fn deliver(
                 let member = if slip.stair.as_str() < "3" { first } else { second };
                 member.post(
                     &stage.path("slips/deliveries"),
-                    &json!({ "serial": slip.serial, "how": received(slip) }),
+                    &json!({ "serial": slip.serial, "how": delivery_method(slip) }),
                 )?;
             }
         }
@@ -66,7 +66,7 @@ pub(super) fn deliver(
 
     let left = not_reached.len();
     let delivered = slips.len().saturating_sub(not_reached.len());
-    stage.tell(
+    stage.report_event(
         &format!("楼长和筹备组成员上门送达 {delivered} 张投票通知单，{left} 户没有人在家"),
         &format!(
             "the canvasser and two members deliver {delivered} slips; nobody is home at {left} doors"

@@ -39,9 +39,9 @@ pub(super) fn hold_voting(
         sealing.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     })?;
 
-    stage.until(days.opening)?;
-    stage.comes_to(Phase::Open)?;
-    stage.tell("表决开始", "voting opens")?;
+    stage.advance_clock_to(days.opening)?;
+    stage.wait_for_phase(Phase::Open)?;
+    stage.report_event("表决开始", "voting opens")?;
     vote(stage, origin, &election, &turnout, days, ballots)?;
 
     let mut waiting = turnout.waiting.into_iter();
@@ -51,7 +51,7 @@ pub(super) fn hold_voting(
     let twice = turnout.days.first().and_then(|day| day.electronic.first().copied());
     paper::vote(stage, twice.as_slice(), "sound")?;
     let count: usize = turnout.days.iter().map(|day| day.paper.len()).sum();
-    stage.tell(
+    stage.report_event(
         &format!(
             "{count} 张纸质选票：一位计票人上门发放，另一位收回密封的信封；没签名的作废，重复的不拆封"
         ),
@@ -61,19 +61,19 @@ pub(super) fn hold_voting(
         ),
     )?;
 
-    objections::TO_THE_NOTICE.raise(stage)?;
-    stage.tell(
+    objections::NOTICE_OBJECTION.raise(stage)?;
+    stage.report_event(
         "一位业主对公告提出异议，等待答复",
         "an owner objects to the notice and is waiting for an answer",
     )?;
 
-    let kept = |slip: &voting::Slip| Slip {
+    let to_saved_slip = |slip: &voting::Slip| Slip {
         room: slip.room.clone(),
         name: slip.name.clone(),
         serial: slip.serial.clone(),
         link: slip.link.clone(),
     };
-    Ok((waiting.map(kept).collect(), trustees))
+    Ok((waiting.map(to_saved_slip).collect(), trustees))
 }
 
 /// Casts each day's votes in the evening.
@@ -89,7 +89,7 @@ fn vote(
     let mut evening = days.opening.saturating_add(TO_EVENING);
     let mut by_code = 0_usize;
     for day in &turnout.days {
-        stage.until(evening.min(days.today))?;
+        stage.advance_clock_to(evening.min(days.today))?;
         by_code = by_code.saturating_add(voting::cast(
             stage,
             origin,
@@ -103,7 +103,7 @@ fn vote(
 
     let all: usize = turnout.days.iter().map(|day| day.electronic.len()).sum();
     let witnessed = all.saturating_sub(by_code);
-    stage.tell(
+    stage.report_event(
         &format!("已有 {all} 张电子选票：{witnessed} 人由计票人看证件，{by_code} 人凭短信验证码"),
         &format!(
             "{all} electronic ballots so far: {witnessed} voters showed a teller their ID, {by_code} used an SMS code"

@@ -23,7 +23,7 @@ const DATA_FILES: [&str; 6] =
 /// The stage that the demo has reached.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Reached {
+pub(super) enum DemoPhase {
     /// Setup is in progress.
     Making,
     /// People can vote.
@@ -82,7 +82,7 @@ pub(super) struct Trustee {
 pub(super) struct State {
     format: String,
     /// The current stage.
-    pub(super) reached: Reached,
+    pub(super) reached: DemoPhase,
     /// The port that the demo listens on and its links point to.
     pub(super) port: u16,
     /// The password shared by all accounts.
@@ -105,7 +105,7 @@ impl State {
     pub(super) fn new(port: u16, password: String) -> Self {
         Self {
             format: FORMAT.into(),
-            reached: Reached::Making,
+            reached: DemoPhase::Making,
             port,
             password,
             community: String::new(),
@@ -144,7 +144,7 @@ impl Folder {
                 );
                 Err(Unusable(format!("{}: {what}", shown(path))))
             }
-            Some(state) if state.reached == Reached::Making => {
+            Some(state) if state.reached == DemoPhase::Making => {
                 folder.clear();
                 Ok((folder, None))
             }
@@ -161,7 +161,7 @@ impl Folder {
     }
 
     /// Saves the unused slips for visitors.
-    pub(super) fn keep_slips(&self, slips: &[Slip]) -> Result<(), Unusable> {
+    pub(super) fn save_slips(&self, slips: &[Slip]) -> Result<(), Unusable> {
         let lines = slips
             .iter()
             .map(|Slip { room, name, serial, link }| format!("{room} {name} {serial}\n{link}\n\n"));
@@ -215,7 +215,7 @@ impl Folder {
     }
 
     /// Saves the demo's state.
-    pub(super) fn keep(&self, state: &State) -> Result<(), Unusable> {
+    pub(super) fn save_state(&self, state: &State) -> Result<(), Unusable> {
         let text =
             serde_json::to_string_pretty(state).map_err(|error| Unusable(error.to_string()))?;
         self.write(STATE, text.as_bytes())
@@ -238,7 +238,7 @@ mod tests {
         assert!(state.is_none());
 
         let mut state = State::new(8080, "x".into());
-        folder.keep(&state).ok().unwrap();
+        folder.save_state(&state).ok().unwrap();
         folder.write("yepiao.db", b"half").ok().unwrap();
         fs::write(path.join("mine"), "of somebody").unwrap();
 
@@ -246,8 +246,8 @@ mod tests {
         assert!(Folder::take(&path, Language::English).ok().unwrap().1.is_none());
         assert!(!path.join("yepiao.db").exists() && path.join("mine").exists());
 
-        state.reached = Reached::Open;
-        folder.keep(&state).ok().unwrap();
+        state.reached = DemoPhase::Open;
+        folder.save_state(&state).ok().unwrap();
         assert_eq!(Folder::take(&path, Language::English).ok().unwrap().1.unwrap().port, 8080);
 
         fs::remove_file(path.join(STATE)).unwrap();

@@ -38,8 +38,8 @@ use std::time::Duration;
 use address::Address;
 use chacha20::ChaCha20Rng;
 use clap::{Arg, ArgMatches, Command, value_parser};
-use folder::{Folder, Reached, State};
-use people::{OFFICES, Person};
+use folder::{DemoPhase, Folder, State};
+use people::{Person, STAFF};
 use progress::Progress;
 use rand_core::Rng as _;
 use stage::Stage;
@@ -53,7 +53,7 @@ use yepiao_flows::voting::log::continuity::Replication;
 
 use super::client::Client;
 use super::service::describe_start_fault;
-use super::terminal::{complain, print};
+use super::terminal::{print, print_error};
 use super::{Exit, Unusable, random};
 use crate::pages::PAGES;
 
@@ -213,10 +213,10 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     };
 
     if let Some(warning) = address.warning(lang) {
-        complain(&warning);
+        print_error(&warning);
     }
     if output == Output::Full {
-        print(&show::beginning((!exits_after_count).then_some(&address.origin), lang), lang)?;
+        print(&show::introduction((!exits_after_count).then_some(&address.origin), lang), lang)?;
     }
 
     let state = before.unwrap_or_else(|| State::new(address.listen.port(), password(&mut rng)));
@@ -233,7 +233,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 impl Demo {
     /// Starts the service with the saved community, or creates one if there is none.
     fn begin(&mut self) -> Result<(), Unusable> {
-        if self.state.reached != Reached::Making {
+        if self.state.reached != DemoPhase::Making {
             self.update_links()?;
             self.update_tour();
             return self.start(self.open()?);
@@ -250,10 +250,10 @@ impl Demo {
     fn update_links(&mut self) -> Result<(), Unusable> {
         let origin = &self.address.origin;
         let slips: Vec<_> = self.folder.slips().iter().map(|slip| slip.at(origin)).collect();
-        self.folder.keep_slips(&slips)?;
+        self.folder.save_slips(&slips)?;
 
         self.state.slip = self.state.slip.at(origin);
-        self.folder.keep(&self.state)
+        self.folder.save_state(&self.state)
     }
 
     fn client(&self, lang: Language) -> Client {
@@ -295,14 +295,14 @@ impl Demo {
     /// Replaces the folder's data with a new community in which voting is under way. This also
     /// restarts the service, because its clock cannot go backwards.
     fn make(&mut self, lang: Language, reports_events: bool) -> Result<(), Unusable> {
-        let now = i64::try_from(super::seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
+        let now = i64::try_from(super::unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000);
         let no_day =
             || Unusable(lang.pick("规则里没有节假日", "the rule set lists no holidays").into());
         let days = days::plan(now).ok_or_else(no_day)?;
 
         self.stop()?;
         self.state = State::new(self.state.port, self.state.password.clone());
-        self.folder.keep(&self.state)?;
+        self.folder.save_state(&self.state)?;
         self.folder.clear();
         self.folder.write(CLOCK, format!("{}\n", days.roll.saturating_sub(now)).as_bytes())?;
 
@@ -316,10 +316,10 @@ impl Demo {
             stage.progress = Some(Progress::start(lang));
         }
 
-        road::found(&mut stage, &link, &self.state.password)?;
-        road::announced(&mut stage, &days)?;
+        road::set_up_community(&mut stage, &link, &self.state.password)?;
+        road::run_until_announcement(&mut stage, &days)?;
         // Create the neighbour now, so that its roll's display period passes during the next steps.
-        self.state.neighbour = neighbour::found(&stage, &self.state.password)?;
+        self.state.neighbour = neighbour::set_up_community(&stage, &self.state.password)?;
         let (slips, trustees) =
             estate::hold_voting(&stage, &self.address.origin, &days, &mut random(lang)?)?;
         between::fill_page(&stage)?;
@@ -328,13 +328,13 @@ impl Demo {
         neighbour::open_nominations(&next_door)?;
         between::fill_neighbour_page(&stage, &next_door)?;
 
-        self.folder.keep_slips(&slips)?;
+        self.folder.save_slips(&slips)?;
         self.state.slip = estate::with_phones(slips).next().unwrap_or_default();
         self.state.community = stage.community;
         self.state.poll = stage.poll;
         self.state.trustees = trustees;
-        self.state.reached = Reached::Open;
-        self.folder.keep(&self.state)?;
+        self.state.reached = DemoPhase::Open;
+        self.folder.save_state(&self.state)?;
         self.update_tour();
         Ok(())
     }
@@ -364,7 +364,7 @@ impl Demo {
     /// Builds a stage for staff whose accounts already exist.
     fn stage<'c>(&self, client: &'c Client, lang: Language, reports_events: bool) -> Stage<'c> {
         let mut stage = Stage::new(client, lang, reports_events);
-        stage.people = OFFICES.iter().map(|office| Person::new(client, office)).collect();
+        stage.people = STAFF.iter().map(|office| Person::new(client, office)).collect();
         stage.community.clone_from(&self.state.community);
         stage.poll.clone_from(&self.state.poll);
         stage
@@ -374,8 +374,8 @@ impl Demo {
     fn count(&mut self, stage: &Stage<'_>) -> Result<(), Unusable> {
         count::count(stage, &mut self.state.trustees, &mut random(stage.lang)?)?;
         self.folder.write("record.zip", &count::record(stage)?)?;
-        self.state.reached = Reached::Counted;
-        self.folder.keep(&self.state)
+        self.state.reached = DemoPhase::Counted;
+        self.folder.save_state(&self.state)
     }
 
     fn count_and_print_result(&mut self) -> Result<(), Unusable> {

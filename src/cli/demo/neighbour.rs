@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use super::between::today;
 use super::folder::Neighbour;
-use super::people::{DEPUTY, NEIGHBOUR, OFFICES, Person, list, text};
-use super::road::{self, found_estate, import_roll};
+use super::people::{DEPUTY, NEIGHBOUR, Person, STAFF, list, text};
+use super::road::{self, create_community, import_roll};
 use super::roll::FILE;
 use super::stage::Stage;
 use crate::cli::Unusable;
@@ -81,7 +81,7 @@ fn write_roll() -> String {
 
 /// The neighbouring community's staff. The director is both the chair and the second reviewer.
 pub(super) fn staff<'c>(main: &Stage<'c>, neighbour: &Neighbour) -> Stage<'c> {
-    let [operator, ..] = &OFFICES;
+    let [operator, ..] = &STAFF;
     let offices = [operator, &NEIGHBOUR, &DEPUTY, &NEIGHBOUR];
 
     let mut stage = Stage::new(main.client, main.lang, false);
@@ -93,8 +93,8 @@ pub(super) fn staff<'c>(main: &Stage<'c>, neighbour: &Neighbour) -> Stage<'c> {
 }
 
 /// Creates the community and publishes the roll for its next election.
-pub(super) fn found(main: &Stage<'_>, password: &str) -> Result<Neighbour, Unusable> {
-    let community = found_estate(main, "南湖示范小区", "吉林省长春市朝阳区南湖大路")?;
+pub(super) fn set_up_community(main: &Stage<'_>, password: &str) -> Result<Neighbour, Unusable> {
+    let community = create_community(main, "南湖示范小区", "吉林省长春市朝阳区南湖大路")?;
     let mut stage = staff(main, &Neighbour { community, poll: String::new() });
     for office in [&NEIGHBOUR, &DEPUTY] {
         let link = text(&stage.invitation(office)?, "link");
@@ -117,7 +117,7 @@ pub(super) fn found(main: &Stage<'_>, password: &str) -> Result<Neighbour, Unusa
     let poll = stage.chair()?.post(&format!("{}/polls", stage.community), &agenda)?;
     stage.poll = text(&poll, "id");
 
-    road::helped(&stage)?;
+    road::set_contact(&stage)?;
     stage.step("publish-roll", &json!({ "roll_version": version }))?;
     road::notice(&stage, "roll", &[])?;
 

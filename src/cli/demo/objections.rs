@@ -18,7 +18,7 @@ pub(super) struct Objection {
 }
 
 /// An objection that is raised and answered while the roll is on display.
-pub(super) const TO_THE_ROLL: Objection = Objection {
+pub(super) const ROLL_OBJECTION: Objection = Objection {
     about: "roll",
     name: "丁云秀",
     room: "1栋1单元201",
@@ -29,7 +29,7 @@ pub(super) const TO_THE_ROLL: Objection = Objection {
 };
 
 /// An objection that is raised during voting and left for the visitor to answer.
-pub(super) const TO_THE_NOTICE: Objection = Objection {
+pub(super) const NOTICE_OBJECTION: Objection = Objection {
     about: "notice",
     name: "黄英",
     room: "1栋2单元101",
@@ -62,13 +62,15 @@ pub(super) fn answer_all(stage: &Stage<'_>) -> Result<(), Unusable> {
         chair.all(&stage.path("objections"))?.iter().filter(|row| row.get("answer").is_none())
     {
         let path = stage.path(&format!("objections/{}", number(waiting, "number")));
-        let said = text(
+        let objection_text = text(
             &stage.client.json(&chair.ask("POST", &format!("{path}/look"), "", None)?)?,
             "text",
         );
 
-        let (decision, summary, answer) =
-            [TO_THE_ROLL, TO_THE_NOTICE].iter().find(|known| known.text == said).map_or(
+        let (decision, summary, answer) = [ROLL_OBJECTION, NOTICE_OBJECTION]
+            .iter()
+            .find(|known| known.text == objection_text)
+            .map_or(
                 (
                     "rejected",
                     "试用时提出的异议",

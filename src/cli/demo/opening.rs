@@ -29,7 +29,7 @@ pub(super) fn prepare(
     let trustees = make_key(stage, rng)?;
     let count = NAMES.len();
     let needed = NEEDED;
-    stage.tell(
+    stage.report_event(
         &format!("{count} 位钥匙保管人各用自己的程序共同做好钥匙，{needed} 位到场才能开票"),
         &format!(
             "{count} trustees generate the election key together; {needed} of them are needed to decrypt the totals"
@@ -39,7 +39,7 @@ pub(super) fn prepare(
     let latest = rfc3339(days.closing.saturating_add(EXTENSION));
     chair.post(&stage.path("opening"), &json!({ "extend_until": latest }))?;
     let slips = slips(stage)?;
-    stage.tell(
+    stage.report_event(
         &format!("保管人、名册和规则已锁定；印制 {} 张投票通知单", slips.len()),
         &format!("trustees, roll and rules are locked; {} voting slips are printed", slips.len()),
     )?;

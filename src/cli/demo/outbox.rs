@@ -7,13 +7,15 @@ use crate::cli::client::{Client, Refused};
 
 /// The one-time codes sent to a phone, oldest first.
 pub(super) fn codes(client: &Client, phone: &str) -> Result<Vec<String>, Refused> {
-    let kept: Vec<Value> =
+    let outbox: Vec<Value> =
         serde_json::from_str(&client.get("api/test-outbox")?).unwrap_or_default();
-    let ours =
-        kept.iter().filter(|kept| text(kept, "phone") == phone && text(kept, "template") == "code");
+    let ours = outbox
+        .iter()
+        .filter(|message| text(message, "phone") == phone && text(message, "template") == "code");
     let code = |message: &Value| {
-        let said = text(message, "text");
-        said.split(|c: char| !c.is_ascii_digit())
+        let content = text(message, "text");
+        content
+            .split(|c: char| !c.is_ascii_digit())
             .find(|digits| digits.len() == 6)
             .map(str::to_owned)
     };

@@ -125,7 +125,7 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
 fn areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
     let chair = stage.chair()?;
     let versions = format!("{}/roll/versions", stage.community);
-    let (poll, _) = stage.look()?;
+    let (poll, _) = stage.fetch_poll()?;
     let all = chair.all(&versions)?;
     let published =
         all.iter().find(|version| version.get("digest") == poll.pointer("/roll/digest"));
@@ -171,7 +171,7 @@ fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, U
 }
 
 /// Both tellers enter their totals until they agree.
-fn agree(stage: &Stage<'_>) -> Result<(), Unusable> {
+fn enter_totals(stage: &Stage<'_>) -> Result<(), Unusable> {
     let [first, second] = stage.tellers()?;
     let (state, _) = first.get(&stage.path("papers"))?;
     let held = |name: &str| number(state.get("balance").unwrap_or(&Value::Null), name);
@@ -226,7 +226,7 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
         return Ok(());
     }
 
-    agree(stage)?;
+    enter_totals(stage)?;
     match seal(stage, first, second) {
         // Only the tellers who counted can seal the sheet, and a visitor added one of them.
         Err(refused) if refused.code == "counted_by_others" => {
@@ -234,14 +234,14 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
                 &stage.path("papers/begin-anew"),
                 &json!({ "reason": "演示：由演示的两位计票人重新清点" }),
             )?;
-            agree(stage)?;
+            enter_totals(stage)?;
             seal(stage, first, second)?;
         }
         sealed => sealed?,
     }
 
     let count = number(state.get("balance").unwrap_or(&Value::Null), "valid");
-    stage.tell(
+    stage.report_event(
         &format!("开箱：两位计票人各自清点 {count} 张纸质选票，结果一致，签字封存"),
         &format!(
             "the boxes are opened: two tellers count {count} paper ballots separately, agree and seal the sheet"

@@ -10,7 +10,7 @@ use super::stage::Stage;
 use crate::cli::Unusable;
 
 pub(super) fn catch_up(stage: &Stage<'_>) -> Result<(), Unusable> {
-    let (_, phase) = stage.look()?;
+    let (_, phase) = stage.fetch_poll()?;
     approve_registrations(stage)?;
     give_first_reviews(stage)?;
 

@@ -9,7 +9,7 @@ use zeroize::Zeroizing;
 use crate::cli::client::{Answer, Client, Refused};
 
 /// A staff member's role and account details.
-pub(super) struct Office {
+pub(super) struct StaffMember {
     /// The role's name in the API.
     pub(super) role: &'static str,
     /// The account's login name.
@@ -28,12 +28,12 @@ const fn office(
     name: &'static str,
     titles: Text,
     phone: &'static str,
-) -> Office {
-    Office { role, login, name, titles, phone }
+) -> StaffMember {
+    StaffMember { role, login, name, titles, phone }
 }
 
 /// The staff accounts, starting with the operator and the chair.
-pub(super) const OFFICES: [Office; 9] = [
+pub(super) const STAFF: [StaffMember; 9] = [
     office("operator", "yunwei", "高志远", ["系统管理员", "operator"], "19999990001"),
     office("chair", "zuzhang", "周淑华", ["筹备组组长", "chair"], "19999990002"),
     office("member", "chengyuan1", "孙立新", ["筹备组成员", "member"], "19999990003"),
@@ -52,7 +52,7 @@ pub(super) const OFFICES: [Office; 9] = [
 ];
 
 /// The director of the neighbouring community's committee.
-pub(super) const NEIGHBOUR: Office = office(
+pub(super) const NEIGHBOUR: StaffMember = office(
     "chair",
     "zhuren",
     "唐文静",
@@ -61,7 +61,7 @@ pub(super) const NEIGHBOUR: Office = office(
 );
 
 /// The other reviewer of nominations in the neighbouring community.
-pub(super) const DEPUTY: Office = office(
+pub(super) const DEPUTY: StaffMember = office(
     "member",
     "fuzhuren",
     "许国庆",
@@ -107,14 +107,14 @@ pub(super) fn escaped(text: &str) -> String {
 
 impl<'c> Person<'c> {
     /// Creates a client for an existing account.
-    pub(super) fn new(client: &'c Client, office: &Office) -> Self {
+    pub(super) fn new(client: &'c Client, office: &StaffMember) -> Self {
         Self { client, login: office.login, token: Mutex::default() }
     }
 
     /// Creates the account from an invitation link.
     pub(super) fn join(
         client: &'c Client,
-        office: &Office,
+        office: &StaffMember,
         password: &str,
         link: &str,
     ) -> Result<Self, Refused> {

@@ -6,7 +6,7 @@ use yepiao_election::rules::RuleSet;
 use yepiao_election::time::{DAY_MS, to_beijing_time};
 
 use super::days::{Days, RULES};
-use super::people::{OFFICES, Person, escaped, list, text};
+use super::people::{Person, STAFF, escaped, list, text};
 use super::roll::FILE;
 use super::stage::{Stage, day, rfc3339};
 use super::{companies, objections, outbox};
@@ -40,15 +40,19 @@ const RULES_OF_PROCEDURE: &str = "第一条 业主大会由本小区全体业主
     第五条 公共收益的收支每半年公布一次，业主可以查账。";
 
 /// Creates the community and all staff accounts.
-pub(super) fn found(stage: &mut Stage<'_>, link: &str, password: &str) -> Result<(), Unusable> {
-    let [operator, rest @ ..] = &OFFICES;
+pub(super) fn set_up_community(
+    stage: &mut Stage<'_>,
+    link: &str,
+    password: &str,
+) -> Result<(), Unusable> {
+    let [operator, rest @ ..] = &STAFF;
     stage.people.push(Person::join(stage.client, operator, password, link)?);
-    stage.community = found_estate(stage, "湖光示范小区", "吉林省长春市朝阳区湖光路")?;
-    rest.iter().try_for_each(|office| stage.joins(office, password))
+    stage.community = create_community(stage, "湖光示范小区", "吉林省长春市朝阳区湖光路")?;
+    rest.iter().try_for_each(|office| stage.add_staff(office, password))
 }
 
 /// Creates a community as the operator, and returns its API path.
-pub(super) fn found_estate(
+pub(super) fn create_community(
     stage: &Stage<'_>,
     name: &str,
     address: &str,
@@ -56,10 +60,10 @@ pub(super) fn found_estate(
     let rules = RuleSet::parse(RULES.text().as_bytes())
         .map(|rules| rules.rules().id.clone())
         .unwrap_or_default();
-    let made = stage
+    let created = stage
         .operator()?
         .post("api/v1/communities", &json!({ "name": name, "address": address, "rules": rules }))?;
-    Ok(format!("api/v1/communities/{}", text(&made, "id")))
+    Ok(format!("api/v1/communities/{}", text(&created, "id")))
 }
 
 /// Imports a roll, and returns the new version's ID.
@@ -83,7 +87,7 @@ pub(super) fn import_roll(
 }
 
 /// Imports the demo's roll and resolves its overlaps. Returns the version's ID.
-fn take_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
+fn import_demo_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
     let chair = stage.chair()?;
     let rolls = format!("{}/roll", stage.community);
     let id = import_roll(stage, chair, &stage.community, FILE)?;
@@ -99,7 +103,7 @@ fn take_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
 }
 
 /// Formats a date for a notice.
-fn spell_day(millis: i64) -> String {
+fn format_notice_date(millis: i64) -> String {
     to_beijing_time(millis).unwrap_or_default().strftime("%Y年%-m月%-d日").to_string()
 }
 
@@ -190,14 +194,14 @@ pub(super) fn nominations(
     let mut portraits = portraits.iter().copied();
     for (nominee, sent) in nominees.iter().zip(sent) {
         let phone = text(nominee, "phone");
-        let code = stage.waits(|| Ok(outbox::codes(stage.client, &phone)?.pop()))?;
+        let code = stage.wait_for(|| Ok(outbox::codes(stage.client, &phone)?.pop()))?;
         let body = json!({ "unit": field(nominee, "unit"), "name": field(nominee, "name"), "form": field(nominee, "form"),
             "challenge": text(&sent, "challenge"), "code": code });
-        let made = stage.client.post(&stage.public("nominations"), &body, None)?;
+        let created = stage.client.post(&stage.public("nominations"), &body, None)?;
 
         if let Some(portrait) = portraits.next() {
-            let path = format!("api/v1/public/nominations/{}/photo", text(&made, "number"));
-            let secret = text(&made, "secret");
+            let path = format!("api/v1/public/nominations/{}/photo", text(&created, "number"));
+            let secret = text(&created, "secret");
             stage.client.ask(
                 "POST",
                 &path,
@@ -206,7 +210,7 @@ pub(super) fn nominations(
             )?;
         }
 
-        let nomination_path = stage.path(&format!("nominations/{}", text(&made, "id")));
+        let nomination_path = stage.path(&format!("nominations/{}", text(&created, "id")));
         let rejected = nominee.get("rejected").map(
             |note| json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": note }),
         );
@@ -245,7 +249,7 @@ pub(super) fn candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
 }
 
 /// Sets the contact shown on notices, slips and the owners' page.
-pub(super) fn helped(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn set_contact(stage: &Stage<'_>) -> Result<(), Unusable> {
     let chair = stage.chair()?;
     let place = "小区北门活动室";
     let (_, etag) = chair.get(&stage.path(""))?;
@@ -261,38 +265,41 @@ pub(super) fn helped(stage: &Stage<'_>) -> Result<(), Unusable> {
 }
 
 /// Runs every step up to the announcement.
-pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusable> {
-    let version = take_roll(stage)?;
-    let made = stage.chair()?.post(&format!("{}/polls", stage.community), &package())?;
-    stage.poll = text(&made, "id");
-    helped(stage)?;
+pub(super) fn run_until_announcement(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusable> {
+    let version = import_demo_roll(stage)?;
+    let created = stage.chair()?.post(&format!("{}/polls", stage.community), &package())?;
+    stage.poll = text(&created, "id");
+    set_contact(stage)?;
     notice(
         stage,
         "group_formed",
-        &[("matter", &spell_day(days.roll)), ("objections", &spell_day(days.nomination))],
+        &[
+            ("matter", &format_notice_date(days.roll)),
+            ("objections", &format_notice_date(days.nomination)),
+        ],
     )?;
     stage.step("publish-roll", &json!({ "roll_version": version }))?;
     notice(stage, "roll", &[])?;
     notice(stage, "call_for_candidates", &[])?;
-    stage.tell(
+    stage.report_event(
         "导入业主名册，隐去姓名公示 7 天",
         "the owners' roll is imported and published for 7 days, with names masked",
     )?;
 
-    stage.until(days.roll.saturating_add(DAY_MS))?;
-    objections::TO_THE_ROLL.raise(stage)?;
-    stage.until(days.roll.saturating_add(2 * DAY_MS))?;
+    stage.advance_clock_to(days.roll.saturating_add(DAY_MS))?;
+    objections::ROLL_OBJECTION.raise(stage)?;
+    stage.advance_clock_to(days.roll.saturating_add(2 * DAY_MS))?;
     objections::answer_all(stage)?;
-    stage.tell(
+    stage.report_event(
         "一位业主对名册提出异议，组长核对后答复",
         "an owner objects to the roll; the chair checks and answers",
     )?;
 
-    stage.until(days.nomination)?;
+    stage.advance_clock_to(days.nomination)?;
     stage.step("open-nomination", &json!({}))?;
     let nominees: Vec<Value> = serde_json::from_str(NOMINEES).unwrap_or_default();
     let [stand, rejected] = nominations(stage, &nominees, &PORTRAITS)?;
-    stage.tell(
+    stage.report_event(
         &format!("业主凭短信验证码自荐，两位成员各自审核：{stand} 人通过，{rejected} 人不合格"),
         &format!(
             "owners nominate themselves; two members review them: {stand} accepted, {rejected} rejected"
@@ -301,15 +308,15 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
 
     let second_poll = companies::begin(stage, &version)?;
 
-    stage.until(days.candidates)?;
+    stage.advance_clock_to(days.candidates)?;
     candidates(stage)?;
     notice(stage, "candidates", &[])?;
-    stage.tell(
+    stage.report_event(
         "候选人按姓氏笔画公示",
         "the candidates are published, in stroke order of their surnames",
     )?;
 
-    stage.until(days.announcement)?;
+    stage.advance_clock_to(days.announcement)?;
     stage.step(
         "announce",
         &json!({ "opens": rfc3339(days.opening), "closes": rfc3339(days.closing) }),
@@ -318,7 +325,7 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     notice(stage, "counting", &[("place_and_way", "小区北门活动室")])?;
     let opens = day(days.opening);
     let closes = day(days.closing);
-    stage.tell(
+    stage.report_event(
         &format!("会议公告张贴在每栋楼：{opens} 至 {closes} 投票"),
         &format!("the meeting notice is posted in every building: voting from {opens} to {closes}"),
     )?;

@@ -6,16 +6,16 @@ use serde_json::Value;
 use yepiao_election::language::Language;
 
 use super::address::Address;
-use super::folder::{Folder, Reached, Slip, State};
-use super::people::{DEPUTY, NEIGHBOUR, OFFICES};
+use super::folder::{DemoPhase, Folder, Slip, State};
+use super::people::{DEPUTY, NEIGHBOUR, STAFF};
 use crate::cli::client::{Client, Refused};
 use crate::cli::qr;
-use crate::cli::terminal::{flowing, hanging, pad, printable, shown};
+use crate::cli::terminal::{pad, printable, shown, wrap_hanging, wrap_prose};
 
 /// The introduction. `origin` is given if the demo will keep running.
-pub(super) fn beginning(origin: Option<&str>, lang: Language) -> String {
+pub(super) fn introduction(origin: Option<&str>, lang: Language) -> String {
     let address = origin.map(|origin| address(origin, lang) + "\n").unwrap_or_default();
-    let what = flowing(lang.pick(
+    let what = wrap_prose(lang.pick(
         "业票演示：湖光示范小区第一次业主大会会议\n\
          这是演示。小区和人都是虚构的；所有密钥和投票资格码都由这一个程序生成，没有秘密，不能用于真实的表决。\n\n",
         "Yepiao demo: the first election in the Huguang community\n\
@@ -43,7 +43,7 @@ pub(super) fn all(
     text.push_str(&addresses(origin, &state.poll, lang));
     text.push_str(&missing_pages(client, lang));
     text.push_str(&accounts(&state.password, lang));
-    if state.reached == Reached::Open {
+    if state.reached == DemoPhase::Open {
         text.push_str(&voting_instructions(&state.slip, folder, lang));
         text.push_str(&counting_instructions(folder, lang));
     }
@@ -55,7 +55,7 @@ pub(super) fn all(
 pub(super) fn summary(client: &Client, address: &Address, state: &State, lang: Language) -> String {
     let origin = &address.origin;
     let program = program();
-    let mut text = flowing(lang.pick(
+    let mut text = wrap_prose(lang.pick(
         "业票演示准备好了。人都是虚构的，没有秘密，不能用于真实的表决。\n\n",
         "The Yepiao demo is ready. Nothing in it is secret or counts as a real vote.\n\n",
     ));
@@ -72,7 +72,7 @@ pub(super) fn summary(client: &Client, address: &Address, state: &State, lang: L
     text.push('\n');
     text.push_str(&missing_pages(client, lang));
 
-    if state.reached == Reached::Open {
+    if state.reached == DemoPhase::Open {
         let head = lang.pick("在另一个终端里投一票：", "To vote from another terminal:");
         let _ = writeln!(text, "{head}\n  {program} vote '{}'\n", state.slip.link);
     }
@@ -82,7 +82,7 @@ pub(super) fn summary(client: &Client, address: &Address, state: &State, lang: L
             "想用手机扫码：重新运行，加上 --listen 这台电脑的IP",
             "To use your phone, run it again with --listen YOUR_COMPUTER_IP",
         );
-        text.push_str(&flowing(&format!("{hint}:{port}{}", lang.pick("。", "."))));
+        text.push_str(&wrap_prose(&format!("{hint}:{port}{}", lang.pick("。", "."))));
     }
 
     text + how_to_stop(lang) + "\n"
@@ -94,7 +94,7 @@ fn missing_pages(client: &Client, lang: Language) -> String {
         return String::new();
     }
 
-    flowing(lang.pick(
+    wrap_prose(lang.pick(
         "这个程序编译时没有带上网页：先运行 npm ci --prefix src/web，再编译一次。\n\n",
         "This binary was built without the web app. Run npm ci --prefix src/web and rebuild it.\n\
          \n",
@@ -119,7 +119,7 @@ fn counting_instructions(folder: &Folder, lang: Language) -> String {
 pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> String {
     let mut text = format!("\n{}\n", lang.pick("结果", "The result"));
     for sentence in sentences {
-        text.push_str(&hanging("  ", &printable(sentence, 1000)));
+        text.push_str(&wrap_hanging("  ", &printable(sentence, 1000)));
     }
 
     let program = program();
@@ -211,7 +211,7 @@ fn addresses(origin: &str, poll: &str, lang: Language) -> String {
 fn accounts(password: &str, lang: Language) -> String {
     let head = lang.pick("账号（密码都是", "Accounts (all with the password");
     let mut text = format!("{head} {password}{}\n", lang.pick("）", ")"));
-    for office in OFFICES.iter().chain([&NEIGHBOUR, &DEPUTY]) {
+    for office in STAFF.iter().chain([&NEIGHBOUR, &DEPUTY]) {
         let [zh, en] = office.titles;
         let _ = writeln!(
             text,
@@ -265,7 +265,7 @@ fn voting_instructions(slip: &Slip, folder: &Folder, lang: Language) -> String {
         }
     };
 
-    text.push_str(&flowing(&match lang {
+    text.push_str(&wrap_prose(&match lang {
         Language::Chinese => {
             format!("验证码在上面“演示短信”的最后一条。还没有用过的通知单都在 {others}。\n\n")
         }

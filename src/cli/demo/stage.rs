@@ -6,11 +6,11 @@ use serde_json::{Value, json};
 use yepiao_assembly::course::Phase;
 use yepiao_election::language::Language;
 
-use super::people::{CANVASSED, OFFICES, Office, Person, list, secret, text};
+use super::people::{CANVASSED, Person, STAFF, StaffMember, list, secret, text};
 use super::progress::Progress;
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
-use crate::cli::terminal::{hanging, print};
+use crate::cli::terminal::{print, wrap_hanging};
 
 /// How long to wait for the service.
 const TIMEOUT: Duration = Duration::from_secs(180);
@@ -23,7 +23,7 @@ const MAX_JUMP_SECONDS: i64 = 4_000_000;
 pub(super) struct Stage<'c> {
     /// The HTTP client for the service.
     pub(super) client: &'c Client,
-    /// The staff who have joined so far, in the order of [`OFFICES`].
+    /// The staff who have joined so far, in the order of [`STAFF`].
     pub(super) people: Vec<Person<'c>>,
     /// The community's API path, `api/v1/communities/…`.
     pub(super) community: String,
@@ -51,7 +51,7 @@ impl<'c> Stage<'c> {
         }
     }
 
-    /// The staff member at this index of [`OFFICES`].
+    /// The staff member at this index of [`STAFF`].
     fn person(&self, place: usize) -> Result<&Person<'c>, Unusable> {
         self.people.get(place).ok_or_else(|| Unusable("demo: nobody there".into()))
     }
@@ -88,7 +88,7 @@ impl<'c> Stage<'c> {
 
     /// Creates an invitation. The operator invites the chair and supervisor, and the chair invites
     /// everyone else.
-    pub(super) fn invitation(&self, office: &Office) -> Result<Value, Unusable> {
+    pub(super) fn invitation(&self, office: &StaffMember) -> Result<Value, Unusable> {
         let by = if matches!(office.role, "chair" | "supervisor") {
             self.operator()?
         } else {
@@ -102,15 +102,19 @@ impl<'c> Stage<'c> {
     }
 
     /// Invites a staff member and creates their account.
-    pub(super) fn joins(&mut self, office: &Office, password: &str) -> Result<(), Unusable> {
+    pub(super) fn add_staff(
+        &mut self,
+        office: &StaffMember,
+        password: &str,
+    ) -> Result<(), Unusable> {
         let link = text(&self.invitation(office)?, "link");
         self.people.push(Person::join(self.client, office, password, &link)?);
         Ok(())
     }
 
     /// The staff who have this role.
-    fn holders(&self, role: &str) -> Vec<(&Person<'c>, &'static Office)> {
-        self.people.iter().zip(&OFFICES).filter(|(_, office)| office.role == role).collect()
+    fn holders(&self, role: &str) -> Vec<(&Person<'c>, &'static StaffMember)> {
+        self.people.iter().zip(&STAFF).filter(|(_, office)| office.role == role).collect()
     }
 
     /// Restores a role to the demo's staff if a visitor has revoked it.
@@ -170,7 +174,7 @@ impl<'c> Stage<'c> {
     }
 
     /// Advances the service's clock to `then`.
-    pub(super) fn until(&self, then: i64) -> Result<(), Unusable> {
+    pub(super) fn advance_clock_to(&self, then: i64) -> Result<(), Unusable> {
         loop {
             // Round up, so that the clock does not stop just short.
             let left = then.saturating_sub(self.now()?).saturating_add(999).div_euclid(1000);
@@ -186,16 +190,16 @@ impl<'c> Stage<'c> {
     }
 
     /// Calls `check` repeatedly until it returns a value or the timeout expires.
-    pub(super) fn waits<T>(
+    pub(super) fn wait_for<T>(
         &self,
         mut check: impl FnMut() -> Result<Option<T>, Unusable>,
     ) -> Result<T, Unusable> {
-        let begun = Instant::now();
+        let started = Instant::now();
         loop {
             if let Some(found) = check()? {
                 return Ok(found);
             }
-            if begun.elapsed() > TIMEOUT {
+            if started.elapsed() > TIMEOUT {
                 let what = self.lang.pick(
                     "演示等了三分钟，服务没有做该做的事",
                     "the demo timed out after waiting three minutes for the service",
@@ -208,7 +212,7 @@ impl<'c> Stage<'c> {
 
     /// Fetches the poll and its phase. A cancelled poll is an error, because the demo cannot
     /// continue.
-    pub(super) fn look(&self) -> Result<(Value, Phase), Unusable> {
+    pub(super) fn fetch_poll(&self) -> Result<(Value, Phase), Unusable> {
         let (poll, _) = self.chair()?.get(&self.path(""))?;
         let phase = Phase::ALL.into_iter().find(|phase| phase.word() == text(&poll, "state"));
         let Some(phase) = phase.filter(|phase| *phase != Phase::Cancelled) else {
@@ -222,12 +226,12 @@ impl<'c> Stage<'c> {
     }
 
     /// Waits for the service to advance the poll to this phase or a later one.
-    pub(super) fn comes_to(&self, phase: Phase) -> Result<(), Unusable> {
-        self.waits(|| Ok((self.look()?.1 >= phase).then_some(())))
+    pub(super) fn wait_for_phase(&self, phase: Phase) -> Result<(), Unusable> {
+        self.wait_for(|| Ok((self.fetch_poll()?.1 >= phase).then_some(())))
     }
 
     /// Reports an event with the current date.
-    pub(super) fn tell(&self, zh: &str, en: &str) -> Result<(), Unusable> {
+    pub(super) fn report_event(&self, zh: &str, en: &str) -> Result<(), Unusable> {
         if !self.reports_events {
             return Ok(());
         }
@@ -239,7 +243,7 @@ impl<'c> Stage<'c> {
         }
 
         let day = day(self.now()?);
-        print(&hanging(&format!("{day}  "), what), self.lang)
+        print(&wrap_hanging(&format!("{day}  "), what), self.lang)
     }
 }
 

@@ -17,19 +17,19 @@ pub(super) const NAMES: [&str; 3] = ["街道办事处", "社区居民委员会",
 pub(super) const NEEDED: u32 = 2;
 
 /// Wraps an error from a trustee operation.
-pub(super) fn wrong(what: &dyn std::fmt::Display) -> Unusable {
+pub(super) fn to_error(what: &dyn std::fmt::Display) -> Unusable {
     Unusable(format!("trustees: {what}"))
 }
 
 /// Appoints the trustees and runs the key ceremony.
 pub(super) fn make_key(stage: &Stage<'_>, rng: &mut ChaCha20Rng) -> Result<Vec<Trustee>, Unusable> {
     let named = json!({ "members": NAMES, "threshold": NEEDED });
-    let made = stage.chair()?.post(&stage.path("trustees"), &named)?;
+    let created = stage.chair()?.post(&stage.path("trustees"), &named)?;
 
-    let shape = Shape::new(NAMES.len(), NEEDED).map_err(|fault| wrong(&fault))?;
+    let shape = Shape::new(NAMES.len(), NEEDED).map_err(|fault| to_error(&fault))?;
     let mut participants: Vec<(String, String, Custody)> = Vec::with_capacity(NAMES.len());
-    for (link, member) in list(&made, "links").iter().zip(1..) {
-        let custody = Custody::member("", shape, member, rng).map_err(|fault| wrong(&fault))?;
+    for (link, member) in list(&created, "links").iter().zip(1..) {
+        let custody = Custody::member("", shape, member, rng).map_err(|fault| to_error(&fault))?;
         participants.push((text(link, "name"), secret(link), custody));
     }
 
@@ -50,7 +50,7 @@ pub(super) fn make_key(stage: &Stage<'_>, rng: &mut ChaCha20Rng) -> Result<Vec<T
 
 /// Serialises a key for the state file.
 fn serialise_key(custody: &Custody) -> Result<String, Unusable> {
-    let json = custody.to_json().map_err(|fault| wrong(&fault))?;
+    let json = custody.to_json().map_err(|fault| to_error(&fault))?;
     Ok(String::from_utf8_lossy(&json).into_owned())
 }
 
@@ -79,7 +79,7 @@ fn advance_ceremony(
     }
 
     let Some(progress) = custody.advance(&table, rng) else { return Ok(()) };
-    for (step, message) in progress.map_err(|fault| wrong(&fault))?.publish {
+    for (step, message) in progress.map_err(|fault| to_error(&fault))?.publish {
         let body = json!({ "secret": secret, "step": step.number(), "message": message });
         stage.client.post("api/v1/public/trustee/messages", &body, None)?;
     }

@@ -18,7 +18,7 @@ const NOT_REACHED: usize = 9;
 /// The range of variation in how likely voters are to vote.
 const VOTER_SPREAD: u32 = 1000;
 /// The range of variation between stairwells, on the same scale.
-const STAIR_SPREAD: u32 = 450;
+const STAIRWELL_SPREAD: u32 = 450;
 
 /// The voters who vote on a given day.
 #[derive(Default)]
@@ -47,10 +47,10 @@ pub(super) fn plan(slips: &[Slip]) -> Turnout<'_> {
     queue.sort_by_cached_key(|slip| {
         let stair = *stairs
             .entry((&slip.building, &slip.stair))
-            .or_insert_with(|| rng.next_u32().rem_euclid(STAIR_SPREAD));
-        let own = rng.next_u32().rem_euclid(VOTER_SPREAD);
+            .or_insert_with(|| rng.next_u32().rem_euclid(STAIRWELL_SPREAD));
+        let individual = rng.next_u32().rem_euclid(VOTER_SPREAD);
         // The developer and the shops own large areas, so they tend to vote early.
-        if slip.is_personal() { own.saturating_add(stair) } else { own.div_euclid(2) }
+        if slip.is_personal() { individual.saturating_add(stair) } else { individual.div_euclid(2) }
     });
 
     let mut queue = queue.into_iter().zip(1_usize..);

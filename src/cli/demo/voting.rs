@@ -152,7 +152,7 @@ pub(super) fn seal(
     slips: &[&Slip],
     rng: &mut ChaCha20Rng,
 ) -> Result<Ballots, Unusable> {
-    let wrong = |what: &dyn std::fmt::Display| Unusable(format!("ballot: {what}"));
+    let to_error = |what: &dyn std::fmt::Display| Unusable(format!("ballot: {what}"));
     let sealer = Sealer::new(election);
     let seal_one = |slip: &&Slip| {
         let mut rng = ChaCha20Rng::from_rng(rng);
@@ -164,14 +164,15 @@ pub(super) fn seal(
         let sealed =
             sealer.seal(&Point::generator_times(&secret), &selections, Seed::random(&mut rng));
         let ballot = sealed
-            .map_err(|fault| wrong(&fault))?
+            .map_err(|fault| to_error(&fault))?
             .sign(&secret, &mut rng)
             .and_then(|ballot| to_canonical(&ballot));
-        let ballot = ballot.map_err(|fault| wrong(&fault))?;
+        let ballot = ballot.map_err(|fault| to_error(&fault))?;
 
         let hints =
             slip.number.is_multiple_of(WITH_HINTS).then(|| Hints::of_ballot(election, &ballot));
-        let hints = hints.transpose().map_err(|fault| wrong(&fault))?.map(|hints| hints.to_text());
+        let hints =
+            hints.transpose().map_err(|fault| to_error(&fault))?.map(|hints| hints.to_text());
         let body = json!({ "ballot": String::from_utf8_lossy(&ballot), "hints": hints });
         Ok((slip.number, Ballot { secret, body, rng }))
     };
@@ -197,7 +198,7 @@ struct Poll<'p> {
 }
 
 /// A voting session that is waiting for its SMS code.
-struct Awaiting<'v> {
+struct PendingSession<'v> {
     voter: Voter<'v>,
     session: String,
     challenge: String,
@@ -238,7 +239,7 @@ impl<'v> Voter<'v> {
     }
 
     /// Casts the ballot after a teller has checked the voter's ID.
-    fn witnessed(mut self) -> Result<(), Unusable> {
+    fn cast_with_witness(mut self) -> Result<(), Unusable> {
         let begun = self.begin()?;
         let attested = json!({ "serial": self.slip.serial, "pairing": text(&begun, "pairing") });
         self.poll.client.post(&self.poll.attestations, &attested, Some(&self.poll.teller))?;
@@ -249,11 +250,11 @@ impl<'v> Voter<'v> {
     }
 
     /// Requests a code for the phone number on the roll.
-    fn request_code(mut self, phone: &str) -> Result<Awaiting<'v>, Unusable> {
+    fn request_code(mut self, phone: &str) -> Result<PendingSession<'v>, Unusable> {
         let session = text(&self.begin()?, "session");
         let earlier_code_count = outbox::codes(self.poll.client, phone)?.len();
         let sent = self.post("cast-sessions/code", &json!({ "session": session }), None)?;
-        Ok(Awaiting {
+        Ok(PendingSession {
             voter: self,
             session,
             challenge: text(&sent, "challenge"),
@@ -268,10 +269,10 @@ impl<'v> Voter<'v> {
     }
 }
 
-impl Awaiting<'_> {
+impl PendingSession<'_> {
     /// Waits for the code, enters it and casts the ballot.
     fn confirm_and_cast(self, stage: &Stage<'_>) -> Result<(), Unusable> {
-        let code = stage.waits(|| {
+        let code = stage.wait_for(|| {
             Ok(outbox::codes(stage.client, &self.phone)?.into_iter().nth(self.earlier_code_count))
         })?;
         let body = json!({
@@ -322,8 +323,8 @@ pub(super) fn cast(
     let threads = threads.map_err(|error| Unusable(error.to_string()))?;
     threads.install(|| {
         let awaiting = by_code.into_par_iter().map(|(voter, phone)| voter.request_code(phone));
-        let awaiting: Vec<Awaiting<'_>> = awaiting.collect::<Result<_, _>>()?;
-        witnessed.into_par_iter().try_for_each(Voter::witnessed)?;
+        let awaiting: Vec<PendingSession<'_>> = awaiting.collect::<Result<_, _>>()?;
+        witnessed.into_par_iter().try_for_each(Voter::cast_with_witness)?;
         awaiting.into_par_iter().try_for_each(|awaiting| awaiting.confirm_and_cast(stage))
     })?;
     Ok(count)

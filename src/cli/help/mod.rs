@@ -5,7 +5,7 @@ mod examples;
 use clap::Command;
 use yepiao_election::language::{Language, Text};
 
-use crate::cli::terminal::hanging;
+use crate::cli::terminal::wrap_hanging;
 
 const GROUPS: [(Text, &[&str]); 5] = [
     (["从这里开始：", "Start here:"], &["demo", "serve", "verify"]),
@@ -42,7 +42,7 @@ fn list_groups(root: &Command, lang: Language) -> String {
     // The standalone verifier hides the service's commands.
     let describe = |name: &&str| {
         let command = root.find_subcommand(name).filter(|command| !command.is_hide_set())?;
-        Some(hanging(&format!("  {name:<13}"), &command.get_about()?.to_string()))
+        Some(wrap_hanging(&format!("  {name:<13}"), &command.get_about()?.to_string()))
     };
 
     let mut text = String::new();

@@ -34,12 +34,12 @@ use yepiao_election::parameters::Election;
 use yepiao_election::record::files::MANIFEST;
 
 use super::files::{as_link, as_utf8};
-use super::terminal::{hanging, json_line, print, printable, shown};
+use super::terminal::{json_line, print, printable, shown, wrap_hanging};
 use super::text::Chinese;
 use super::vault::read_small;
 use super::verify::{
-    BAD, GOOD, OTHER_POLL, Within, check, kept_note, names_other_poll, paint, read_note,
-    receipt_within,
+    BAD, GOOD, OTHER_POLL, ReceiptAudit, audit_receipt, check, names_other_poll, paint,
+    parse_saved_note, read_note,
 };
 use super::{Exit, Unusable};
 
@@ -144,11 +144,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let inputs = Inputs { file, checkpoint: path("checkpoint"), proof: path("proof"), lang };
     let place = Path::new(poll);
     let findings = if as_link(place).is_some() {
-        inputs.at_service(poll)?
+        inputs.check_online(poll)?
     } else if place.is_dir() && !is_unpacked_record(place) {
-        inputs.in_folder(place)?
+        inputs.check_with_folder(place)?
     } else {
-        inputs.in_record(place)?
+        inputs.check_with_record(place)?
     };
 
     let message =
@@ -242,7 +242,7 @@ impl Inputs<'_> {
         anchor: &Anchor,
         bytes: &[u8],
     ) -> Option<Checkpoint> {
-        let outcome = kept_note(bytes).map_err(CheckpointFault::from);
+        let outcome = parse_saved_note(bytes).map_err(CheckpointFault::from);
         let outcome = outcome.and_then(|note| Ok(Checkpoint::open(&note, &anchor.log, &[])?.0));
         let lang = self.lang;
         let words = |checkpoint: &Checkpoint| match lang {
@@ -292,13 +292,13 @@ impl Inputs<'_> {
 
     /// Always fails, because network access requires the `service` feature.
     #[cfg(not(feature = "service"))]
-    fn at_service(&self, _page: &str) -> Result<Findings, Unusable> {
+    fn check_online(&self, _page: &str) -> Result<Findings, Unusable> {
         let what = self.lang.pick("--poll 网址", "--poll with a URL");
-        Err(super::absent::only_in_full(what, self.lang))
+        Err(super::absent::full_binary_required(what, self.lang))
     }
 
     /// Checks the receipt offline, against the files in a folder.
-    fn in_folder(&self, folder: &Path) -> Result<Findings, Unusable> {
+    fn check_with_folder(&self, folder: &Path) -> Result<Findings, Unusable> {
         let mut findings = Findings::new();
         let read = |name| read_small(&folder.join(name), MAX_FILE_BYTES, self.lang);
         let anchor = self.anchor(&shown(folder), &read(OPENING)?, &read(ELECTION)?)?;
@@ -321,7 +321,7 @@ impl Inputs<'_> {
     }
 
     /// Verifies the whole record, then checks the receipt against it.
-    fn in_record(&self, record: &Path) -> Result<Findings, Unusable> {
+    fn check_with_record(&self, record: &Path) -> Result<Findings, Unusable> {
         let mut findings = Findings::new();
         let lang = self.lang;
         if let Some(path) = self.proof {
@@ -332,8 +332,8 @@ impl Inputs<'_> {
             ));
         }
 
-        let Within { sound, checkpoint, receipt, is_other_poll } =
-            receipt_within(record, self.file, self.checkpoint, lang)?;
+        let ReceiptAudit { is_record_valid, checkpoint, receipt, is_other_poll } =
+            audit_receipt(record, self.file, self.checkpoint, lang)?;
         if let Some(Err(CheckpointFault::Shortened { .. })) = checkpoint {
             return Err(self.unusable(
                 &self.checkpoint.map(shown).unwrap_or_default(),
@@ -343,12 +343,12 @@ impl Inputs<'_> {
             ));
         }
 
-        let words = if sound {
+        let words = if is_record_valid {
             lang.pick("各项检查都通过", "all checks passed")
         } else {
             lang.pick("没有通过检查，请看 yepiao verify", "invalid; run yepiao verify for details")
         };
-        findings.steps.push((lang.pick("选举档案", "Record"), sound, words.to_owned()));
+        findings.steps.push((lang.pick("选举档案", "Record"), is_record_valid, words.to_owned()));
 
         if let Some(outcome) = checkpoint {
             let words = |checkpoint: &Checkpoint| match lang {
@@ -418,7 +418,7 @@ fn to_text(findings: &Findings, lang: Language) -> String {
         }
     };
 
-    let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
+    let lines = wrap_hanging(lang.pick("结论：", "Conclusion: "), &sentence);
     text.push_str(&format!(
         "{}\n",
         paint(if findings.passed() { GOOD } else { BAD }, lines.trim_end())

@@ -28,7 +28,7 @@ pub(in crate::cli) fn proof(
 
 impl Inputs<'_> {
     /// Checks the receipt against the service behind `page`, the address of the poll's public page.
-    pub(super) fn at_service(&self, page: &str) -> Result<Findings, Unusable> {
+    pub(super) fn check_online(&self, page: &str) -> Result<Findings, Unusable> {
         let (origin, poll) = address(page).ok_or_else(|| {
             self.unusable(
                 &printable(page.split('#').next().unwrap_or_default(), MAX_MESSAGE_CHARS),

@@ -11,7 +11,7 @@ use yepiao_election::language::Language;
 use yepiao_election::roll::{Finding, Roll, UnitUse};
 use yepiao_election::weight::SquareMetres;
 
-use crate::cli::terminal::{hanging, printable, shown};
+use crate::cli::terminal::{printable, shown, wrap_hanging};
 use crate::cli::text::{repaired, waits};
 
 /// The number of examples shown for each kind of correction. The JSON report has all of them.
@@ -73,7 +73,7 @@ struct Page<'p> {
 impl Page<'_> {
     fn facts(&self, path: &Path) -> String {
         let lang = self.lang;
-        let mut text = hanging(lang.pick("文件：", "File: "), &shown(path));
+        let mut text = wrap_hanging(lang.pick("文件：", "File: "), &shown(path));
         for layout in &self.preview.layouts {
             let sheet = if layout.sheet.is_empty() {
                 String::new()
@@ -90,7 +90,7 @@ impl Page<'_> {
                     )
                     .to_owned(),
             };
-            text.push_str(&hanging(lang.pick("名册：", "Roll: "), &format!("{sheet}{line}")));
+            text.push_str(&wrap_hanging(lang.pick("名册：", "Roll: "), &format!("{sheet}{line}")));
 
             let columns =
                 layout.columns.iter().filter(|column| column.field != Some(Field::Ignored));
@@ -103,7 +103,7 @@ impl Page<'_> {
                     format!("{}={field}", column.letter)
                 })
                 .collect();
-            text.push_str(&hanging(lang.pick("各列：", "Columns: "), &columns.join(" ")));
+            text.push_str(&wrap_hanging(lang.pick("各列：", "Columns: "), &columns.join(" ")));
         }
 
         let count =
@@ -113,14 +113,14 @@ impl Page<'_> {
         let total = self.roll.total();
         let area = SquareMetres(total.area);
         text.push_str(&match lang {
-            Language::Chinese => hanging(
+            Language::Chinese => wrap_hanging(
                 "可用：",
                 &format!(
                     "住宅 {homes} 套，商铺 {shops} 间，车位 {parking} 个，储藏 {storage} 间；表决权人 {} 人，面积 {area} 平方米",
                     total.people
                 ),
             ),
-            Language::English => hanging(
+            Language::English => wrap_hanging(
                 "In: ",
                 &format!(
                     "{homes} homes, {shops} shops, {parking} parking spaces, {storage} storage rooms; {} voters, {area} m2",
@@ -160,7 +160,10 @@ impl Page<'_> {
 
         let mut text = String::new();
         for ((code, topic), waiting) in by_code {
-            text.push_str(&format!("\n{}", hanging("● ", explain_wait(code, topic, self.lang))));
+            text.push_str(&format!(
+                "\n{}",
+                wrap_hanging("● ", explain_wait(code, topic, self.lang))
+            ));
             for wait in waiting {
                 // Rows with the same value need the same decision, so only the first is listed.
                 let cause = causes.get(&(code, wait.column, wait.found.trim()));
@@ -188,7 +191,7 @@ impl Page<'_> {
                     line = format!("{line}{}", self.lang.pick("，另见", ", see also "));
                     line.push_str(&others.join("、"));
                 }
-                text.push_str(&hanging("    ", &line));
+                text.push_str(&wrap_hanging("    ", &line));
             }
         }
 
@@ -197,9 +200,9 @@ impl Page<'_> {
                 "同一套房的另一行在等，这些行也先不算",
                 "skipped for now, because another row for the same unit needs review",
             );
-            text.push_str(&format!("\n{}", hanging("● ", what)));
+            text.push_str(&format!("\n{}", wrap_hanging("● ", what)));
             for at in &self.preview.held {
-                text.push_str(&hanging("    ", &self.place(*at)));
+                text.push_str(&wrap_hanging("    ", &self.place(*at)));
             }
         }
         text
@@ -217,7 +220,7 @@ impl Page<'_> {
                 format!("skipped {count} lines of totals, headings or notes (the first is {first})")
             }
         };
-        format!("\n{}", hanging("", &what))
+        format!("\n{}", wrap_hanging("", &what))
     }
 
     fn corrected(&self) -> String {
@@ -234,11 +237,11 @@ impl Page<'_> {
         }
         for (code, corrections) in by_code {
             let what = repaired(code, self.lang);
-            text.push_str(&hanging("  ", &format!("{what}：{}", corrections.len())));
+            text.push_str(&wrap_hanging("  ", &format!("{what}：{}", corrections.len())));
             for correction in corrections.iter().take(EXAMPLES) {
                 let from = printable(&correction.from, MAX_CELL_CHARS);
                 let to = printable(&correction.to, MAX_CELL_CHARS);
-                text.push_str(&hanging(
+                text.push_str(&wrap_hanging(
                     "    ",
                     &format!(
                         "{}{}“{from}” → “{to}”",
@@ -308,14 +311,14 @@ impl Page<'_> {
             text.push_str(self.lang.pick("\n请留意：\n", "\nPlease check:\n"));
         }
         for line in lines {
-            text.push_str(&hanging("  ", &printable(&line, 400)));
+            text.push_str(&wrap_hanging("  ", &printable(&line, 400)));
         }
         text
     }
 
     fn notes(&self) -> String {
         let line = |note: &Note| {
-            hanging(
+            wrap_hanging(
                 if note.check { "! " } else { "  " },
                 &printable(
                     match self.lang {
@@ -364,6 +367,6 @@ impl Page<'_> {
                 )
             }
         };
-        format!("\n{}", hanging("", &sentence))
+        format!("\n{}", wrap_hanging("", &sentence))
     }
 }

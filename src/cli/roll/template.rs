@@ -32,7 +32,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let path =
         matches.get_one::<PathBuf>("out").map_or(Path::new("template.xlsx"), PathBuf::as_path);
     let bytes = template().map_err(|fault| Unusable(format!("{}: {fault}", shown(path))))?;
-    NewFile::holding(path, &bytes, lang)?.finish()?;
+    NewFile::with_content(path, &bytes, lang)?.finish()?;
     print(&format!("{}\n", shown(path)), lang)?;
     Ok(Exit::Good)
 }

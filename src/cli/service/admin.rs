@@ -12,7 +12,7 @@ use yepiao_flows::voting::log::RestoreVerdict;
 use super::restore::describe_undone_changes;
 use super::{describe_start_fault, erase, options, sms};
 use crate::cli::terminal::{print, printable, shown};
-use crate::cli::verify::kept_note;
+use crate::cli::verify::parse_saved_note;
 use crate::cli::{Exit, Unusable, files};
 
 pub(super) fn command(lang: Language) -> Command {
@@ -282,7 +282,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     }
 
     let read_file = |path: &PathBuf| {
-        let note = kept_note(&files::read(path, lang)?);
+        let note = parse_saved_note(&files::read(path, lang)?);
         note.map_err(|fault| {
             Unusable(format!("{}: {}", shown(path), printable(&fault.to_string(), 200)))
         })

@@ -16,7 +16,7 @@ use yepiao_store::{self as store, BackupFault, Connection};
 
 use super::{options, rotate};
 use crate::cli::files::fault;
-use crate::cli::terminal::{complain, print, shown};
+use crate::cli::terminal::{print, print_error, shown};
 use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
@@ -194,7 +194,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     // Only warn, because a manual backup deletes no older ones, and the operator may want a copy of
     // an abandoned database.
     if let Ok(Some(advice)) = moving::find_startup_blocker(&mut connection) {
-        complain(&format!("{}{}", lang.pick("注意：", "warning: "), lang.select(advice)));
+        print_error(&format!("{}{}", lang.pick("注意：", "warning: "), lang.select(advice)));
     }
 
     let url = options::database(matches);

@@ -8,7 +8,7 @@ use yepiao_api::{Service, StartFault};
 use yepiao_election::language::Language;
 
 use crate::cli::service::{first_start, serve};
-use crate::cli::terminal::{complain, shown};
+use crate::cli::terminal::{print_error, shown};
 
 const INVITE_ARGUMENTS: &str = "admin invite --role operator";
 
@@ -47,7 +47,7 @@ pub(super) fn announce(
             "请用浏览器打开下面的链接，建立第一个账号。它只能用一次，7 天内有效，不要给别人：",
             "Open this link to create the first account. It works once, within 7 days:",
         );
-        complain(&format!("\n{advice}\n\n  {}\n", *link));
+        print_error(&format!("\n{advice}\n\n  {}\n", *link));
     }
 
     Ok(())

@@ -15,7 +15,7 @@ use yepiao_store::{self as store, Connection, Link};
 use zeroize::Zeroizing;
 
 use crate::cli::service::first_start;
-use crate::cli::terminal::{complain, print, printable, shown};
+use crate::cli::terminal::{print, print_error, printable, shown};
 use crate::cli::{Exit, Unusable, files};
 use crate::pages::PAGES;
 
@@ -502,7 +502,7 @@ pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, U
             "这条命令对已有的服务不起作用。要管理已有的服务，请到它的文件夹里执行，或者加上 --database。",
             "To manage an existing service instead, run this in its folder or add --database.",
         );
-        complain(&format!("{heading}{}\n{advice}", shown(&path)));
+        print_error(&format!("{heading}{}\n{advice}", shown(&path)));
     }
 
     if has_public_url(matches) {

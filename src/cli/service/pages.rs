@@ -35,7 +35,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         let files = paths
             .iter()
             .zip(&pages)
-            .map(|(path, (_, content))| NewFile::holding(path, content, lang));
+            .map(|(path, (_, content))| NewFile::with_content(path, content, lang));
         files.collect::<Result<Vec<_>, _>>()?.into_iter().try_for_each(NewFile::finish)?;
     }
 

@@ -21,7 +21,7 @@ use super::backup::{
 use super::{describe_start_fault, options};
 use crate::cli::files::{fault, read};
 use crate::cli::terminal::{print, shown};
-use crate::cli::{Exit, Unusable, random, seconds_since_1970};
+use crate::cli::{Exit, Unusable, random, unix_seconds};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("restore"), lang)
@@ -45,7 +45,7 @@ fn migrate_and_mark_restored(
     rng: &mut ChaCha20Rng,
     lang: Language,
 ) -> Result<Option<i64>, Unusable> {
-    let now = i64::try_from(seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
+    let now = i64::try_from(unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000);
     store::migrate(connection).map_err(|fault| describe_start_fault(&fault.into(), lang))?;
 
     let mut bytes = [0; 10];

@@ -16,7 +16,7 @@ use crate::cli::files::fault;
 use crate::cli::service::backup::{check_room, copy_sqlite, save_and_report, verify_audit_log};
 use crate::cli::service::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable, shown};
-use crate::cli::{Exit, Unusable, seconds_since_1970};
+use crate::cli::{Exit, Unusable, unix_seconds};
 
 const DEFAULT_KEEP_COUNT: usize = 14;
 /// The file name prefix of a backup that is not verified yet.
@@ -45,7 +45,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     };
 
     let mut backups = folder.list_backups().map_err(to_folder_error)?;
-    let now = Millis::try_from(seconds_since_1970(lang)?).unwrap_or(0).saturating_mul(1000);
+    let now = Millis::try_from(unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000);
     // Backups dated in the future were made while the clock was wrong. They are neither counted nor
     // deleted.
     backups.retain(|backup| backup.made_at < now.saturating_add(60_000));

@@ -36,9 +36,8 @@ pub(super) fn command(lang: Language) -> Command {
 
 /// Generates the text of a new secrets file. The key id is today's date.
 pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String>, Unusable> {
-    let day = jiff::Timestamp::from_second(
-        i64::try_from(crate::cli::seconds_since_1970(lang)?).unwrap_or(0),
-    );
+    let day =
+        jiff::Timestamp::from_second(i64::try_from(crate::cli::unix_seconds(lang)?).unwrap_or(0));
     let id = day
         .map_or_else(|_| "k1".into(), |day| day.to_string().chars().take(10).collect::<String>());
     Ok(yepiao_flows::base::secrets::generate(&mut random(lang)?, &id, is_test))

@@ -12,7 +12,7 @@ use yepiao_election::language::Language;
 use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 
 use super::{describe_start_fault, first_account, first_start, options};
-use crate::cli::terminal::complain;
+use crate::cli::terminal::print_error;
 use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
@@ -144,7 +144,7 @@ pub(super) fn tell_operator(message: &str, matches: &ArgMatches) {
     if matches.get_one::<String>("log-format").is_some_and(|format| format == "json") {
         tracing::warn!("{}", message.replace('\n', " "));
     } else {
-        complain(message);
+        print_error(message);
     }
 }
 
@@ -188,7 +188,7 @@ fn choose_public_url(
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     init_logging(matches, lang)?;
     if matches.get_flag("test-clock") {
-        complain(lang.pick(
+        print_error(lang.pick(
             "测试时钟：这不是正式的服务",
             "the test clock is on; do not use this service for real votes",
         ));
@@ -234,7 +234,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     if let Err(fault) = service.save_public_url() {
         tracing::error!(%fault, "the public URL could not be saved for admin commands");
     }
-    complain(&format!(
+    print_error(&format!(
         "{} http://{}",
         lang.pick("正在监听", "listening on"),
         running_service.address()

@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::{describe_start_fault, options};
-use crate::cli::terminal::{complain, print, printable};
+use crate::cli::terminal::{print, print_error, printable};
 use crate::cli::{Exit, Unusable};
 
 /// The longest line that is read as a phone number, in bytes.
@@ -139,7 +139,7 @@ pub(super) fn test_command(lang: Language) -> Command {
 pub(super) fn read_phone(lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let input = std::io::stdin();
     if input.is_terminal() {
-        complain(lang.pick("请输入手机号，再按回车：", "Type a mobile number and press Enter:"));
+        print_error(lang.pick("请输入手机号，再按回车：", "Type a mobile number and press Enter:"));
     }
 
     let mut line = Zeroizing::new(String::new());

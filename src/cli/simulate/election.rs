@@ -24,7 +24,7 @@ use super::Plan;
 use super::estate::{self, NAME};
 use super::failure::Failure;
 use super::progress::Progress;
-use super::schedule::{Act, acts, on_paper};
+use super::schedule::{VoteEvent, acts, on_paper};
 use super::source::{Source, below};
 
 /// The number of ballots encrypted in one parallel batch.
@@ -93,7 +93,7 @@ pub(super) fn hold(
 }
 
 /// Checks that the plan fits into a record, since running it can take hours.
-pub(super) fn has_room(plan: &Plan) -> Result<(), Failure> {
+pub(super) fn check_record_size(plan: &Plan) -> Result<(), Failure> {
     let rules = RuleSet::parse(estate::rules(plan).as_bytes())
         .map_err(|faults| Failure::own(format!("{faults:?}")))?;
     let questions = estate::package(plan, &rules, Digest([0; 32])).questions();
@@ -122,8 +122,8 @@ fn vote<W: std::io::Write>(
     let count = acts.len();
     for (index, acts) in acts.chunks(CHUNK).enumerate() {
         progress.show_voting(index.saturating_mul(CHUNK), count);
-        let make = |act: &Act| -> Result<_, Failure> {
-            let Act::Cast { voter, time, .. } = *act else { return Ok(None) };
+        let make = |act: &VoteEvent| -> Result<_, Failure> {
+            let VoteEvent::Cast { voter, time, .. } = *act else { return Ok(None) };
             let who = poll.voter(voter)?;
             let mut rng = source.of(if time == 0 { "ballot" } else { "second ballot" }, voter);
             let selections: Vec<Selection> =
@@ -138,7 +138,8 @@ fn vote<W: std::io::Write>(
         for (at, (act, made)) in acts.iter().zip(made).enumerate() {
             let number = index.saturating_mul(CHUNK).saturating_add(at);
             log.act(poll, act, number, count, made.as_ref().map(|(bytes, ..)| bytes.as_slice()))?;
-            let (Act::Cast { voter, counts, .. }, Some((bytes, checked, selections))) = (act, made)
+            let (VoteEvent::Cast { voter, counts, .. }, Some((bytes, checked, selections))) =
+                (act, made)
             else {
                 continue;
             };

@@ -28,9 +28,9 @@ const MATTERS: [(&str, Subject); 5] = [
 ];
 
 /// The number of flats in a building.
-const BUILDING: u32 = 120;
+const FLATS_PER_BUILDING: u32 = 120;
 /// The number of flats in a stairwell, at four per floor.
-const STAIR: u32 = 40;
+const FLATS_PER_STAIRWELL: u32 = 40;
 
 /// The national rule set, modified to allow revoting if the plan needs it.
 pub(super) fn rules(plan: &Plan) -> String {
@@ -55,8 +55,8 @@ pub(super) fn roll(
     counting: Counting,
 ) -> Result<Roll, Vec<RollFault>> {
     let row = |i: u32| {
-        let in_building = i.checked_rem(BUILDING).unwrap_or_default();
-        let in_stair = in_building.checked_rem(STAIR).unwrap_or_default();
+        let in_building = i.checked_rem(FLATS_PER_BUILDING).unwrap_or_default();
+        let in_stair = in_building.checked_rem(FLATS_PER_STAIRWELL).unwrap_or_default();
         let room = in_stair
             .div_euclid(4)
             .saturating_add(1)
@@ -66,8 +66,8 @@ pub(super) fn roll(
 
         HolderRow {
             address: UnitAddress {
-                building: from_one(i.div_euclid(BUILDING)),
-                stair: from_one(in_building.div_euclid(STAIR)),
+                building: from_one(i.div_euclid(FLATS_PER_BUILDING)),
+                stair: from_one(in_building.div_euclid(FLATS_PER_STAIRWELL)),
                 room: room.saturating_add(1).to_string(),
             },
             purpose: UnitUse::Residential,

@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 
 use chacha20::ChaCha20Rng;
 use clap::{Arg, ArgMatches, Command, value_parser};
-use election::{Outputs, has_room, hold};
+use election::{Outputs, check_record_size, hold};
 use progress::Progress;
 use rand_core::{Rng as _, SeedableRng as _};
 use yepiao_crypto::hash::Digest;
@@ -237,7 +237,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             ChaCha20Rng::from_seed(Digest::of(format!("yepiao/simulate/v1|{seed}").as_bytes()).0),
             SEEDED_TIME,
         ),
-        None => (super::random(lang)?, super::seconds_since_1970(lang)?),
+        None => (super::random(lang)?, super::unix_seconds(lang)?),
     };
     let time = Timestamp::new(time)
         .ok_or_else(|| Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into()))?;
@@ -245,7 +245,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let folder = matches.get_one::<PathBuf>("out").map_or(Path::new("."), |path| path.as_path());
     let failed =
         |fault: failure::Failure| Unusable(format!("{}: {}", shown(folder), fault.say(lang)));
-    has_room(&plan).map_err(failed)?;
+    check_record_size(&plan).map_err(failed)?;
     std::fs::create_dir_all(folder)
         .map_err(|error| fault(folder, lang.pick("不能建立", "cannot be created"), &error, lang))?;
 

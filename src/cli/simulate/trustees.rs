@@ -13,32 +13,32 @@ use super::failure::Failure;
 use super::source::Source;
 
 /// The trustees' public keys, and the secret keys needed to decrypt.
-pub(super) struct Made {
+pub(super) struct TrusteeKeys {
     /// The list of trustees.
     pub(super) items: Vec<Item>,
     /// The numbers and secret keys of a quorum of trustees.
-    pub(super) deciders: Vec<(u32, Zeroizing<Scalar>)>,
+    pub(super) quorum: Vec<(u32, Zeroizing<Scalar>)>,
 }
 
-pub(super) fn make(plan: &Plan, source: &Source) -> Result<Made, Failure> {
+pub(super) fn make(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Failure> {
     if let Some(list) = &plan.trustee_list {
-        return Ok(Made { items: list.clone(), deciders: Vec::new() });
+        return Ok(TrusteeKeys { items: list.clone(), quorum: Vec::new() });
     }
     if plan.threshold == plan.trustees { Ok(single(plan, source)) } else { joint(plan, source) }
 }
 
-fn single(plan: &Plan, source: &Source) -> Made {
+fn single(plan: &Plan, source: &Source) -> TrusteeKeys {
     let keys: Vec<SingleKey> =
         (0..plan.trustees).map(|i| SingleKey::random(&mut source.of("trustee", i))).collect();
     let items = (0..)
         .zip(&keys)
         .map(|(i, key)| Item::Single(key.public(&mut source.of("knowledge", i))))
         .collect();
-    Made { items, deciders: (1..).zip(keys.iter().map(|key| key.secret().clone())).collect() }
+    TrusteeKeys { items, quorum: (1..).zip(keys.iter().map(|key| key.secret().clone())).collect() }
 }
 
 /// Runs the key ceremony for all members.
-fn joint(plan: &Plan, source: &Source) -> Result<Made, Failure> {
+fn joint(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Failure> {
     let size = usize::try_from(plan.trustees).unwrap_or(usize::MAX);
     let shape = Shape::new(size, plan.threshold)?;
     let members: Vec<Member> = (0..plan.trustees)
@@ -74,8 +74,8 @@ fn joint(plan: &Plan, source: &Source) -> Result<Made, Failure> {
         let opened = member.open(share.as_bytes(), &assembled.joint).map_err(Failure::own)?;
         Ok((number, opened.secret))
     };
-    let deciders = (1..).zip(needed).map(open).collect::<Result<Vec<_>, Failure>>()?;
-    Ok(Made { items: vec![Item::Pedersen(assembled.joint)], deciders })
+    let quorum = (1..).zip(needed).map(open).collect::<Result<Vec<_>, Failure>>()?;
+    Ok(TrusteeKeys { items: vec![Item::Pedersen(assembled.joint)], quorum })
 }
 
 /// Computes the election's public key.

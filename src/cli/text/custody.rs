@@ -233,8 +233,8 @@ mod tests {
     #[test]
     fn every_fault_has_a_chinese_message() {
         use EncryptedFault::{Alpha, Beta, Data, Tag};
-        let mut said: Vec<(String, String)> = Vec::new();
-        let mut add = |fault: &dyn Chinese| said.push((fault.zh(), fault.to_string()));
+        let mut translations: Vec<(String, String)> = Vec::new();
+        let mut add = |fault: &dyn Chinese| translations.push((fault.zh(), fault.to_string()));
         [AgeFault::Form, AgeFault::Work, AgeFault::Passphrase, AgeFault::Damaged]
             .iter()
             .for_each(|f| add(f));
@@ -308,7 +308,7 @@ mod tests {
             text.chars().any(|character| ('\u{4e00}'..='\u{9fff}').contains(&character))
         };
         let mut seen = BTreeSet::new();
-        for (zh, en) in &said {
+        for (zh, en) in &translations {
             println!("{zh}\n{en}\n");
             assert!(is_chinese(zh) && !zh.ends_with('。'), "{zh}");
             assert!(!is_chinese(en) && !en.is_empty() && !en.ends_with('.'), "{en}");

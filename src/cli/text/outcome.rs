@@ -4,7 +4,7 @@
 use yepiao_election::audit::{Report, Stage, Status};
 use yepiao_election::language::Language;
 
-use super::record::load_again;
+use super::record::redownload_advice;
 
 /// The symbol for a check's outcome, always shown together with its [`word`].
 pub(crate) const fn sign(status: Status) -> &'static str {
@@ -75,7 +75,7 @@ pub(crate) fn conclusion(report: &Report, lang: Language) -> String {
                 format!("This file is not valid: {bad} checks failed. Do not rely on its numbers.")
             }
         };
-        return format!("{first}{}", load_again(lang));
+        return format!("{first}{}", redownload_advice(lang));
     }
     let text = match report.stage {
         Stage::Nothing | Stage::Open => lang.pick(

@@ -213,7 +213,7 @@ impl RecordLimit {
 }
 
 /// Advice for an invalid file. Forwarded copies often differ from the published one.
-pub(super) const fn load_again(lang: Language) -> &'static str {
+pub(super) const fn redownload_advice(lang: Language) -> &'static str {
     lang.pick(
         "请先从公布的网址重新下载，再查一次；如果还是这样，请留着它，提出异议。",
         " Download it again from where it was published and retry. If it still fails, keep the \
@@ -223,11 +223,11 @@ pub(super) const fn load_again(lang: Language) -> &'static str {
 
 /// The conclusion on the record itself, worded for a non-technical reader.
 pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String {
-    let wrong = |status: Status| matches!(status, Status::Failed | Status::Impossible);
+    let is_failure = |status: Status| matches!(status, Status::Failed | Status::Impossible);
     let in_archive =
-        |archive: &Report| archive.checks.iter().filter(|ran| wrong(ran.status)).count();
-    let own = report.checks.iter().filter(|ran| wrong(ran.status)).count();
-    let bad = report.archives.iter().map(in_archive).fold(own, usize::saturating_add);
+        |archive: &Report| archive.checks.iter().filter(|ran| is_failure(ran.status)).count();
+    let record_failures = report.checks.iter().filter(|ran| is_failure(ran.status)).count();
+    let bad = report.archives.iter().map(in_archive).fold(record_failures, usize::saturating_add);
     if report.is_damaged() {
         let text = lang.pick(
             "这份文件可能在下载或保存时损坏了：请重新下载，再查一次。如果还是这样，就是有人改过这份档案：里面的数字不能采信，请留着它，提出异议。",
@@ -253,14 +253,20 @@ pub(crate) fn record_conclusion(report: &RecordReport, lang: Language) -> String
         };
         // Newer versions add fields to these files, which must not make an honest record look
         // forged.
-        let growing = [RecordCheck::Manifest, RecordCheck::Rules, RecordCheck::Package];
-        let may_be_newer =
-            growing.into_iter().filter_map(|check| report.of(check)).any(|ran| wrong(ran.status));
+        let extensible = [RecordCheck::Manifest, RecordCheck::Rules, RecordCheck::Package];
+        let may_be_newer = extensible
+            .into_iter()
+            .filter_map(|check| report.of(check))
+            .any(|ran| is_failure(ran.status));
         let update = lang.pick(
             "也可能是本程序太旧，请换最新版。",
             " This verifier may also be too old, so try the latest version.",
         );
-        return format!("{first}{}{}", if may_be_newer { update } else { "" }, load_again(lang));
+        return format!(
+            "{first}{}{}",
+            if may_be_newer { update } else { "" },
+            redownload_advice(lang)
+        );
     }
     let text = match report.stage {
         RecordStage::Counted => lang.pick(

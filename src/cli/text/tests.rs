@@ -179,7 +179,7 @@ fn roll_import_messages_are_translated_into_chinese() {
         ImportRefusal::Damaged,
         ImportRefusal::NoColumns,
     ];
-    let said: Vec<[String; 2]> = refusals
+    let translations: Vec<[String; 2]> = refusals
         .into_iter()
         .chain(bounds.map(ImportRefusal::TooLarge))
         .map(|refusal| [Language::Chinese, Language::English].map(|lang| refusal.say(lang)))
@@ -187,10 +187,10 @@ fn roll_import_messages_are_translated_into_chinese() {
             [Language::Chinese, Language::English].map(|lang| waits(code, lang).to_owned())
         }))
         .collect();
-    for [zh, en] in &said {
+    for [zh, en] in &translations {
         assert!(is_chinese(zh) && !is_chinese(en), "{zh}: {en}");
     }
-    assert_eq!(said.iter().collect::<BTreeSet<_>>().len(), 13 + 14, "said twice");
+    assert_eq!(translations.iter().collect::<BTreeSet<_>>().len(), 13 + 14, "said twice");
 }
 
 #[test]

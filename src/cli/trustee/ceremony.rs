@@ -12,7 +12,7 @@ use yepiao_election::participants::custody::{Custody, Progress, SeatFault, Step,
 use super::key::Key;
 use super::{key_argument, path_argument, required};
 use crate::cli::files::NewFile;
-use crate::cli::terminal::{flowing, print, shown};
+use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, random, vault};
 
@@ -130,14 +130,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         key.save()?;
     }
     for (step, message) in &progress.publish {
-        NewFile::holding(&folder.join(file_name(*step, index)), message.as_bytes(), lang)?
+        NewFile::with_content(&folder.join(file_name(*step, index)), message.as_bytes(), lang)?
             .finish()?;
     }
     if let Some(joint) = &progress.joint {
         publish_joint(&folder.join(JOINT), joint, lang)?;
     }
 
-    print(&flowing(&describe_progress(&progress, index, shape, folder, lang)), lang)?;
+    print(&wrap_prose(&describe_progress(&progress, index, shape, folder, lang)), lang)?;
     Ok(Exit::Good)
 }
 
@@ -148,7 +148,7 @@ fn begin<'p>(
     member: u32,
     lang: Language,
 ) -> Result<Key<'p>, Unusable> {
-    vault::not_there(key_path, lang)?;
+    vault::ensure_absent(key_path, lang)?;
     let number = |name: &str| matches.get_one::<u32>(name).copied().unwrap_or_default();
     let count = |number: u32| usize::try_from(number).unwrap_or_default();
     let shape = Shape::new(count(number("members")), number("threshold"))
@@ -190,7 +190,7 @@ fn table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusabl
 /// reported and never overwritten.
 fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusable> {
     if !path.exists() {
-        return NewFile::holding(path, joint, lang)?.finish();
+        return NewFile::with_content(path, joint, lang)?.finish();
     }
     if vault::read_small(path, MAX_JOINT_KEY_BYTES, lang)?.trim_ascii_end() == joint {
         return Ok(());

@@ -14,7 +14,7 @@ use super::key::Key;
 use super::material::{arguments, with_checked_record};
 use super::{backup_warning, key_argument, path_argument, required};
 use crate::cli::files::NewFile;
-use crate::cli::terminal::{complain, flowing, print, shown};
+use crate::cli::terminal::{print, print_error, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, vault};
 
@@ -54,7 +54,7 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let key_path = required(matches, "key")?;
     let out = required(matches, "out")?;
-    vault::not_there(out, lang)?;
+    vault::ensure_absent(out, lang)?;
     with_checked_record(matches, lang, |request| decrypt(request, key_path, out, matches, lang))
 }
 
@@ -78,9 +78,9 @@ fn decrypt(
         return Err(Unusable(format!("{text}: {why}")));
     }
 
-    complain(backup_warning(lang));
+    print_error(backup_warning(lang));
     let part = Key::open(key_path, matches, lang)?.locked(request)?.decrypt(request, &closing)?;
-    NewFile::holding(out, &part, lang)?.finish()?;
+    NewFile::with_content(out, &part, lang)?.finish()?;
 
     let text = match lang {
         Language::Chinese => {
@@ -97,7 +97,7 @@ fn decrypt(
             )
         }
     };
-    print(&flowing(&text), lang)?;
+    print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }
 

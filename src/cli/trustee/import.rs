@@ -6,7 +6,7 @@ use yepiao_election::participants::custody::Custody;
 use zeroize::Zeroizing;
 
 use super::{key, key_argument, name_argument, optional, path_argument, required};
-use crate::cli::terminal::{flowing, print, shown};
+use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, vault};
 
@@ -56,7 +56,7 @@ pub(super) fn command(lang: Language) -> Command {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let private = required(matches, "key")?;
-    vault::not_there(private, lang)?;
+    vault::ensure_absent(private, lang)?;
 
     let secret = |name: &str| {
         vault::read_small(required(matches, name)?, MAX_KEY_BYTES, lang).map(Zeroizing::new)
@@ -90,6 +90,6 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
              locked to one statement, so delete them and never decrypt with them.\n"
         ),
     };
-    print(&flowing(&text), lang)?;
+    print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }

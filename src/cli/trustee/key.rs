@@ -63,7 +63,7 @@ impl<'p> Key<'p> {
         lang: Language,
     ) -> Result<Self, Unusable> {
         // Check that the file is readable before prompting for its passphrase.
-        vault::read_small(path, vault::LARGEST, lang)?;
+        vault::read_small(path, vault::MAX_VAULT_BYTES, lang)?;
         Self::open_with_passphrase(path, passphrase::ask(matches, path, lang)?, lang)
     }
 

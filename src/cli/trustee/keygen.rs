@@ -8,7 +8,7 @@ use yepiao_election::trustees::Item;
 
 use super::{key, key_argument, name_argument, path_argument, required};
 use crate::cli::files::NewFile;
-use crate::cli::terminal::{flowing, print, printable, shown};
+use crate::cli::terminal::{print, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, random, vault};
 
@@ -35,8 +35,8 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let private = required(matches, "key")?;
     let public = required(matches, "out")?;
-    vault::not_there(private, lang)?;
-    vault::not_there(public, lang)?;
+    vault::ensure_absent(private, lang)?;
+    vault::ensure_absent(public, lang)?;
     let name = matches.get_one::<String>("name").map_or("", String::as_str);
 
     let mut rng = random(lang)?;
@@ -49,7 +49,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     // Write both files before renaming either. The private key goes first, because votes encrypted
     // to a public key without it could never be decrypted.
     let vault = key::create(private, &custody, matches, lang)?;
-    let file = NewFile::holding(public, &item, lang)?;
+    let file = NewFile::with_content(public, &item, lang)?;
     vault.finish()?;
     file.finish()?;
 
@@ -75,6 +75,6 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
              record what you sign, so never use it after signing.\n"
         ),
     };
-    print(&flowing(&text), lang)?;
+    print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }

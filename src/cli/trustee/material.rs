@@ -13,10 +13,10 @@ use yepiao_election::record::{AuditedRecord, LaterFault, RecordReport, RecordSta
 use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::required;
-use crate::cli::terminal::{complain, flowing, print, printable, shown};
+use crate::cli::terminal::{print, print_error, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
 use crate::cli::verify::{
-    address, audited, describe_exposure, describe_losses, entries, kept_note,
+    address, audited, describe_exposure, describe_losses, entries, parse_saved_note,
 };
 use crate::cli::{Exit, Unusable, vault};
 
@@ -120,7 +120,7 @@ pub(super) fn with_checked_record(
 ) -> Result<Exit, Unusable> {
     match Material::read(matches, lang) {
         Ok(material) => {
-            print(&flowing(&material.shown(lang)), lang)?;
+            print(&wrap_prose(&material.shown(lang)), lang)?;
             next(&material.request)
         }
         Err(Refused::Wrong) => Ok(Exit::Invalid),
@@ -162,7 +162,7 @@ impl Material {
         let AuditedRecord { report, decryption, .. } = audited;
 
         let reject = |text: &str| {
-            complain(&format!("{}: {text}", shown(path)));
+            print_error(&format!("{}: {text}", shown(path)));
             Refused::Wrong
         };
         if report.is_valid() && report.stage == RecordStage::Cancelled {
@@ -174,7 +174,7 @@ impl Material {
         let Some(request) = decryption else {
             for ran in report.checks.iter().filter(|ran| ran.failures > 0) {
                 for finding in &ran.findings {
-                    complain(&format!(
+                    print_error(&format!(
                         "{}: {}: {}",
                         shown(path),
                         finding.file,
@@ -202,14 +202,14 @@ impl Material {
             let bytes = vault::read_small(file, MAX_CHECKPOINT_BYTES, lang)?;
             let checked =
                 request.opening.log_key().map_err(|fault| fault.to_string()).and_then(|key| {
-                    let note = kept_note(&bytes).map_err(|fault| fault.say(lang))?;
+                    let note = parse_saved_note(&bytes).map_err(|fault| fault.say(lang))?;
                     let (checkpoint, _) =
                         Checkpoint::open(&note, &key, &[]).map_err(|fault| fault.say(lang))?;
                     Ok(checkpoint)
                 });
 
             if checked.as_ref().is_ok_and(|checkpoint| known.has_lost(checkpoint)) {
-                complain(&format!("{}: {}", shown(file), lang.pick(
+                print_error(&format!("{}: {}", shown(file), lang.pick(
                     "这份防改码签名以后，服务器从备份恢复过，丢了记录；公开记录写明了。请先问清楚：丢了票的业主有没有重新投",
                     "the log says that the service was restored from a backup and lost entries \
                      after this checkpoint was signed. First ask whether the affected owners \
@@ -221,7 +221,7 @@ impl Material {
             // A newer checkpoint cannot be compared with the record without the later entries.
             if checked.as_ref().is_ok_and(|checkpoint| !known.grown && known.is_behind(checkpoint))
             {
-                complain(&format!(
+                print_error(&format!(
                     "{}: {}",
                     shown(file),
                     known.download_advice(&request.opening.origin, lang)
@@ -237,7 +237,7 @@ impl Material {
                 checkpoint.agrees_with(&known.leaf_hashes).map_err(|fault| fault.say(lang))
             });
             if let Err(why) = checked {
-                complain(&format!("{}: {}", shown(file), printable(&why, 400)));
+                print_error(&format!("{}: {}", shown(file), printable(&why, 400)));
                 return Err(reject(lang.pick(
                     "档案与您保存的防改码不符，不要签名；请告诉其他保管人和监督人",
                     "the record contradicts your saved checkpoint, so do not sign. Tell the \

@@ -13,9 +13,9 @@ use yepiao_election::record::ToDecrypt;
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
 use super::{backup_warning, key_argument, path_argument, required};
-use crate::cli::confirm::{Stated, heard_otherwise, stated};
+use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
-use crate::cli::terminal::{complain, flowing, print, shown};
+use crate::cli::terminal::{print, print_error, shown, wrap_prose};
 use crate::cli::{Exit, Unusable, passphrase, vault};
 
 pub(super) fn command(lang: Language) -> Command {
@@ -52,7 +52,7 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let key_path = required(matches, "key")?;
     let out = required(matches, "out")?;
-    vault::not_there(out, lang)?;
+    vault::ensure_absent(out, lang)?;
     with_checked_record(matches, lang, |request| match compare_digits(request, matches, lang)? {
         Some(exit) => Ok(exit),
         None => sign(request, key_path, out, matches, lang),
@@ -68,9 +68,9 @@ fn sign(
     lang: Language,
 ) -> Result<Exit, Unusable> {
     let key = Key::open(key_path, matches, lang)?;
-    complain(backup_warning(lang));
+    print_error(backup_warning(lang));
     let signature = key.locked(request)?.sign(request)?;
-    NewFile::holding(out, &signature, lang)?.finish()?;
+    NewFile::with_content(out, &signature, lang)?.finish()?;
 
     let text = match lang {
         Language::Chinese => {
@@ -87,7 +87,7 @@ fn sign(
             )
         }
     };
-    print(&flowing(&text), lang)?;
+    print(&wrap_prose(&text), lang)?;
     Ok(Exit::Good)
 }
 
@@ -103,7 +103,7 @@ fn compare_digits(
         return Ok(None);
     }
     if matches.get_flag("not-compared") {
-        complain(lang.pick(
+        print_error(lang.pick(
             "警告：没有与其他保管人核对数字。如果有人给您看的是另一份档案，这个签名会帮他拆看选票。",
             "warning: the digits were not compared with another trustee. If you were given a \
              different record from theirs, your signature could help someone decrypt individual \
@@ -113,7 +113,7 @@ fn compare_digits(
     }
 
     let describe_mismatch = |heard: &str| {
-        let group = heard_otherwise(request.statement.digest(), heard)?;
+        let group = find_digit_mismatch(request.statement.digest(), heard)?;
         Some(match (group, lang) {
             (0, Language::Chinese) => "应是 13 组、每组三位数字；请照对方念的从头输入".to_owned(),
             (0, Language::English) => {
@@ -137,15 +137,15 @@ fn compare_digits(
         "请输入另一位保管人在电话里念的数字: ",
         "Enter the digits that another trustee reads out: ",
     );
-    match stated(
+    match confirm_value(
         matches.get_one::<String>("heard").map(String::as_str),
         prompt,
         describe_mismatch,
         lang,
     )? {
-        Stated::Right => Ok(None),
-        Stated::Wrong => Ok(Some(Exit::Invalid)),
-        Stated::Nothing => Err(Unusable(
+        Confirmation::Right => Ok(None),
+        Confirmation::Wrong => Ok(Some(Exit::Invalid)),
+        Confirmation::Nothing => Err(Unusable(
             lang.pick(
                 "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
                 "nothing is signed yet: ask another trustee to read out the digits over the \

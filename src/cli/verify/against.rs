@@ -3,7 +3,7 @@
 use yepiao_election::archive::{Comparison, is_prefix};
 use yepiao_election::language::Language;
 
-use super::input::{Input, Obstacle, Watched};
+use super::input::{ErrorTracker, Input, Obstacle};
 
 /// The result of comparing the file with an older copy.
 pub(super) struct Against {
@@ -21,8 +21,8 @@ pub(super) enum Unreadable {
 impl Against {
     pub(super) fn compare(older: &mut Input, newer: &mut Input) -> Result<Self, Unreadable> {
         let same_length = older.length == newer.length;
-        let mut watched_older = Watched::new(older.read().map_err(Unreadable::Older)?);
-        let mut watched_newer = Watched::new(newer.read().map_err(Unreadable::Newer)?);
+        let mut watched_older = ErrorTracker::new(older.read().map_err(Unreadable::Older)?);
+        let mut watched_newer = ErrorTracker::new(newer.read().map_err(Unreadable::Newer)?);
         match is_prefix(&mut watched_older, &mut watched_newer) {
             Ok(outcome) => Ok(Self { outcome, same_length }),
             // The comparison can only fail with a read error.

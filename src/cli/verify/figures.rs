@@ -6,7 +6,7 @@ use yepiao_election::package::{Part, extent_label};
 use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::sheet::shorten;
-use crate::cli::terminal::{hanging, pad, width};
+use crate::cli::terminal::{pad, width, wrap_hanging};
 
 /// The maximum width of a row's label on a terminal.
 const LABEL_COLUMNS: usize = 26;
@@ -63,10 +63,10 @@ impl Row {
     }
 
     pub(super) fn to_text(&self) -> String {
-        let mut text = self.item.as_ref().map(|item| hanging("", item)).unwrap_or_default();
+        let mut text = self.item.as_ref().map(|item| wrap_hanging("", item)).unwrap_or_default();
         let mut label = self.label.as_str();
         if width(label) > LABEL_COLUMNS {
-            text.push_str(&hanging("", label));
+            text.push_str(&wrap_hanging("", label));
             label = "";
         }
 

@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 
 use super::against::Against;
 use super::totals::{Counted, counted};
-use crate::cli::terminal::{hanging, pad, printable, width, wrap};
+use crate::cli::terminal::{pad, printable, width, wrap, wrap_hanging};
 use crate::cli::text::{Chinese, LIMITS, conclusion, meaning, name, sign, stage, word};
 use crate::cli::version;
 
@@ -82,7 +82,9 @@ impl Page<'_> {
             text.extend(file.map(|file| format!("{}  {file}\n", pad(label, column))));
         }
         text.extend(
-            facts.iter().map(|(label, fact)| hanging(&format!("{}  ", pad(label, column)), fact)),
+            facts
+                .iter()
+                .map(|(label, fact)| wrap_hanging(&format!("{}  ", pad(label, column)), fact)),
         );
         text
     }
@@ -122,7 +124,7 @@ impl Page<'_> {
         let mut text: String = result
             .findings
             .iter()
-            .map(|finding| hanging("    · ", &self.finding(finding)))
+            .map(|finding| wrap_hanging("    · ", &self.finding(finding)))
             .collect();
         let shown = u64::try_from(result.findings.len()).unwrap_or(u64::MAX);
         match result.failures.saturating_sub(shown) {
@@ -191,7 +193,7 @@ impl Page<'_> {
                 "For votes weighted by area, the file does not specify the unit. Yepiao uses \
                  0.01 square metres.",
             );
-            text.push_str(&hanging("  ", note));
+            text.push_str(&wrap_hanging("  ", note));
         }
         text
     }
@@ -248,7 +250,7 @@ impl Page<'_> {
             .unwrap_or(0);
         let numbers = rows.iter().map(|(_, count)| count.to_string().len()).max().unwrap_or(0);
 
-        let mut text = hanging(&head, &printable(&counted.question.question, TEXT));
+        let mut text = wrap_hanging(&head, &printable(&counted.question.question, TEXT));
         for (answer, count) in &rows {
             let mut lines = if width(answer) > names {
                 wrap(answer, ANSWER_COLUMNS)
@@ -268,7 +270,7 @@ impl Page<'_> {
             self.heading("只凭这一份文件，还不能证明：", "What this file alone does not prove:");
         for (number, limit) in (1_u32..).zip(LIMITS) {
             let gap = self.lang.pick("", " ");
-            text.push_str(&hanging(
+            text.push_str(&wrap_hanging(
                 &format!("  {number}. "),
                 &format!("{}{gap}{}", limit.what(self.lang), limit.remedy(compared, self.lang)),
             ));
@@ -305,7 +307,7 @@ impl Page<'_> {
         };
 
         let style = if is_valid && differs.is_none() { GOOD } else { BAD };
-        let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
+        let lines = wrap_hanging(lang.pick("结论：", "Conclusion: "), &sentence);
         format!("\n{}\n", paint(style, lines.trim_end()))
     }
 }
@@ -319,7 +321,7 @@ pub(in crate::cli) fn check(lang: Language, status: Status, name: &str, meaning:
     let mark = format!("{} {}", sign(status), pad(word(status, lang), words));
     let name = pad(name, names);
     // Add colour after wrapping, so that escape codes do not count towards the width.
-    let line = hanging(&format!("{mark}  {name}  "), meaning);
+    let line = wrap_hanging(&format!("{mark}  {name}  "), meaning);
     line.replacen(&mark, &paint(colour(status), &mark), 1)
 }
 

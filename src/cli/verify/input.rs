@@ -290,13 +290,13 @@ fn classify_open_error(path: &Path, error: io::Error) -> Obstacle {
 
 /// A reader that remembers I/O errors. The audit reports them as faults in the archive, so without
 /// this a bad disk would look like forgery.
-pub(in crate::cli) struct Watched<R> {
+pub(in crate::cli) struct ErrorTracker<R> {
     input: R,
     read: u64,
     error: Option<io::Error>,
 }
 
-impl<R> Watched<R> {
+impl<R> ErrorTracker<R> {
     pub(super) fn new(input: R) -> Self {
         Self { input, read: 0, error: None }
     }
@@ -308,7 +308,7 @@ impl<R> Watched<R> {
     }
 }
 
-impl<R: Read> Read for Watched<R> {
+impl<R: Read> Read for ErrorTracker<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let outcome = self.input.read(buffer);
         match &outcome {
@@ -322,7 +322,7 @@ impl<R: Read> Read for Watched<R> {
     }
 }
 
-impl<R: Seek> Seek for Watched<R> {
+impl<R: Seek> Seek for ErrorTracker<R> {
     fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
         let outcome = self.input.seek(to);
         if let Err(error) = &outcome {
@@ -349,7 +349,7 @@ mod tests {
     #[test]
     fn read_error_is_not_reported_as_forgery() {
         let archive: &[u8] = include_bytes!("../../../tests/vectors/archives/mini.bel");
-        let mut watched = Watched::new((&archive[..20_000]).chain(BadDisk));
+        let mut watched = ErrorTracker::new((&archive[..20_000]).chain(BadDisk));
         let report = audit(&mut watched, &mut |_| {});
         assert!(!report.is_valid());
         let line = watched.obstacle().unwrap().line(Path::new("a.bel"), Language::English);
@@ -358,7 +358,7 @@ mod tests {
             "a.bel: byte 20000: cannot be read: bad sector; try another copy, or check the disk"
         );
 
-        let mut watched = Watched::new(archive);
+        let mut watched = ErrorTracker::new(archive);
         assert!(audit(&mut watched, &mut |_| {}).is_valid());
         assert!(watched.obstacle().is_none());
     }

@@ -35,12 +35,12 @@ use std::path::{Path, PathBuf};
 use against::{Against, Unreadable};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 pub(super) use human::{BAD, GOOD, check, paint};
-use input::Watched;
+use input::ErrorTracker;
 pub(super) use input::{Input, Obstacle};
 use progress::Line;
 pub(super) use record::{
-    OTHER_POLL, Within, address, audited, describe_exposure, describe_losses, entries, kept_note,
-    names_other_poll, read_note, receipt_within,
+    OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_exposure, describe_losses,
+    entries, names_other_poll, parse_saved_note, read_note,
 };
 use subject::{Contents, Subject};
 use yepiao_election::audit::{Report, audit};
@@ -48,7 +48,7 @@ use yepiao_election::language::Language;
 
 use super::files::as_link;
 use super::terminal::{print, shown};
-use super::vault::not_there;
+use super::vault::ensure_absent;
 use super::{Exit, Unusable};
 
 /// The format of the report on standard output.
@@ -194,12 +194,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
                 .collect::<Vec<_>>()
         });
     // The link on a receipt names the poll and also carries the receipt.
-    if url.is_some_and(|url| kept_note(url.as_bytes()).is_ok()) {
+    if url.is_some_and(|url| parse_saved_note(url.as_bytes()).is_ok()) {
         receipts.push(argument);
     }
 
     // Check the output path now, because verification can take minutes.
-    sheet.map(|sheet| not_there(sheet, lang)).transpose()?;
+    sheet.map(|sheet| ensure_absent(sheet, lang)).transpose()?;
 
     let unusable = |culprit: &Path, obstacle: &Obstacle| {
         if as_json {
@@ -323,7 +323,7 @@ impl Checked {
         };
 
         let mut line = Line::new(lang, newer.length);
-        let mut watched = Watched::new(newer.read().map_err(|obstacle| (path, obstacle))?);
+        let mut watched = ErrorTracker::new(newer.read().map_err(|obstacle| (path, obstacle))?);
         let report = audit(BufReader::new(&mut watched), &mut |progress| line.update(progress));
         drop(line);
 

@@ -14,9 +14,9 @@ use yepiao_election::outcome::MatterVerdict;
 use super::figures::{Row, write_column_headings};
 use super::human::{BAD, GOOD, HEADING, check, paint};
 use crate::cli::files::NewFile;
-use crate::cli::terminal::{hanging, printable, width};
+use crate::cli::terminal::{printable, width, wrap_hanging};
 use crate::cli::text::sign;
-use crate::cli::{Unusable, seconds_since_1970, version};
+use crate::cli::{Unusable, unix_seconds, version};
 
 /// The maximum length of a name or title from the file.
 const MAX_NAME_LEN: usize = 60;
@@ -86,7 +86,7 @@ pub(super) fn describe_counts(counts: &[(usize, Text)], lang: Language) -> Vec<S
 }
 
 pub(super) fn write_warnings(warnings: &[String]) -> String {
-    warnings.iter().map(|warning| hanging("! ", warning)).collect()
+    warnings.iter().map(|warning| wrap_hanging("! ", warning)).collect()
 }
 
 /// The content of a report. Text from the file must go through [`shorten`] or `printable` first.
@@ -193,11 +193,11 @@ impl Sheet {
     fn write_text_figures(&self) -> String {
         let mut text = String::new();
         if !self.rows.is_empty() {
-            text.push_str(&hanging("", &self.electorate));
+            text.push_str(&wrap_hanging("", &self.electorate));
             text.push_str(&write_column_headings(self.lang));
         }
         text.extend(self.rows.iter().map(Row::to_text));
-        text.extend(self.notes.iter().map(|note| hanging("", note)));
+        text.extend(self.notes.iter().map(|note| wrap_hanging("", note)));
         text
     }
 
@@ -205,10 +205,10 @@ impl Sheet {
     pub(super) fn to_brief_text(&self) -> String {
         let lang = self.lang;
         let colour = if self.verdict == Verdict::Valid { GOOD } else { BAD };
-        let headline = hanging(&format!("{} ", sign(self.status())), &self.headline);
+        let headline = wrap_hanging(&format!("{} ", sign(self.status())), &self.headline);
         let mut lines = vec![
             format!("{}\n", paint(colour, headline.trim_end())),
-            hanging("  ", &self.caveat),
+            wrap_hanging("  ", &self.caveat),
             write_warnings(&self.warnings),
         ];
 
@@ -216,10 +216,10 @@ impl Sheet {
         lines.extend(open_findings.chain(&self.kept).map(|finding| finding.to_line(lang)));
         lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
 
-        lines.push(format!("\n{}\n", paint(HEADING, hanging("", &self.subject).trim_end())));
+        lines.push(format!("\n{}\n", paint(HEADING, wrap_hanging("", &self.subject).trim_end())));
         if !self.rows.is_empty() {
             // The heading says whether the figures were recounted.
-            lines.push(hanging("", self.rows_heading));
+            lines.push(wrap_hanging("", self.rows_heading));
         }
         lines.push(self.write_text_figures());
         lines.extend(self.main_code.as_ref().map(|code| code.to_text(lang)));
@@ -227,7 +227,7 @@ impl Sheet {
             "加 --verbose 看全部检查和数字；加 --report 报告.html 另存可以打印的报告。",
             "Add --verbose for the full report, or --report report.html for one to print.",
         );
-        lines.push(hanging("", hint));
+        lines.push(wrap_hanging("", hint));
         lines.concat()
     }
 
@@ -237,7 +237,7 @@ impl Sheet {
         let heading = |text: &str| format!("\n{}\n", paint(HEADING, text));
         let colon = lang.pick("：", ": ");
 
-        let mut lines = vec![hanging("", &self.subject), heading(checked)];
+        let mut lines = vec![wrap_hanging("", &self.subject), heading(checked)];
         lines.extend(self.list_findings().map(|finding| finding.to_line(lang)));
         if !self.rows.is_empty() {
             lines.push(heading(self.rows_heading));
@@ -246,7 +246,8 @@ impl Sheet {
 
         lines.push(heading(unproved));
         lines.extend(
-            self.list_limits().map(|[term, text]| hanging("  · ", &format!("{term}{colon}{text}"))),
+            self.list_limits()
+                .map(|[term, text]| wrap_hanging("  · ", &format!("{term}{colon}{text}"))),
         );
 
         lines.push(heading(codes));
@@ -259,7 +260,7 @@ impl Sheet {
         ]));
 
         let conclusion = format!("{}{}{}", self.headline, lang.pick("。", ". "), self.caveat);
-        let conclusion = hanging(lang.pick("结论：", "Conclusion: "), &conclusion);
+        let conclusion = wrap_hanging(lang.pick("结论：", "Conclusion: "), &conclusion);
         lines.push(format!(
             "\n{}\n",
             paint(if self.verdict == Verdict::Valid { GOOD } else { BAD }, conclusion.trim_end())
@@ -426,8 +427,7 @@ impl Sheet {
 
     /// Saves the HTML report. Fails if the file already exists.
     pub(super) fn save(&self, path: &Path) -> Result<(), Unusable> {
-        let now =
-            i64::try_from(seconds_since_1970(self.lang)?).unwrap_or_default().saturating_mul(1000);
-        NewFile::holding(path, self.to_html(now).as_bytes(), self.lang)?.finish()
+        let now = i64::try_from(unix_seconds(self.lang)?).unwrap_or_default().saturating_mul(1000);
+        NewFile::with_content(path, self.to_html(now).as_bytes(), self.lang)?.finish()
     }
 }

@@ -14,8 +14,8 @@ use yepiao_election::record::container::{Container, Limit, NotAContainer};
 use yepiao_election::record::{Record, files};
 
 use super::folder::Folder;
-use super::input::{Input, Obstacle, Watched};
-use super::{kept_note, link};
+use super::input::{ErrorTracker, Input, Obstacle};
+use super::{link, parse_saved_note};
 use crate::cli::files::as_link;
 
 pub(in crate::cli) trait Bytes: Read + Seek + Send {}
@@ -23,7 +23,7 @@ pub(in crate::cli) trait Bytes: Read + Seek + Send {}
 impl<T: Read + Seek + Send> Bytes for T {}
 
 /// The bytes of a zip or a folder.
-pub(in crate::cli) type Source = Watched<Box<dyn Bytes>>;
+pub(in crate::cli) type Source = ErrorTracker<Box<dyn Bytes>>;
 
 pub(super) enum Contents {
     Record(Record<Source>),
@@ -58,7 +58,7 @@ impl Subject {
 
         let contents = identify(&|limit| {
             let bytes: Box<dyn Bytes> = Box::new(input.share()?);
-            Container::open(Watched::new(bytes), limit).map_err(|error| match error {
+            Container::open(ErrorTracker::new(bytes), limit).map_err(|error| match error {
                 NotAContainer::Io(error) => Obstacle::System(0, error),
                 NotAContainer::NoDirectory => Obstacle::Foreign(false),
             })
@@ -78,7 +78,7 @@ impl Subject {
             let folder = Folder::open(path)?;
             let listing = folder.listing.clone();
             let bytes: Box<dyn Bytes> = Box::new(folder);
-            Container::open_unpacked(Watched::new(bytes), &listing, limit)
+            Container::open_unpacked(ErrorTracker::new(bytes), &listing, limit)
                 .map_err(|error| Obstacle::System(0, error))
         })?;
         let contents = contents.ok_or(Obstacle::OtherFolder)?;
@@ -111,7 +111,7 @@ fn identify(
 fn recognise(bytes: &[u8]) -> Obstacle {
     if read_jws_type(bytes).as_deref() == Some(Purpose::Certificate.typ()) {
         Obstacle::Certificate(Digest::of(bytes.trim_ascii_end()))
-    } else if kept_note(bytes).is_ok() {
+    } else if parse_saved_note(bytes).is_ok() {
         Obstacle::NoteAlone
     } else {
         Obstacle::Foreign(false)

@@ -8,7 +8,7 @@ use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
 use crate::cli::Unusable;
-use crate::cli::terminal::{complain, printable};
+use crate::cli::terminal::{print_error, printable};
 
 /// The next line of standard input.
 pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {
@@ -32,9 +32,9 @@ pub(super) fn choices(questions: &[Question], lang: Language) -> Result<Vec<Sele
 }
 
 fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
-    complain(&format!("\n{}", printable(&question.question, 1000)));
+    print_error(&format!("\n{}", printable(&question.question, 1000)));
     for (number, answer) in (1_usize..).zip(&question.answers) {
-        complain(&format!("  {number}. {}", printable(answer, 200)));
+        print_error(&format!("  {number}. {}", printable(answer, 200)));
     }
 
     let blank = if question.allows_blank() {
@@ -45,7 +45,7 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
     let min = question.min;
     let max = question.max;
     let what = if min == max { format!("{max}") } else { format!("{min}-{max}") };
-    complain(&match lang {
+    print_error(&match lang {
         Language::Chinese => format!("请输入 {what} 个编号，用空格隔开{blank}："),
         Language::English => format!("enter {what} of the numbers, separated by spaces{blank}:"),
     });
@@ -55,7 +55,7 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
         if let Some(selection) = selection(question, &typed) {
             return Ok(selection);
         }
-        complain(lang.pick(
+        print_error(lang.pick(
             "编号或个数不对，请再输一次：",
             "invalid selection or wrong number of choices; try again:",
         ));

@@ -16,7 +16,7 @@ use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::files::NewFile;
 use crate::cli::receipt::proof;
-use crate::cli::terminal::complain;
+use crate::cli::terminal::print_error;
 
 /// The delays between attempts, in seconds.
 const RETRY_DELAYS: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];
@@ -62,7 +62,7 @@ pub(super) fn cast(
             return Err(refused.into());
         }
 
-        complain(&refused.text);
+        print_error(&refused.text);
         let Some(pause) = pauses.next() else {
             let what = lang.pick(
                 "还不知道选票有没有收下。请过一会儿用同一个链接再运行一次：收下了会给您回执，没有收下可以重新投",
@@ -86,7 +86,7 @@ pub(super) fn save_and_verify_receipt(
     lang: Language,
 ) -> Result<bool, Unusable> {
     if let Some(path) = path {
-        NewFile::holding(path, text.as_bytes(), lang)?.finish()?;
+        NewFile::with_content(path, text.as_bytes(), lang)?.finish()?;
     }
 
     let invalid_receipt = |what: &dyn std::fmt::Display| {

@@ -35,7 +35,7 @@ use zeroize::Zeroizing;
 use super::ballot::read_choices;
 use super::client::Client;
 use super::files::{self, NewFile};
-use super::terminal::{complain, print, printable};
+use super::terminal::{print, print_error, printable};
 use super::text::Chinese as _;
 use super::{Exit, Unusable, random};
 
@@ -186,7 +186,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
     let session = session::begin(&client, &poll.election, &slip, &mut rng)?;
     let lost = matches.get_flag("lost-receipt");
     match &session.tracker {
-        Some(tracker) if lost || session.is_hindered => {
+        Some(tracker) if lost || session.is_blocked => {
             return fetch_lost_receipt(&client, &poll, tracker, path, lang);
         }
         None if lost => {
@@ -275,7 +275,7 @@ fn warn_about_struck_candidates(poll: &str, lang: Language) {
     for name in struck.filter_map(|one| one.get("name")?.as_str()) {
         let what = lang
             .pick("不能当选：已经退出或被除名", "cannot be elected: withdrew or was disqualified");
-        complain(&format!("{}: {what}", printable(name, 200)));
+        print_error(&format!("{}: {what}", printable(name, 200)));
     }
 }
 

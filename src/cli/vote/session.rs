@@ -14,7 +14,7 @@ use super::ask;
 use super::report::Failure;
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
-use crate::cli::terminal::complain;
+use crate::cli::terminal::print_error;
 
 /// How long to wait before checking again whether the voter's identity has been confirmed.
 const CHECK_INTERVAL: Duration = Duration::from_secs(3);
@@ -42,7 +42,7 @@ pub(in crate::cli) struct Session {
     /// The tracker of the last ballot that was cast with the slip.
     pub(in crate::cli) tracker: Option<String>,
     /// Whether the service would reject a ballot right now.
-    pub(in crate::cli) is_hindered: bool,
+    pub(in crate::cli) is_blocked: bool,
 }
 
 fn text(value: &Value, name: &str) -> String {
@@ -91,7 +91,7 @@ pub(in crate::cli) fn begin(
         pairing: text(&response, "pairing"),
         levels: levels.iter().filter_map(|level| level.as_str().map(str::to_owned)).collect(),
         tracker: response.get("tracker").and_then(Value::as_str).map(str::to_owned),
-        is_hindered: response.get("hindrance").is_some(),
+        is_blocked: response.get("hindrance").is_some(),
     })
 }
 
@@ -119,7 +119,7 @@ pub(super) fn verify_identity(
             "请业主本人在浏览器里打开这个网址，认证以后这里会继续",
             "open this link in a browser, then return here to continue",
         );
-        complain(&format!("{what}: {}", text(&sent, "address")));
+        print_error(&format!("{what}: {}", text(&sent, "address")));
         return wait_for_confirmation(client, election, slip, session, rng, lang);
     }
 
@@ -131,7 +131,7 @@ pub(super) fn verify_identity(
         ) {
             Ok(sent) => {
                 let wait = sent.get("wait_seconds").and_then(Value::as_i64).unwrap_or(0);
-                complain(&match (lang, wait) {
+                print_error(&match (lang, wait) {
                     (Language::Chinese, 0) => "验证码已发到名册上的手机。验证码：".to_owned(),
                     (Language::English, 0) => {
                         "a code was sent to your registered phone. Enter the code:".to_owned()
@@ -157,7 +157,7 @@ pub(super) fn verify_identity(
             }
             // Fall back to confirmation by a staff member.
             Err(refused) if refused.code == "voter_has_no_phone" && accepts("witness") => {
-                complain(&refused.text);
+                print_error(&refused.text);
             }
             Err(refused) => return Err(refused.into()),
         }
@@ -168,7 +168,7 @@ pub(super) fn verify_identity(
             "请工作人员看证件，并告诉他这四位数字",
             "show a staff member your ID and these digits",
         );
-        complain(&format!("{what}: {}", session.pairing));
+        print_error(&format!("{what}: {}", session.pairing));
         return wait_for_confirmation(client, election, slip, session, rng, lang);
     }
 
@@ -190,7 +190,7 @@ pub(super) fn verify_identity(
 }
 
 fn ask_digits(lang: Language) -> Result<Zeroizing<String>, Unusable> {
-    complain(lang.pick("证件号码的后四位：", "the last four characters of the ID number:"));
+    print_error(lang.pick("证件号码的后四位：", "the last four characters of the ID number:"));
     ask::line(lang)
 }
 

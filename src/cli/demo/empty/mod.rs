@@ -16,13 +16,13 @@ use yepiao_flows::voting::log::continuity::Replication;
 
 use super::address::Address;
 use super::folder::Folder;
-use super::people::OFFICES;
+use super::people::STAFF;
 use super::stage::Stage;
 use super::{CLOCK, road};
 use crate::cli::client::Client;
 use crate::cli::service::{cors, describe_start_fault};
-use crate::cli::terminal::{complain, print};
-use crate::cli::{Exit, Unusable, files, random, seconds_since_1970, version};
+use crate::cli::terminal::{print, print_error};
+use crate::cli::{Exit, Unusable, files, random, unix_seconds, version};
 use crate::pages::PAGES;
 
 /// 2 March 2026, 10:00 in Beijing. Deadlines need the year's holidays, and an early date leaves
@@ -45,7 +45,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let allowed_origins = cors::read_origins(matches, lang)?;
     let address = Address::choose(matches, None, lang)?;
     if let Some(warning) = address.warning(lang) {
-        complain(&warning);
+        print_error(&warning);
     }
 
     let directory = tempfile::Builder::new().prefix("yepiao-demo-").tempdir().map_err(|error| {
@@ -53,8 +53,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         files::fault(&std::env::temp_dir(), what, &error, lang)
     })?;
     let (folder, _) = Folder::take(directory.path(), lang)?;
-    let offset_ms =
-        START_SECONDS.saturating_sub_unsigned(seconds_since_1970(lang)?).saturating_mul(1000);
+    let offset_ms = START_SECONDS.saturating_sub_unsigned(unix_seconds(lang)?).saturating_mul(1000);
     folder.write(CLOCK, format!("{offset_ms}\n").as_bytes())?;
 
     let describe = |fault| describe_start_fault(&fault, lang);
@@ -70,7 +69,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 
     let password = super::password(&mut random(lang)?);
     let client = Client::direct(address.local_url(), lang);
-    road::found(&mut Stage::new(&client, lang, false), &invitation, &password)?;
+    road::set_up_community(&mut Stage::new(&client, lang, false), &invitation, &password)?;
     drop(client);
     shortcut.mark_ready();
 
@@ -80,7 +79,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 }
 
 fn welcome(origin: &str, password: &str, lang: Language) -> String {
-    let [_, chair, ..] = &OFFICES;
+    let [_, chair, ..] = &STAFF;
     let login = chair.login;
     match lang {
         Language::Chinese => format!(

@@ -101,7 +101,7 @@ pub(super) fn vote(stage: &Stage<'_>, url: &str) -> Result<u64, Unusable> {
         };
 
         let session = session::begin(&client, &election, &slip, &mut rng)?;
-        if session.is_hindered || session.tracker.is_some() {
+        if session.is_blocked || session.tracker.is_some() {
             continue;
         }
 

@@ -15,7 +15,7 @@ use yepiao_election::time::HOUR_MS;
 use super::neighbours;
 use crate::cli::client::Client;
 use crate::cli::demo::folder::Trustee;
-use crate::cli::demo::people::{OFFICES, Person, list, number, text};
+use crate::cli::demo::people::{Person, STAFF, list, number, text};
 use crate::cli::demo::stage::{Stage, day};
 use crate::cli::demo::{count, road, trustees};
 use crate::cli::{Unusable, random};
@@ -83,7 +83,7 @@ fn find_poll<'c>(
     lang: Language,
 ) -> Result<Stage<'c>, Unusable> {
     let mut stage = Stage::new(client, lang, false);
-    stage.people = OFFICES.iter().map(|office| Person::new(client, office)).collect();
+    stage.people = STAFF.iter().map(|office| Person::new(client, office)).collect();
 
     let communities = stage.chair()?.all("api/v1/communities")?;
     let community = communities.first().unwrap_or(&Value::Null);
@@ -114,7 +114,7 @@ impl Skip<'_> {
     fn run(&mut self) -> Result<Value, Unusable> {
         let target = self.request.to;
         loop {
-            let (poll, phase) = self.stage.look()?;
+            let (poll, phase) = self.stage.fetch_poll()?;
             let election =
                 list(&poll, "items").iter().find(|item| text(item, "type") == "committee");
 
@@ -124,7 +124,7 @@ impl Skip<'_> {
                 (Phase::Nominating, Some(election)) if target >= SkipTarget::Reviewed => {
                     self.review_nominations(number(election, "seats"))?;
                     if target == SkipTarget::Reviewed {
-                        return Ok(self.stage.look()?.0);
+                        return Ok(self.stage.fetch_poll()?.0);
                     }
                     road::candidates(self.stage)?;
                     self.report(["公示了候选人。", "Published the candidates."]);
@@ -197,8 +197,8 @@ impl Skip<'_> {
             return Ok(());
         }
 
-        if stage.look()?.0.get("contact").is_none() {
-            road::helped(stage)?;
+        if stage.fetch_poll()?.0.get("contact").is_none() {
+            road::set_contact(stage)?;
             self.report(["填写了联系人。", "Named a contact for the owners."]);
         }
 
@@ -211,13 +211,13 @@ impl Skip<'_> {
     fn display(&mut self, kind: &str, name: Text) -> Result<(), Unusable> {
         self.post_notice(kind, name)?;
 
-        let (poll, _) = self.stage.look()?;
+        let (poll, _) = self.stage.fetch_poll()?;
         let period = list(&poll, "periods").iter().find(|period| text(period, "period") == kind);
         // If the end is unknown, the next step fails with the service's own explanation.
         let Some(end) = period.and_then(|period| parse_rfc3339(&text(period, "ends"))) else {
             return Ok(());
         };
-        self.stage.until(end.saturating_add(UNTIL_MORNING_MS))?;
+        self.stage.advance_clock_to(end.saturating_add(UNTIL_MORNING_MS))?;
         self.report_date()
     }
 
@@ -297,9 +297,9 @@ impl Skip<'_> {
         }
 
         let opens = poll.pointer("/meeting/opens").and_then(Value::as_str).and_then(parse_rfc3339);
-        stage.until(opens.unwrap_or_default())?;
+        stage.advance_clock_to(opens.unwrap_or_default())?;
         self.report_date()?;
-        stage.comes_to(Phase::Open)
+        stage.wait_for_phase(Phase::Open)
     }
 
     fn close_voting(&mut self) -> Result<(), Unusable> {
@@ -328,6 +328,6 @@ impl Skip<'_> {
             "两位保管人核对了档案，解密了总数。",
             "Two trustees checked the record and decrypted the totals.",
         ]);
-        self.stage.comes_to(Phase::Counted)
+        self.stage.wait_for_phase(Phase::Counted)
     }
 }

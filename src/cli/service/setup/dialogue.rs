@@ -8,7 +8,7 @@ use yepiao_assembly::roll_import::typed::half_width;
 use yepiao_election::language::{Language, Text};
 use zeroize::Zeroizing;
 
-use crate::cli::terminal::{flowing, hanging, print, printable};
+use crate::cli::terminal::{print, printable, wrap_hanging, wrap_prose};
 use crate::cli::{Unusable, files};
 
 /// The longest line that is read, in bytes.
@@ -42,7 +42,7 @@ impl Dialogue<'_> {
     }
 
     pub(super) fn say(&self, words: Text<&str>) -> Result<(), Unusable> {
-        print(&flowing(self.pick(words)), self.lang)
+        print(&wrap_prose(self.pick(words)), self.lang)
     }
 
     /// Prints an explanation, but only in interactive mode.
@@ -52,7 +52,7 @@ impl Dialogue<'_> {
 
     pub(super) fn warn(&self, words: Text<&str>) -> Result<(), Unusable> {
         print(
-            &hanging(self.lang.pick("注意  ", "NOTE  "), &printable(self.pick(words), 1000)),
+            &wrap_hanging(self.lang.pick("注意  ", "NOTE  "), &printable(self.pick(words), 1000)),
             self.lang,
         )
     }
@@ -116,7 +116,7 @@ impl Dialogue<'_> {
             match answer {
                 Ok(answer) => return Ok(answer),
                 Err(Unusable(why)) => {
-                    print(&hanging(self.lang.pick("不对  ", "WRONG "), &why), self.lang)?;
+                    print(&wrap_hanging(self.lang.pick("不对  ", "WRONG "), &why), self.lang)?;
                 }
             }
         }
@@ -133,7 +133,7 @@ impl Dialogue<'_> {
         let numbered_choices = || (1..=u8::MAX).map(|number| number.to_string()).zip(choices);
         let is_asked = self.is_interactive && self.flag(flag).is_none();
         for (number, (_, description)) in numbered_choices().filter(|_| is_asked) {
-            print(&hanging(&format!("  {number}  "), self.pick(*description)), self.lang)?;
+            print(&wrap_hanging(&format!("  {number}  "), self.pick(*description)), self.lang)?;
         }
 
         let previous_answer = numbered_choices()

@@ -16,7 +16,7 @@ use crate::cli::service::setup::machine::Machine;
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed;
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Unusable, files, seconds_since_1970};
+use crate::cli::{Unusable, files, unix_seconds};
 
 const LATER_LABEL: Text = ["以后再说", "later"];
 const PROVIDER_CHOICES: [(&str, Text); 5] = [
@@ -255,7 +255,7 @@ fn ask_keys_until_accepted(
 }
 
 fn current_time(dialogue: &Dialogue<'_>) -> Result<i64, Unusable> {
-    Ok(i64::try_from(seconds_since_1970(dialogue.lang)?).unwrap_or(0).saturating_mul(1000))
+    Ok(i64::try_from(unix_seconds(dialogue.lang)?).unwrap_or(0).saturating_mul(1000))
 }
 
 fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, Unusable> {

@@ -7,7 +7,7 @@ use yepiao_assembly::roll_import::typed::half_width;
 use yepiao_election::language::Language;
 
 use crate::cli::Unusable;
-use crate::cli::terminal::is_obeyed;
+use crate::cli::terminal::needs_escaping;
 
 /// The longest name or contact, in characters.
 const MAX_TEXT_LEN: usize = 200;
@@ -93,7 +93,7 @@ pub(super) fn remove_spaces(typed_text: &str) -> String {
 /// the shell and systemd parse them differently.
 pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, Unusable> {
     let text = clean_line(typed_text).replace('\'', "’").replace('\\', "＼");
-    if text.chars().count() > MAX_TEXT_LEN || text.chars().any(is_obeyed) {
+    if text.chars().count() > MAX_TEXT_LEN || text.chars().any(needs_escaping) {
         return Err(Unusable(
             lang.pick(
                 "请写成一行普通的文字，最多 200 个字",

@@ -110,10 +110,10 @@ pub(super) fn decrypt<W: io::Write>(
         )
     };
     let closing =
-        Closing::new(&statement, poll.trustees.deciders.iter().map(sign).collect()).to_bytes()?;
+        Closing::new(&statement, poll.trustees.quorum.iter().map(sign).collect()).to_bytes()?;
 
     let mut strong = Vec::new();
-    for (number, x) in &poll.trustees.deciders {
+    for (number, x) in &poll.trustees.quorum {
         let mut rng = source.of("share", *number);
         let first = make_share(phi, x, people, &mut rng);
         let second = make_share(phi, x, area, &mut rng);

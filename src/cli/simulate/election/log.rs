@@ -8,7 +8,7 @@ use yepiao_election::log::rules::Rules;
 use yepiao_election::rules::Identification;
 
 use super::poll::Poll;
-use super::{Act, Source};
+use super::{Source, VoteEvent};
 use crate::cli::simulate::failure::Failure;
 
 /// One hour in milliseconds.
@@ -55,7 +55,7 @@ impl Log {
     pub(super) fn act(
         &mut self,
         poll: &Poll,
-        act: &Act,
+        act: &VoteEvent,
         number: usize,
         count: usize,
         ballot: Option<&[u8]>,
@@ -66,10 +66,10 @@ impl Log {
         let time = poll.begin.saturating_add(step);
 
         let (voter, channel) = match *act {
-            Act::Cast { voter, .. } if voter.is_multiple_of(10) => (voter, Channel::Assisted),
-            Act::Cast { voter, .. } => (voter, Channel::Electronic),
-            Act::Paper { voter } => (voter, Channel::Paper),
-            Act::Void { voter } => {
+            VoteEvent::Cast { voter, .. } if voter.is_multiple_of(10) => (voter, Channel::Assisted),
+            VoteEvent::Cast { voter, .. } => (voter, Channel::Electronic),
+            VoteEvent::Paper { voter } => (voter, Channel::Paper),
+            VoteEvent::Void { voter } => {
                 let voided =
                     *self.first.get(&voter).ok_or_else(|| Failure::own("no ballot to take out"))?;
                 let reason = "本人说没有投过".to_owned();

@@ -19,7 +19,7 @@ use zeroize::Zeroizing;
 
 use super::{NAME, Plan, Source, estate, json};
 use crate::cli::simulate::failure::Failure;
-use crate::cli::simulate::trustees::{self, Made};
+use crate::cli::simulate::trustees::{self, TrusteeKeys};
 
 /// The length of the voting period in milliseconds.
 const WINDOW: u64 = 20 * DAY_MS.unsigned_abs();
@@ -46,7 +46,7 @@ pub(super) struct Poll {
     pub(super) opening: Opening,
     pub(super) election: Election,
     pub(super) election_json: Vec<u8>,
-    pub(super) trustees: Made,
+    pub(super) trustees: TrusteeKeys,
     pub(super) trustees_json: Vec<u8>,
     pub(super) people_list: Vec<u8>,
     pub(super) area_list: Vec<u8>,

@@ -9,7 +9,7 @@ use yepiao_election::log::replay::{Fate, LoggedVoid};
 use yepiao_election::record::{AuditedRecord, RecordReport, RecordStage};
 use yepiao_election::weight::SquareMetres;
 
-use crate::cli::terminal::{hanging, printable};
+use crate::cli::terminal::{printable, wrap_hanging};
 use crate::cli::verify::human::TEXT;
 
 /// The maximum number of voided ballots listed. The JSON report has all of them.
@@ -33,7 +33,7 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
                 describe_void_reason(void, lang)
             ),
         };
-        text.push_str(&hanging("  · ", &line));
+        text.push_str(&wrap_hanging("  · ", &line));
     }
 
     let more = report.voids.len().saturating_sub(MAX_LISTED);
@@ -54,7 +54,7 @@ pub(super) fn decisions(report: &RecordReport, lang: Language) -> String {
                 format!("Entry {}: the poll was cancelled. Reason: {reason}", cancelled.index)
             }
         };
-        text.push_str(&hanging("  · ", &line));
+        text.push_str(&wrap_hanging("  · ", &line));
     }
     text
 }
@@ -156,7 +156,7 @@ fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Language) -> S
 }
 
 /// Explains that a saved checkpoint covers lost entries.
-pub(super) fn lost_part(loss: &Loss, lang: Language) -> String {
+pub(super) fn describe_lost_checkpoint(loss: &Loss, lang: Language) -> String {
     let Loss { index, kept, .. } = loss;
     match lang {
         Language::Chinese => {

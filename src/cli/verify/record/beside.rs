@@ -13,20 +13,20 @@ use yepiao_election::record::files::{CERTIFICATE, OPENING};
 use yepiao_election::stamp::{MAX_STAMP_BYTES, Stamp, StampFault};
 
 use super::kept::Agreement;
-use super::{Given, Trouble, note};
+use super::{Given, InputError, note};
 use crate::cli::terminal::printable;
 use crate::cli::verify::human::TEXT;
 use crate::cli::verify::input::Input;
 use crate::cli::verify::sheet::{Finding, format_time};
 
 /// The timestamp and proof files, before verification.
-pub(super) struct BesideFiles<'p> {
+pub(super) struct SidecarFiles<'p> {
     stamps: Vec<(&'p Path, Vec<u8>)>,
     extracts: Vec<Note>,
 }
 
 /// The verification result for each file.
-pub(super) struct Beside {
+pub(super) struct SidecarResults {
     stamps: Vec<Result<CheckedStamp, StampFault>>,
     extracts: Vec<Result<Extract, ExtractFault>>,
     /// The worst outcome among these files.
@@ -40,8 +40,8 @@ struct CheckedStamp {
     command: String,
 }
 
-impl<'p> BesideFiles<'p> {
-    pub(super) fn read(given: &Given<'p>) -> Result<Self, Trouble<'p>> {
+impl<'p> SidecarFiles<'p> {
+    pub(super) fn read(given: &Given<'p>) -> Result<Self, InputError<'p>> {
         let mut stamps = Vec::new();
         for &path in &given.stamps {
             let bytes = Input::open(path).and_then(|input| input.beginning(MAX_STAMP_BYTES));
@@ -53,7 +53,7 @@ impl<'p> BesideFiles<'p> {
         })
     }
 
-    pub(super) fn check(&self, report: &RecordReport) -> Beside {
+    pub(super) fn check(&self, report: &RecordReport) -> SidecarResults {
         let check_stamp = |(path, reply): &(&Path, Vec<u8>)| -> Result<CheckedStamp, StampFault> {
             let stamp = Stamp::parse(reply)?;
             let subject = [OPENING, CERTIFICATE]
@@ -76,11 +76,11 @@ impl<'p> BesideFiles<'p> {
         let agreement = refused
             .map(|(note, _)| Agreement::for_refused(note, report))
             .fold(Agreement::from_match(stamps.iter().all(Result::is_ok)), Agreement::max);
-        Beside { stamps, extracts, agreement }
+        SidecarResults { stamps, extracts, agreement }
     }
 }
 
-impl Beside {
+impl SidecarResults {
     /// The commands that check the authorities' signatures.
     pub(super) fn list_commands(&self) -> Vec<String> {
         self.stamps.iter().flatten().map(|checked| checked.command.clone()).collect()

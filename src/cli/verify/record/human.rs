@@ -13,7 +13,7 @@ use yepiao_election::weight::{SquareMetres, Weight};
 use super::kept::{Agreement, OTHER_POLL};
 use super::warnings::list_warnings;
 use super::{Checked, Given, ballots, remarks};
-use crate::cli::terminal::{hanging, pad, printable, shown, width, wrap};
+use crate::cli::terminal::{pad, printable, shown, width, wrap, wrap_hanging};
 use crate::cli::text::{
     Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning,
     record_stage, state_word,
@@ -24,7 +24,7 @@ use crate::cli::verify::sheet::{Finding, group_digits, write_warnings};
 /// Answers wider than this many columns are wrapped.
 const ANSWER_COLUMNS: usize = 30;
 /// The maximum length of a printed URL.
-pub(super) const ADDRESS: usize = 400;
+pub(super) const MAX_URL_CHARS: usize = 400;
 
 /// The whole report.
 pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> String {
@@ -105,7 +105,9 @@ impl RecordPage<'_> {
             text.extend(file.map(|file| format!("{}  {}\n", pad(label, column), shown(file))));
         }
         text.extend(
-            facts.iter().map(|(label, fact)| hanging(&format!("{}  ", pad(label, column)), fact)),
+            facts
+                .iter()
+                .map(|(label, fact)| wrap_hanging(&format!("{}  ", pad(label, column)), fact)),
         );
         text
     }
@@ -139,7 +141,7 @@ impl RecordPage<'_> {
             "The other checks and the result are omitted because they are meaningless for a \
              damaged file. Use --json to see them.",
         );
-        text.push_str(&hanging("  ", rest));
+        text.push_str(&wrap_hanging("  ", rest));
         text.push('\n');
         text
     }
@@ -154,7 +156,7 @@ impl RecordPage<'_> {
             } else {
                 format!("{}{}", finding.file, lang.pick("：", ": "))
             };
-            text.push_str(&hanging("    · ", &format!("{place}{fault}")));
+            text.push_str(&wrap_hanging("    · ", &format!("{place}{fault}")));
         }
 
         let shown = u64::try_from(result.findings.len()).unwrap_or(u64::MAX);
@@ -173,7 +175,7 @@ impl RecordPage<'_> {
             Side::People => lang.pick("人数档案", "By people"),
             Side::Area => lang.pick("面积档案", "By area"),
         };
-        let wrong = |status: Status| matches!(status, Status::Failed | Status::Impossible);
+        let is_failure = |status: Status| matches!(status, Status::Failed | Status::Impossible);
         let passed = archive.checks.iter().filter(|result| result.status == Status::Passed).count();
         let file = side.file();
         let status = if archive.is_valid() { Status::Passed } else { Status::Failed };
@@ -186,14 +188,14 @@ impl RecordPage<'_> {
 
         let mut text = check(lang, status, title, &summary);
         let page = Page { lang, report: archive };
-        for result in archive.checks.iter().filter(|result| wrong(result.status)) {
+        for result in archive.checks.iter().filter(|result| is_failure(result.status)) {
             let line = format!(
                 "{}{}{}",
                 name(result.check, lang),
                 lang.pick("：要求", ": required: "),
                 meaning(result.check, lang)
             );
-            text.push_str(&hanging("  ✗ ", &line));
+            text.push_str(&wrap_hanging("  ✗ ", &line));
             text.push_str(&page.findings(result));
         }
         text
@@ -239,7 +241,7 @@ impl RecordPage<'_> {
                 log.leaves, log.ballots, log.counting, log.papers
             ),
         };
-        text.push_str(&hanging("  ", &line));
+        text.push_str(&wrap_hanging("  ", &line));
         text.push_str(&ballots::decisions(self.report, lang));
 
         if !self.report.cosigned.is_empty() {
@@ -250,7 +252,7 @@ impl RecordPage<'_> {
                 Language::Chinese => format!("防改码另有见证人签名：{names}。"),
                 Language::English => format!("Its checkpoint is cosigned by {names}."),
             };
-            text.push_str(&hanging("  ", &line));
+            text.push_str(&wrap_hanging("  ", &line));
         }
         text
     }
@@ -271,7 +273,7 @@ impl RecordPage<'_> {
             Language::Chinese => format!("  第 {number} 项  "),
             Language::English => format!("  Item {number}: "),
         };
-        let mut text = hanging(&head, &printable(item.title(), TEXT));
+        let mut text = wrap_hanging(&head, &printable(item.title(), TEXT));
 
         // Combine electronic and paper votes, because the smaller channel's totals could reveal
         // choices.
@@ -321,11 +323,11 @@ impl RecordPage<'_> {
         }
 
         for sentence in item.sentences() {
-            let said = match lang {
+            let description = match lang {
                 Language::Chinese => &sentence.zh,
                 Language::English => &sentence.en,
             };
-            text.push_str(&hanging("    → ", &printable(said, TEXT)));
+            text.push_str(&wrap_hanging("    → ", &printable(description, TEXT)));
         }
         text
     }
@@ -340,11 +342,12 @@ impl RecordPage<'_> {
         }
 
         let exposure = remarks::describe_exposure(record, self.lang);
-        let mut said: String = exposure.iter().map(|line| hanging("  · ", line)).collect();
-        said.push_str(&remarks::remarks(record, self.lang));
-        if !said.is_empty() {
+        let mut description: String =
+            exposure.iter().map(|line| wrap_hanging("  · ", line)).collect();
+        description.push_str(&remarks::remarks(record, self.lang));
+        if !description.is_empty() {
             text.push_str(&self.heading("还应该知道", "Notes"));
-            text.push_str(&said);
+            text.push_str(&description);
         }
         text
     }
@@ -355,7 +358,7 @@ impl RecordPage<'_> {
             self.heading("只凭这一份档案，还不能证明：", "What this record alone does not prove:");
         for (number, limit) in (1_u32..).zip(RECORD_LIMITS) {
             let gap = lang.pick("", " ");
-            text.push_str(&hanging(
+            text.push_str(&wrap_hanging(
                 &format!("  {number}. "),
                 &format!("{}{gap}{}", limit.what(lang), limit.remedy(lang)),
             ));
@@ -367,11 +370,12 @@ impl RecordPage<'_> {
         let lang = self.lang;
         let sentence = conclude(checked, lang);
         let style = if checked.holds() { GOOD } else { BAD };
-        let lines = hanging(lang.pick("结论：", "Conclusion: "), &sentence);
+        let lines = wrap_hanging(lang.pick("结论：", "Conclusion: "), &sentence);
         // The URL is not wrapped, so that it can be copied.
-        let address = checked.later_at().filter(|_| checked.head_is_later());
-        let address = address
-            .map_or_else(String::new, |address| format!("{}\n", printable(&address, ADDRESS)));
+        let address = checked.later_entries_url().filter(|_| checked.has_newer_checkpoint());
+        let address = address.map_or_else(String::new, |address| {
+            format!("{}\n", printable(&address, MAX_URL_CHARS))
+        });
         format!("\n{}\n{address}", paint(style, lines.trim_end()))
     }
 }
@@ -397,7 +401,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
                     format!("matches the first {} entries of the log", checkpoint.size)
                 }
             },
-            Err(fault) if checked.head_is_later() => {
+            Err(fault) if checked.has_newer_checkpoint() => {
                 format!(
                     "{}{}",
                     fault.say(lang),
@@ -411,7 +415,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
                 lang.pick("是另一次表决的防改码", "belongs to another poll").to_owned()
             }
             Err(fault) => match &kept.lost {
-                Some(loss) => ballots::lost_part(loss, lang),
+                Some(loss) => ballots::describe_lost_checkpoint(loss, lang),
                 None => printable(&fault.say(lang), TEXT),
             },
         };
@@ -421,7 +425,7 @@ pub(super) fn list_given(checked: &Checked, lang: Language) -> Vec<Finding> {
 
     if let Some(outcome) = &checked.later {
         let found = match outcome {
-            Ok(grown) => describe_later_entries(grown, lang),
+            Ok(continued) => describe_later_entries(continued, lang),
             Err(fault) => printable(&fault.say(lang), TEXT),
         };
         findings.push(Finding::new(
@@ -515,9 +519,9 @@ fn figures(weight: Weight, lang: Language) -> String {
 }
 
 /// Summarises the later log entries in one sentence.
-fn describe_later_entries(grown: &ContinuedLog, lang: Language) -> String {
-    let later = grown.later;
-    match (grown.state.map(|state| state_word(state, lang)), lang) {
+fn describe_later_entries(continued: &ContinuedLog, lang: Language) -> String {
+    let later = continued.later;
+    match (continued.state.map(|state| state_word(state, lang)), lang) {
         (Some(state), Language::Chinese) => {
             format!("接在档案后面，多 {later} 条；表决后来到了“{state}”")
         }

@@ -28,7 +28,7 @@ use yepiao_election::record::{
     AuditedRecord, ContinuedLog, LaterFault, Record, RecordComparison, audit, compare,
 };
 
-use self::beside::{Beside, BesideFiles};
+use self::beside::{SidecarFiles, SidecarResults};
 use self::kept::{Agreement, KeptCheckpoint, KeptReceipt};
 use super::Style;
 use super::input::{Input, Obstacle};
@@ -52,9 +52,9 @@ pub(in crate::cli) fn audited(
 }
 
 /// The result of checking a receipt and an optional checkpoint against a record.
-pub(in crate::cli) struct Within {
+pub(in crate::cli) struct ReceiptAudit {
     /// Whether the record itself is valid.
-    pub(in crate::cli) sound: bool,
+    pub(in crate::cli) is_record_valid: bool,
     /// The checkpoint, if one was given.
     pub(in crate::cli) checkpoint: Option<Result<Checkpoint, CheckpointFault>>,
     /// The receipt, with a description of its ballot's position and whether it counts.
@@ -63,13 +63,13 @@ pub(in crate::cli) struct Within {
 }
 
 /// Audits a record and checks one receipt against it, for `yepiao receipt`.
-pub(in crate::cli) fn receipt_within(
+pub(in crate::cli) fn audit_receipt(
     path: &Path,
     receipt: &Path,
     checkpoint: Option<&Path>,
     lang: Language,
-) -> Result<Within, Unusable> {
-    let trouble = |(path, obstacle): Trouble<'_>| Unusable(obstacle.line(path, lang));
+) -> Result<ReceiptAudit, Unusable> {
+    let to_unusable = |(path, obstacle): InputError<'_>| Unusable(obstacle.line(path, lang));
     let given = Given {
         path,
         older: None,
@@ -80,7 +80,7 @@ pub(in crate::cli) fn receipt_within(
         extracts: Vec::new(),
     };
     let Checked { record, checkpoint, mut receipts, .. } =
-        Checked::new(&given, open(path).map_err(trouble)?, lang).map_err(trouble)?;
+        Checked::new(&given, open(path).map_err(to_unusable)?, lang).map_err(to_unusable)?;
 
     let kept = receipts.pop();
     let is_other_poll = kept.as_ref().is_some_and(|kept| kept.agreement == Agreement::OtherPoll);
@@ -89,7 +89,12 @@ pub(in crate::cli) fn receipt_within(
         (receipt, words)
     });
     let checkpoint = checkpoint.map(|kept| kept.outcome);
-    Ok(Within { sound: record.report.is_valid(), checkpoint, receipt, is_other_poll })
+    Ok(ReceiptAudit {
+        is_record_valid: record.report.is_valid(),
+        checkpoint,
+        receipt,
+        is_other_poll,
+    })
 }
 
 /// The files named on the command line.
@@ -111,11 +116,11 @@ pub(super) struct Checked {
     checkpoint: Option<KeptCheckpoint>,
     later: Option<Result<ContinuedLog, LaterFault>>,
     receipts: Vec<KeptReceipt>,
-    beside: Beside,
+    beside: SidecarResults,
 }
 
 /// The file that cannot be used, and why.
-type Trouble<'p> = (&'p Path, Obstacle);
+type InputError<'p> = (&'p Path, Obstacle);
 
 impl Checked {
     /// Checks the record and the additional files.
@@ -123,7 +128,7 @@ impl Checked {
         given: &Given<'p>,
         newer: Record<Source>,
         lang: Language,
-    ) -> Result<Self, Trouble<'p>> {
+    ) -> Result<Self, InputError<'p>> {
         let path = given.path;
         let mut line = Line::new(lang, 0);
 
@@ -132,7 +137,7 @@ impl Checked {
         let checkpoint = given.checkpoint.map(note).transpose()?;
         let receipts: Vec<Note> =
             given.receipts.iter().copied().map(note).collect::<Result<_, _>>()?;
-        let beside_files = BesideFiles::read(given)?;
+        let beside_files = SidecarFiles::read(given)?;
         let mut since = Vec::new();
         for &path in &given.later {
             since.extend(entries(path).map_err(|obstacle| (path, obstacle))?);
@@ -183,17 +188,17 @@ impl Checked {
             .fold(Agreement::from_match(continues), Agreement::max)
     }
 
-    fn head_is_later(&self) -> bool {
+    fn has_newer_checkpoint(&self) -> bool {
         self.checkpoint.as_ref().is_some_and(|kept| kept.agreement == Agreement::Newer)
     }
 
     /// The URL of the log entries that were added after the record was made.
-    fn later_at(&self) -> Option<String> {
+    fn later_entries_url(&self) -> Option<String> {
         address(&self.record.report.opening.as_ref()?.origin, self.record.leaf_hashes.len())
     }
 }
 
-fn open(path: &Path) -> Result<Record<Source>, Trouble<'_>> {
+fn open(path: &Path) -> Result<Record<Source>, InputError<'_>> {
     match Subject::open(path).map_err(|obstacle| (path, obstacle))?.contents {
         Contents::Record(record) => Ok(record),
         Contents::Evidence(_) => Err((path, Obstacle::NoManifest)),
@@ -202,19 +207,19 @@ fn open(path: &Path) -> Result<Record<Source>, Trouble<'_>> {
 }
 
 /// Reads a signed note. A malformed note is an input error and does not invalidate the record.
-fn note(path: &Path) -> Result<Note, Trouble<'_>> {
+fn note(path: &Path) -> Result<Note, InputError<'_>> {
     let bytes = match as_link(path) {
         Some(link) => link.as_bytes().to_vec(),
         None => Input::open(path)
             .and_then(|input| input.beginning(MAX_NOTE))
             .map_err(|obstacle| (path, obstacle))?,
     };
-    kept_note(&bytes).map_err(|fault| (path, Obstacle::from_note_fault(fault, &bytes)))
+    parse_saved_note(&bytes).map_err(|fault| (path, Obstacle::from_note_fault(fault, &bytes)))
 }
 
 /// Parses a saved note, which may be a link or a copy in another encoding. Errors refer to the
 /// original bytes.
-pub(in crate::cli) fn kept_note(bytes: &[u8]) -> Result<Note, NoteFault> {
+pub(in crate::cli) fn parse_saved_note(bytes: &[u8]) -> Result<Note, NoteFault> {
     let text = as_utf8(bytes.to_vec());
     let copy = std::str::from_utf8(&text)
         .ok()
@@ -229,7 +234,7 @@ pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unu
         Some(link) => link.as_bytes().to_vec(),
         None => read_small(path, u64::try_from(MAX_NOTE).unwrap_or(u64::MAX), lang)?,
     };
-    kept_note(&bytes)
+    parse_saved_note(&bytes)
         .map_err(|fault| Unusable(Obstacle::from_note_fault(fault, &bytes).line(path, lang)))
 }
 

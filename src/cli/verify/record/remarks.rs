@@ -11,7 +11,7 @@ use yepiao_election::record::{
 use yepiao_election::rules::Identification;
 use yepiao_election::weight::{SquareMetres, Weight};
 
-use crate::cli::terminal::{hanging, printable};
+use crate::cli::terminal::{printable, wrap_hanging};
 use crate::cli::verify::human::TEXT;
 
 /// The maximum number of exposed choices listed. The JSON report has all of them.
@@ -24,7 +24,9 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
     notes.extend(parking(report, lang));
     notes.extend(assumed(report, lang));
     notes.extend(
-        report.opening.as_ref().map(|opening| maker(opening.credentials.made_by, lang).to_owned()),
+        report.opening.as_ref().map(|opening| {
+            describe_credential_issuer(opening.credentials.made_by, lang).to_owned()
+        }),
     );
     notes.extend(levels(record, lang));
     notes.extend(unique(report, lang));
@@ -43,7 +45,7 @@ pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
             Language::English => format!("and {more} more such totals; --json lists all of them"),
         }));
     }
-    notes.iter().map(|line| hanging("  · ", line)).collect()
+    notes.iter().map(|line| wrap_hanging("  · ", line)).collect()
 }
 
 /// Describes the paper ballots that were cast by proxy, by a guardian or with help, or entered
@@ -67,7 +69,7 @@ pub(super) fn envelopes(
     }
 }
 
-const fn maker(maker: Maker, lang: Language) -> &'static str {
+const fn describe_credential_issuer(maker: Maker, lang: Language) -> &'static str {
     match maker {
         Maker::Authority => lang.pick(
             "投票资格码由投票系统以外的人制作。",
@@ -138,7 +140,7 @@ fn parking(report: &RecordReport, lang: Language) -> Option<String> {
     })
 }
 
-pub(super) fn uncosigned(report: &RecordReport, lang: Language) -> Option<String> {
+pub(super) fn describe_missing_cosigners(report: &RecordReport, lang: Language) -> Option<String> {
     let names: Vec<String> =
         report.remarks.uncosigned.iter().map(|name| printable(name, TEXT)).collect();
     let names = names.join(lang.pick("、", ", "));
@@ -259,23 +261,25 @@ fn describe_channels(record: &AuditedRecord, lang: Language) -> Vec<String> {
         (lang.pick("用手机", "by phone"), log.counting, exposed.electronic),
         (lang.pick("用纸质选票", "on paper"), log.papers, exposed.paper),
     ];
-    let of_channel = |(way, voters, exposed): (&str, u64, Option<u64>)| match (exposed, lang) {
+    let describe_channel = |(method, voters, exposed): (&str, u64, Option<u64>)| match (
+        exposed, lang,
+    ) {
         (Some(count @ 1..), Language::Chinese) => Some(format!(
-            "{way}投票的 {voters} 人中，至少 {count} 人的某项选择可以从合计推算出来。"
+            "{method}投票的 {voters} 人中，至少 {count} 人的某项选择可以从合计推算出来。"
         )),
         (Some(count @ 1..), Language::English) => Some(format!(
-            "For at least {count} of the {voters} who voted {way}, at least one choice could be deduced from the totals."
+            "For at least {count} of the {voters} who voted {method}, at least one choice could be deduced from the totals."
         )),
         _ if !is_small(voters) => None,
         (_, Language::Chinese) => Some(format!(
-            "{way}投票的只有 {voters} 人，不到 {SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。"
+            "{method}投票的只有 {voters} 人，不到 {SAFE_VOTERS} 人：从合计可能推算出其中一些人的选择。"
         )),
         (_, Language::English) => Some(format!(
-            "Only {voters} voted {way}, fewer than {SAFE_VOTERS}: the totals may show some of their choices."
+            "Only {voters} voted {method}, fewer than {SAFE_VOTERS}: the totals may show some of their choices."
         )),
     };
 
-    channels.into_iter().filter_map(of_channel).collect()
+    channels.into_iter().filter_map(describe_channel).collect()
 }
 
 fn describe_exposed_choice(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String {
@@ -344,26 +348,26 @@ pub(super) fn second(second: &SecondTally, lang: Language) -> String {
         ),
     };
 
-    let mut text = hanging("  ", &intro);
+    let mut text = wrap_hanging("  ", &intro);
     for (number, item) in (1_u32..).zip(&second.items) {
         let head = match lang {
             Language::Chinese => format!("  第 {number} 项  "),
             Language::English => format!("  Item {number}: "),
         };
-        text.push_str(&hanging(&head, &printable(&item.title, TEXT)));
+        text.push_str(&wrap_hanging(&head, &printable(&item.title, TEXT)));
         if item.sentences.is_empty() {
             let none = lang.pick(
                 "没有哪一方过半数，无从计入。",
                 "No side has more than half, so non-voters are not added to either.",
             );
-            text.push_str(&hanging("    → ", none));
+            text.push_str(&wrap_hanging("    → ", none));
         }
         for sentence in &item.sentences {
-            let said = match lang {
+            let description = match lang {
                 Language::Chinese => &sentence.zh,
                 Language::English => &sentence.en,
             };
-            text.push_str(&hanging("    → ", &printable(said, TEXT)));
+            text.push_str(&wrap_hanging("    → ", &printable(description, TEXT)));
         }
     }
     text

@@ -92,8 +92,8 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     let levels = valid_record.and_then(|record| remarks::levels(record, lang));
 
     let mut commands = checked.beside.list_commands();
-    let later_url = checked.later_at().filter(|_| checked.head_is_later());
-    commands.extend(later_url.map(|url| printable(&url, human::ADDRESS)));
+    let later_url = checked.later_entries_url().filter(|_| checked.has_newer_checkpoint());
+    commands.extend(later_url.map(|url| printable(&url, human::MAX_URL_CHARS)));
 
     let [own_vote_zh, own_vote_en] = own_vote;
     Sheet {

@@ -25,7 +25,7 @@ pub(super) fn list_warnings(record: &AuditedRecord, lang: Language) -> Vec<Strin
 
     warnings.extend(ballots::describe_losses(record, lang));
     warnings.extend(remarks::window(report, lang));
-    warnings.extend(remarks::uncosigned(report, lang));
+    warnings.extend(remarks::describe_missing_cosigners(report, lang));
 
     let weakly_identified = record.ballots_by_level().get(&Identification::Digits);
     let counts = [
