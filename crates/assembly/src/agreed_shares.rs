@@ -1,5 +1,5 @@
-//! Shares of a cost by weights that the owners agreed on (民法典 283), as is usual for a lift: the
-//! higher the floor, the more.
+//! Splits a cost by agreed weights (民法典 283). This is usual for lifts, where higher floors pay
+//! more.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -16,16 +16,16 @@ pub struct Payer {
     pub weight: u64,
 }
 
-/// What a paying flat on one floor pays, in fen.
+/// The range of shares paid by flats on one floor, in fen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FloorShare {
-    /// `None` stands for all flats whose numbers name no floor.
+    /// The floor, or `None` for flats whose floor is unknown.
     pub floor: Option<u16>,
     pub least: u64,
     pub most: u64,
 }
 
-/// A weight to begin with: nothing on the ground floor, and one part more on each floor above it.
+/// Suggests a weight of zero for the ground floor, plus one part for each floor above it.
 pub fn suggest_weight(floor: Option<u16>) -> u64 {
     floor.map_or(0, |floor| u64::from(floor.saturating_sub(1)).saturating_mul(ONE_PART))
 }
@@ -35,7 +35,7 @@ pub fn split(amount: u64, payers: &[Payer]) -> Vec<u64> {
     shares(amount, &payers.iter().map(|payer| (&payer.unit, payer.weight)).collect::<Vec<_>>())
 }
 
-/// The shares in the form that is published. A list of flats would tell the neighbours who agreed.
+/// Groups shares by floor for publication, since listing flats would reveal who agreed.
 pub fn group_by_floor(
     amount: u64,
     payers: &[Payer],
@@ -57,7 +57,7 @@ mod tests {
     use crate::spelling::floor::find_floors;
 
     #[test]
-    fn higher_floors_pay_more_and_no_fen_is_lost() {
+    fn higher_floors_pay_more_and_shares_sum_to_the_total() {
         let payers = [("201", 2), ("202", 2), ("301", 3), ("401", 4)].map(|(room, floor)| Payer {
             unit: UnitAddress { building: "3".into(), stair: "1".into(), room: room.into() },
             weight: suggest_weight(Some(floor)),

@@ -21,24 +21,24 @@ pub const MAX_FIGURE: u64 = 1_000_000_000_000;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EntryKind {
-    /// 通知.
+    /// A general notice (通知).
     Notice,
-    /// 管理规约 and 议事规则.
+    /// The management rules (管理规约) or rules of procedure (议事规则).
     Rules,
     /// A decision of the owners.
     Decision,
-    /// The property company's contract 物业服务合同. Its period says when the owners have to decide
-    /// on the next.
+    /// The property management contract (物业服务合同). Its end date determines when owners must vote on
+    /// the next one.
     ServiceContract,
     /// Any other contract.
     Contract,
-    /// The use of the fund 维修资金, also in an emergency.
+    /// Maintenance fund spending (维修资金), including emergency repairs.
     Fund,
     /// The committee's members, agendas and resolutions.
     Committee,
-    /// What the committee's work cost.
+    /// The committee's operating expenses.
     Expenses,
-    /// The accounts of 公共收益.
+    /// Accounts of income from common property (公共收益).
     Accounts,
 }
 
@@ -46,27 +46,27 @@ pub enum EntryKind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Origin {
-    /// A member of the staff.
+    /// Written by a staff member.
     Typed,
-    /// The service, from the agenda or the minutes that the staff typed.
+    /// Generated from an agenda or minutes entered by staff.
     Meeting,
-    /// The service, from the committee's term. It names the members.
+    /// Generated from the committee's term. Contains members' names.
     Term,
-    /// The service, from the totals of a named list. It names nobody.
+    /// Generated from a consultation's totals. Contains no names.
     Result,
-    /// The service, from a change of the estate's settings. It names nobody.
+    /// Generated from a change to the community's settings. Contains no names.
     Setting,
 }
 
 impl Origin {
-    /// Whether an entry can be neither corrected nor taken down: the service wrote all of it, and
-    /// it names nobody.
+    /// Whether the entry cannot be corrected or removed, because it is fully generated and contains
+    /// no names.
     pub const fn is_permanent(self) -> bool {
         matches!(self, Self::Result | Self::Setting)
     }
 
-    /// Whether owners could take a typed entry for a result that the service counted. A correction
-    /// of the committee's entries can stand in for a meeting's votes.
+    /// Whether a staff-written entry could be mistaken for a counted result. This includes
+    /// corrections to committee entries, which could replace a meeting's votes.
     pub fn resembles_result(self, kind: EntryKind, title: &str, is_correction: bool) -> bool {
         let has_any = |words: &[&str]| words.iter().any(|word| title.contains(word));
         let names_result = has_any(&["表决", "投票", "选举", "调查", "意见", "联名"])
@@ -81,7 +81,7 @@ impl Origin {
 /// The part of an entry that stays public when it is taken down.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Remainder {
-    /// Empty, like the text, unless the service wrote it.
+    /// The title. This and `text` are empty unless the service generated them.
     pub title: String,
     pub text: String,
     pub link: Option<String>,
@@ -109,7 +109,7 @@ pub struct Content {
     pub annexes: Vec<Annex>,
     /// Digests of what the entry reports on.
     pub names: Vec<Digest>,
-    /// Where the estate's page shows more, without `#/`.
+    /// The route to more details on the community's page, without `#/`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
     /// The number of the entry that this one replaces.
@@ -135,13 +135,13 @@ pub struct Settlement {
 }
 
 impl Settlement {
-    /// By how much the work cost more than the owners voted for.
+    /// The overrun above the approved amount, if any.
     pub fn excess(&self) -> Option<u64> {
         self.final_sum.checked_sub(self.voted_sum).filter(|excess| *excess > 0)
     }
 }
 
-/// The four figures of one period of 公共收益, in fen. A balance below 0 is a deficit.
+/// One period's accounts for common income (公共收益), in fen. Balances may be negative.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Accounts {
@@ -168,9 +168,9 @@ pub enum AccountsFault {
     Closing(i64),
     /// The period before closed with this balance.
     Opening(i64),
-    /// Accounts were posted for this period, which shares a day with the new one.
+    /// The new period overlaps this previously posted one.
     Overlap(Window),
-    /// The period before ended on this day, and the new one does not begin on the next.
+    /// There is a gap after the previous period, which ended on this day.
     Gap(Date),
     NotOver,
 }
@@ -236,7 +236,7 @@ impl AccountsFault {
         }
     }
 
-    /// Chinese and English.
+    /// The error message in Chinese and English.
     pub fn words(self) -> Text<String> {
         match self {
             Self::TooLarge => [
@@ -345,7 +345,7 @@ impl Content {
         Notice {
             version: 1,
             poll: String::new(),
-            // The kind whose text is printed without numbered headings.
+            // Corrections are printed without numbered headings, which suits board entries.
             kind: Kind::Correction,
             window: self.period,
             parts: parts.into_iter().map(|(part, text)| PartText { part, text }).collect(),

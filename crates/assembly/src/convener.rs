@@ -6,23 +6,24 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Convener {
-    /// 筹备组: prepares the first meeting.
+    /// The preparatory group (筹备组), which organises the first meeting.
     #[default]
     PreparatoryGroup,
-    /// 业主委员会.
+    /// The owners' committee (业主委员会).
     OwnersCommittee,
-    /// 换届小组: prepares the election for a new term.
+    /// The re-election group (换届小组), which organises the election for a new term.
     RenewalGroup,
-    /// 物业管理委员会: stands in where there is no committee (吉林省物业管理条例 55).
+    /// The property management board, which acts when there is no committee (吉林省物业管理条例 55).
     ManagementBoard,
-    /// 居民委员会: convenes if the committee does not (吉林省物业管理条例 40, 53, 85).
+    /// The residents' committee, which convenes if the owners' committee does not (吉林省物业管理条例 40,
+    /// 53, 85).
     ResidentsCommittee,
-    /// 街道办事处.
+    /// The subdistrict office (街道办事处).
     StreetOffice,
 }
 
 impl Convener {
-    /// Its name inside a sentence.
+    /// The body's name, for use in a sentence.
     pub const fn name(self) -> &'static str {
         match self {
             Self::PreparatoryGroup => "筹备组",
@@ -34,8 +35,8 @@ impl Convener {
         }
     }
 
-    /// The line with which it signs a notice. The two public bodies have names of their own, which
-    /// the service does not know.
+    /// The signature line for notices. Public bodies get a generic one, because their names are
+    /// unknown.
     pub fn signature(self, community: &str) -> String {
         let link = match self {
             Self::PreparatoryGroup => "业主大会",
@@ -47,8 +48,8 @@ impl Convener {
         format!("{community}{link}{}", self.name())
     }
 
-    /// The chair of a poll as the author of a public decision. Only in the two groups is that
-    /// person known to be 组长.
+    /// Formats the chair's name and title for a public decision. Only the preparatory and
+    /// re-election groups use 组长.
     #[cfg(feature = "service")]
     pub fn name_chair(self, person: &str) -> String {
         match self {

@@ -10,13 +10,13 @@ use crate::notice::{Kind, Notice, Part as NoticePart};
 /// With fewer voters than this, the totals by area often show who chose what.
 pub const FEW_VOTERS: u64 = 30;
 
-/// Addresses a drafted notice to the owners of the extent, and says that only they decide.
+/// Addresses a draft notice to the owners in scope, and states that only they may vote.
 pub fn add_to_notice(notice: &mut Notice, extent: &[Part]) {
     if extent.is_empty() {
         return;
     }
 
-    // The sentences of a result name the extent themselves.
+    // Result notices already state the scope.
     let needs_sentence = notice.kind != Kind::Result;
     for part in &mut notice.parts {
         if part.part == NoticePart::Salutation {

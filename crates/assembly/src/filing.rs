@@ -1,5 +1,4 @@
-//! What an office asks for when a result is filed (备案), by what was voted on and under which
-//! rules.
+//! The documents needed to file a result (备案), depending on the agenda and rules.
 //!
 //! 物业管理条例 16 requires filing but lists no documents. These are the ones that local offices commonly
 //! ask for, and staff can add others.
@@ -9,14 +8,14 @@ use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::rules::{NonResponse, Rules};
 
-/// The folder of the list of elected members with their offices.
+/// The folder for the list of elected members and their positions.
 pub const MEMBERS_FOLDER: &str = "members";
 
 /// A document that staff must sign or obtain, and then upload.
 pub struct Paper {
     /// The name of its folder.
     pub key: &'static str,
-    /// What it is called in Chinese and English.
+    /// The display name, in Chinese and English.
     pub name: Text,
 }
 
@@ -75,8 +74,7 @@ pub fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
             "contract",
             ["物业服务合同或其草案", "Property service contract, or its draft"],
         ),
-        // What the fund's office asks for besides. Its forms differ by city (吉林省物业管理条例
-        // 97).
+        // Extra documents for the maintenance fund office, whose forms vary by city (吉林省物业管理条例 97).
         (
             uses_fund,
             "fund_plan",

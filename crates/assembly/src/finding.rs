@@ -12,14 +12,14 @@ use crate::plan::MIN_VOTING_DAYS;
 /// The maximum number of titles, names or locations listed in one sentence.
 const MAX_NAMED: usize = 3;
 
-/// Something that people should know before they go on.
+/// A warning for staff to read before they continue.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Finding {
     /// Matters with these titles have no text.
     TextMissing(Vec<String>),
     /// The items with these titles still contain the template's editing hint.
     TextUnadapted(Vec<String>),
-    /// Another poll of the estate that is under way has the same title.
+    /// Another active poll in the community has the same title.
     SameTitle,
     /// A notice is due and not frozen.
     NoticeUnwritten(Kind),
@@ -31,18 +31,18 @@ pub enum Finding {
     NominationRuns(Date),
     /// Several candidates have each of these names.
     Namesakes(Vec<String>),
-    /// The candidates do not fit the seats.
+    /// The number of candidates does not suit the number of seats.
     Candidates(Warning),
-    /// The call for candidates has named these seats and alternates, and the poll has others now.
+    /// The seats and alternates have changed since the call for candidates stated these.
     SeatsChanged(String),
     /// The meeting notice would have to be posted everywhere by this day.
     PostingTight(Date),
     /// Voting would last only this many calendar days.
     VotingShort(i64),
-    /// The voting would end after this last day of the preparatory group.
+    /// Voting would end after this deadline for the preparatory group.
     GroupLimit(Date),
-    /// The voting would begin after the last day for answering its petition. `earliest` leaves no
-    /// spare day for posting.
+    /// Voting would start after the petition's deadline. `earliest` allows no spare days for
+    /// posting.
     PetitionLimit { limit: Date, earliest: Date },
     /// These trustees have the same name as a candidate.
     CandidateTrustees(Vec<String>),
@@ -52,22 +52,22 @@ pub enum Finding {
     SmsSignature,
     /// This many voters have no recorded delivery.
     Undelivered(usize),
-    /// After the count, when no delivery can be added: so many voters have none on record and did
-    /// not take part.
+    /// This many voters have no recorded delivery and did not vote. Reported after the count, when
+    /// deliveries can no longer be added.
     Unreached(usize),
     /// One trustee holds the whole key.
     SingleTrustee,
-    /// There are several trustees, and the count fails without one of them.
+    /// There are several trustees, but losing any one of them would prevent the count.
     NoSpareTrustee,
-    /// The list with the offices in the new committee is not uploaded.
+    /// The list of the new committee's officers has not been uploaded.
     OfficersMissing,
     /// The poll's scope has only this many voters.
     FewVoters(u64),
-    /// For this many names on the roll, nobody has said whether the owners are one person.
+    /// This many duplicate names on the roll have not been resolved as one person or several.
     NamesakesUnanswered(usize),
-    /// This secondary source says that the place allows votes by internet only on its own platform.
+    /// This secondary source says that online voting must use the government's platform.
     OfficialPlatform(String),
-    /// These articles ask that owners vote under their names.
+    /// These articles require real-name voting.
     NamedVotes(String),
 }
 
@@ -125,7 +125,7 @@ impl Finding {
         }
     }
 
-    /// The notice that it is about.
+    /// The notice that the warning concerns, if any.
     pub const fn notice(&self) -> Option<Kind> {
         match self {
             Self::NoticeUnwritten(kind)
@@ -286,7 +286,7 @@ impl Finding {
         }
     }
 
-    /// What follows from it and what to do, in Chinese and English.
+    /// The consequences and recommended action, in Chinese and English.
     pub fn advice(&self) -> Option<Text<String>> {
         let advice = match self {
             Self::TextMissing(_) => [

@@ -1,5 +1,4 @@
-//! Which costs of a poll are split over the units (分摊). Costs go by agreement, else by area
-//! (民法典 283).
+//! Determines which costs are split among units (分摊), by agreement or otherwise by area (民法典 283).
 
 use std::fmt;
 
@@ -14,7 +13,7 @@ use crate::meaning::{ItemMeaning, PollMeaning};
 #[serde(rename_all = "snake_case")]
 pub enum ShareBasis {
     Area,
-    /// As the owners have agreed in an annex of the item. No shares are calculated.
+    /// By the agreement attached to the item. No shares are calculated.
     Agreement,
 }
 
@@ -27,12 +26,12 @@ pub struct Cost {
     pub offer: Option<usize>,
     /// The matter's title or the offer's name.
     pub name: String,
-    /// In fen.
+    /// The amount, in fen.
     pub amount: u64,
 }
 
-/// Whether the owners pay for this, themselves or from their fund. The price of a property company
-/// is no such cost.
+/// Whether owners share this cost, directly or through their fund. Property management fees are
+/// excluded.
 pub(crate) const fn is_shared(subject: Subject) -> bool {
     matches!(subject, Subject::UseOfFund | Subject::RaisingOfFund | Subject::Rebuilding)
 }
@@ -66,8 +65,8 @@ pub fn list_costs(items: &[AgendaItem], meaning: &PollMeaning) -> Vec<Cost> {
     costs
 }
 
-/// The sentence that states a matter's amount on paper, and where the shares are. `None` for an
-/// item without an amount.
+/// The printed sentence giving an item's amount and where to find each flat's share. Returns `None`
+/// if there is no amount.
 pub fn describe_amount(item: &AgendaItem, meaning: &ItemMeaning) -> Option<String> {
     let AgendaItem::Matter(matter) = item else { return None };
     let shares = match meaning.resolve(item).share_basis {

@@ -1,5 +1,4 @@
-//! The owners' meeting around the vote: the roll's spreadsheet, the poll's states, nominations,
-//! notices and messages.
+//! The owners' meeting procedure: roll import, poll states, nominations, notices and messages.
 //!
 //! This is separate from [`yepiao_election`] because auditing a record uses none of it, so an
 //! auditor need not read it. Many disputes are about events before the vote, though, such as a
@@ -34,7 +33,7 @@
 //!
 //! This crate is internal to Yepiao. Other programs should use `yepiao::assembly`, which is stable.
 
-// Clippy's own switches exempt tests from the lints on panics; these two have none.
+// Clippy has settings that exempt tests from its panic lints, but not from these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
 #![warn(missing_docs)]
 

@@ -1,4 +1,4 @@
-//! What a poll and its items mean, stored beside their wording.
+//! Structured metadata about a poll and its items, independent of their wording.
 //!
 //! None of this is in the signed package. Polls from earlier releases and from older clients state
 //! nothing, so each field has a default that is guessed from the wording.
@@ -19,12 +19,12 @@ pub struct PollMeaning {
     pub title_number: Option<u32>,
     /// Whether owners vote only on paper.
     pub is_paper_only: Option<bool>,
-    /// In ballot order. It can be shorter than the agenda.
+    /// Each item's metadata, in ballot order. May be shorter than the agenda.
     pub items: Vec<ItemMeaning>,
 }
 
 impl PollMeaning {
-    /// What was stated about the item at this position.
+    /// The explicit metadata for the item at this index.
     pub fn of_item(&self, position: usize) -> &ItemMeaning {
         static UNSTATED: ItemMeaning =
             ItemMeaning { company_decision: None, share_basis: None, recalled_member: None };
@@ -34,11 +34,11 @@ impl PollMeaning {
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ItemMeaning {
-    /// For an item about the property company: what is decided if it passes.
+    /// The effect of passing an item about the property company.
     pub company_decision: Option<CompanyDecision>,
-    /// For an item that the owners pay for: how its cost is divided.
+    /// How the cost is split, if owners pay for the item.
     pub share_basis: Option<ShareBasis>,
-    /// For a recall: the member's id.
+    /// The member's id, if the item is a recall.
     pub recalled_member: Option<String>,
 }
 
@@ -77,7 +77,7 @@ impl ItemMeaning {
         }
     }
 
-    /// The meaning that applies to the item: what was stated, and otherwise the default.
+    /// Returns the explicit metadata, with defaults for any missing fields.
     #[must_use]
     pub fn resolve(&self, item: &AgendaItem) -> Self {
         self.clone().or(Self::guess(item))

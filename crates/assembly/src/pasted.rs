@@ -2,13 +2,12 @@
 //! invisible characters are removed. Validation of signed text ([`yepiao_election::text`]) stays
 //! strict.
 
-/// The characters at FE50 to FEA0 of GBK, which Windows keeps under the private codes from U+E815
-/// on.
+/// GBK characters FE50 to FEA0, which Windows maps to private-use code points from U+E815.
 const GBK_CHARACTERS: &str = "⺁𠂇𠂉𠃌⺄㑳㑇⺈⺋龴㖞㘚㘎⺌⺗㥮㤘龵㧏㧟㩳㧐龶龷㭎㱮㳠⺧𡗗龸⺪䁖䅟⺮䌷⺳⺶⺷𢦏䎱䎬⺻䏝䓖䙡䙌龹䜣䜩䝼䞍⻊䥇䥺䥽䦂䦃䦅䦆䦟䦛䦷䦶龺𤇾䲣䲟䲠䲡䱷䲢䴓䴔䴕䴖䴗䴘䴙䶮龻";
-/// The same for A989 to A995, from U+E7E7 on.
+/// GBK characters A989 to A995, which Windows maps to private-use code points from U+E7E7.
 const GBK_SIGNS: &str = "〾⿰⿱⿲⿳⿴⿵⿶⿷⿸⿹⿺⿻";
 
-/// The standard character for one of GBK's private codes; any other character as it is.
+/// Maps a GBK private-use code point to its standard character. Others are unchanged.
 pub(crate) fn standard_character(character: char) -> char {
     let (table, first) = match character {
         '\u{e7c7}' => return 'ḿ',
@@ -74,10 +73,10 @@ pub fn clean_line(text: &str) -> String {
 fn clean_character(character: char) -> Option<char> {
     match character {
         '\n' | '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => Some('\n'),
-        // Word ends a table's cell with U+0007, and has U+001E for a hyphen that does not break.
+        // Word uses U+0007 to end a table cell and U+001E for a non-breaking hyphen.
         '\t' | '\u{7}' => Some(' '),
         '\u{1e}' => Some('-'),
-        // Word's bullets are private codes of the fonts Symbol and Wingdings.
+        // Word's bullets are private-use characters from the Symbol and Wingdings fonts.
         '\u{f06c}' | '\u{f06e}' | '\u{f075}' | '\u{f076}' | '\u{f0a7}' | '\u{f0b2}'
         | '\u{f0b7}' | '\u{f0d8}' | '\u{f0fc}' => Some('•'),
         // Removing a right-to-left override would change what the author saw. Keep it, so that

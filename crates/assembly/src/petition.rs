@@ -35,7 +35,7 @@ impl PetitionKind {
         }
     }
 
-    /// What has to be done once the petition is handed in.
+    /// The duty triggered by submitting the petition.
     pub const fn duty(self) -> Duty {
         match self {
             Self::Meeting | Self::Recall => Duty::AnswerPetition,
@@ -49,7 +49,7 @@ impl PetitionKind {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PetitionRules {
     pub threshold: Ruled<Threshold>,
-    /// The time for [`PetitionKind::duty`], from the hand-in.
+    /// The time allowed for [`PetitionKind::duty`] after submission.
     answer_within: Option<Ruled<Offset>>,
 }
 
@@ -73,9 +73,8 @@ impl PetitionRules {
     }
 }
 
-/// Rounds `signed` down to a whole per cent of `entitled`, which keeps it on its side of every
-/// threshold. The committee has the roll, and could find the few flats that add up to an exact
-/// area.
+/// Rounds `signed` down to a whole percentage of `entitled`, which never crosses a threshold. An
+/// exact area would let the committee work out which flats signed.
 pub fn round_area(signed: u64, entitled: u64) -> u64 {
     let percent = signed.saturating_mul(100).checked_div(entitled).unwrap_or(0);
     percent.saturating_mul(entitled).div_ceil(100)
@@ -110,8 +109,8 @@ mod tests {
     }
 
     #[test]
-    fn a_rounded_area_stays_on_its_side_of_the_threshold() {
-        // A fifth of 157,621 takes 31,525.
+    fn rounding_an_area_never_crosses_the_threshold() {
+        // One fifth of 157,621 rounds up to 31,525.
         let rounded = [31_524, 31_525, 33_100, 157_621].map(|signed| round_area(signed, 157_621));
         assert_eq!(rounded, [29_948, 31_525, 31_525, 157_621]);
         assert_eq!(round_area(0, 0), 0);

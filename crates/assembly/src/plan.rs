@@ -23,18 +23,17 @@ pub const SMALL_COMMUNITY_VOTERS: u64 = 100;
 const AMPLE_GROUP_DAYS: u16 = 90;
 /// A voting period that covers three weekends, from a Saturday to a Sunday.
 const VOTING_DAYS: i64 = 16;
-/// The fewest calendar days that are proposed. Reaching two thirds takes a second round of visits
-/// at the doors.
+/// The shortest proposed voting period. Reaching two-thirds turnout takes two rounds of canvassing.
 pub const MIN_VOTING_DAYS: i64 = 10;
-/// The voting begins and ends when staff are at work: hours after midnight.
+/// Voting opens and closes during office hours. Both times are offsets from midnight.
 const OPENS_AT: i64 = 9 * HOUR_MS;
 const CLOSES_AT: i64 = 17 * HOUR_MS;
 
-/// The days for work on which the law sets no period.
+/// The days allowed for steps that have no legal period.
 struct Pace {
     /// From the forming of the group to the publication of the roll.
     roll: i64,
-    /// For owners to put themselves forward, the days for posting included.
+    /// The nomination period, including the days for posting.
     nomination: u16,
     /// For reviewing the last nominations.
     review: i64,
@@ -46,15 +45,15 @@ pub struct History {
     pub today: Date,
     /// When the preparatory group was formed.
     pub formed: Option<Date>,
-    /// Whether the estate has a roll, so that no days are needed to make one.
+    /// Whether the community already has a roll, so that no time is needed to prepare one.
     pub has_roll: bool,
-    /// The last day on which the voting can begin if it is to answer its petition in time.
+    /// The latest start of voting that meets the petition's deadline.
     pub petition_limit: Option<Date>,
     /// Whether a committee is elected.
     pub elects: bool,
     /// The number of voters on the roll, if it is known.
     pub voters: Option<u64>,
-    /// The states that were reached.
+    /// The date on which each state was reached.
     pub reached: BTreeMap<Phase, Date>,
     /// When the current phase's notice was posted at its last location.
     pub posted: Option<Date>,
@@ -89,14 +88,14 @@ impl History {
     pub fn posting_days(&self, phase: Phase) -> i64 {
         match phase {
             _ if !self.is_small_election() => POSTING_DAYS,
-            // Other late notices only move the plan, but this one keeps the voting from opening.
+            // A late meeting notice blocks voting, whereas other late notices only delay the plan.
             Phase::Announced => 1,
             _ => 0,
         }
     }
 }
 
-/// A state of a poll with its days.
+/// A poll state with its actual or planned dates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Stage {
     pub phase: Phase,
@@ -104,23 +103,22 @@ pub struct Stage {
     pub from: Date,
     /// The last day for putting up its notice.
     pub post_by: Option<Date>,
-    /// The last day of its period; for the filing, of its time limit. `None` for states that are
-    /// over.
+    /// The last day of the stage, or the deadline for filing. `None` for completed stages.
     pub until: Option<Date>,
-    /// Whether the holidays of one of its days are not known yet.
+    /// Whether any date falls in a year whose holidays are unknown.
     pub is_provisional: bool,
 }
 
 /// A voting period.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Voting {
-    /// UTC milliseconds.
+    /// The opening time, in UTC milliseconds.
     pub opens: i64,
-    /// UTC milliseconds, exclusive.
+    /// The exclusive closing time, in UTC milliseconds.
     pub closes: i64,
 }
 
-/// Computes days under a rule set, also in years whose holidays it lacks.
+/// Computes dates under a rule set, even for years whose holidays are unknown.
 pub struct Planner<'r> {
     rules: &'r Rules,
 }
@@ -178,7 +176,7 @@ impl<'r> Planner<'r> {
         self.calendar().provisional_last_day(start, period)
     }
 
-    /// The last day on which a group that was formed then can hold the assembly.
+    /// The deadline for holding the assembly, given when the preparatory group was formed.
     pub fn group_limit(&self, formed: Date) -> Result<Date, CalendarFault> {
         self.last_day(formed, self.rules.prep_limit_days.value)
     }
@@ -188,8 +186,8 @@ impl<'r> Planner<'r> {
         self.last_day(called, Period { count: self.pace(history).nomination, unit: DayUnit::Days })
     }
 
-    /// The last day on which the notice of the meeting can be put up for a voting that begins then.
-    /// It may have passed.
+    /// The deadline for posting the meeting notice if voting starts at `opens`. It may be in the
+    /// past.
     pub fn post_meeting_by(&self, opens: i64) -> Result<Date, CalendarFault> {
         self.find_last_start(self.calendar().date_at(opens)?, self.rules.notice_days.value)
     }
@@ -216,9 +214,8 @@ impl<'r> Planner<'r> {
         )
     }
 
-    /// The last day on which a state can be reached, and its notice put up, if the voting is to
-    /// begin by its petition's limit. `None` without a petition, and for the states from the voting
-    /// on.
+    /// The last day to reach a state and post its notice while still meeting the petition's
+    /// deadline. Returns `None` without a petition, or for voting and later states.
     pub fn find_petition_day(
         &self,
         phase: Phase,
@@ -249,8 +246,8 @@ impl<'r> Planner<'r> {
         })
     }
 
-    /// The last day for putting up the notice of a state that is reached on `from`. The spare days
-    /// are given up only where that keeps a petition's limit.
+    /// The posting deadline for a state reached on `from`. Spare days are dropped only to meet a
+    /// petition's deadline.
     pub fn post_notice_by(
         &self,
         phase: Phase,
@@ -341,7 +338,7 @@ impl<'r> Planner<'r> {
         plan.earliest = calendar.date_at(opens)?;
         plan.add(Phase::Open, plan.begin(Phase::Open), None, Some(last));
 
-        // The boxes are opened when the voting ends, and the filing's limit runs from that day.
+        // Counting happens when voting ends, and the filing period starts that day.
         plan.earliest = calendar.date_at(closes)?;
         let counted = plan.begin(Phase::Counted);
         plan.add(Phase::Counted, counted, None, None);
@@ -401,7 +398,7 @@ impl Draft<'_> {
         let called = self.stages.last().map_or(from, |roll| roll.from).max(history.today);
         let until = match history.nomination_until {
             Some(until) => until,
-            // An owner who is added on the roll's last day must still be in time.
+            // An owner added on the roll's last day must still be able to stand.
             None => self.planner.nomination_until(called, history)?.max(add_days(from, -1)?),
         };
         self.add(Phase::Nominating, from, None, Some(until));

@@ -1,4 +1,4 @@
-//! The mark 代录: somebody entered a text in the name of a body that they do not speak for.
+//! Marks text entered in another body's name with 代录 ("entered on behalf of").
 
 use serde::{Deserialize, Serialize};
 
@@ -24,14 +24,14 @@ pub enum Enterer {
 /// A body in whose name a text is published.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Body {
-    /// The street office, the residents' committee or the party branch.
+    /// The subdistrict office, residents' committee or Party branch.
     Authority,
     Committee,
-    /// 筹备组, 换届小组 or 物业管理委员会. The estate's staff are this body while no committee is
+    /// An interim body (筹备组, 换届小组 or 物业管理委员会). Community staff speak for it while no committee is
     /// in office.
     StandIn,
     PropertyCompany,
-    /// Whatever else a typed signature names.
+    /// Any other body named in a signature.
     Other,
 }
 
@@ -48,7 +48,7 @@ impl From<Convener> for Body {
 }
 
 impl Enterer {
-    /// Returns this role if its text in the name of `body` gets the mark.
+    /// Returns this role if it does not speak for `body`, so that its text must be marked.
     pub fn mark_for(self, body: Body, has_committee: bool) -> Option<Self> {
         let is_own_body = match self {
             Self::Chair | Self::Member | Self::Staff | Self::Director | Self::CommitteeMember => {
@@ -60,12 +60,12 @@ impl Enterer {
         (!is_own_body).then_some(self)
     }
 
-    /// The mark of a text that only the estate's staff can publish, where nothing more is known.
+    /// The default mark for text published by community staff whose role is unknown.
     pub fn assume(convener: Convener) -> Option<Self> {
         Self::Staff.mark_for(convener.into(), false)
     }
 
-    /// Its name for owners. After 街道办事处, a bare 成员 would read as a member of that office.
+    /// The role's public name. A bare 成员 after 街道办事处 would suggest a member of that office.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Chair => "小区工作人员（负责人）",
@@ -78,7 +78,7 @@ impl Enterer {
         }
     }
 
-    /// The words that follow the body's name on a sheet. Empty without a mark.
+    /// The suffix printed after the body's name, or an empty string if there is no mark.
     pub fn remark(mark: Option<Self>) -> String {
         mark.map(|role| format!("［{}代录］", role.name())).unwrap_or_default()
     }
@@ -102,7 +102,7 @@ const OWN_BODIES: [(&str, Option<Body>); 8] = [
     ("业委会", Some(Body::Committee)),
     ("业主大会", None),
 ];
-/// Words that go with their names.
+/// Words that may accompany the name of a community body.
 const ADDITIONS: [&str; 8] = ["会议", "首次", "换届", "选举", "工作组", "盖章", "号楼", "单元"];
 
 /// Whether a character numbers a meeting, a term or a building.
@@ -110,7 +110,7 @@ fn is_numbering(character: char) -> bool {
     character.is_numeric() || "第届次期栋一二三四五六七八九十".contains(character)
 }
 
-/// The bodies that sign a poll's notice, whose signature the staff can type as they like.
+/// Identifies the bodies named in a notice's free-text signature.
 pub fn list_signers(notice: &Notice, community: &str) -> Vec<Body> {
     let signatures = notice.parts.iter().filter(|part| part.part == Part::Signature);
     signatures.flat_map(|part| read_signature(&part.text, community)).collect()
@@ -151,8 +151,8 @@ fn read_signature(signature: &str, community: &str) -> Vec<Body> {
         .collect()
 }
 
-/// Whether the words before a body's name say where it is: a district, or the estate under an
-/// earlier name.
+/// Whether the text before a body's name is a location, such as a district or the community's
+/// former name.
 fn is_place(words: &str) -> bool {
     const ENDINGS: [&str; 14] = [
         "市",

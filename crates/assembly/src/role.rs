@@ -6,19 +6,19 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Role {
-    /// Runs the machine; decides nothing.
+    /// Administers the server and makes no decisions.
     Operator,
-    /// 筹备组组长.
+    /// Leads the preparatory group (筹备组组长).
     Chair,
-    /// 筹备组成员.
+    /// A member of the preparatory group (筹备组成员).
     Member,
-    /// 街道、社区: reads and attests.
+    /// A subdistrict or neighbourhood official who observes and attests.
     Supervisor,
-    /// 监票人、计票人.
+    /// Oversees and counts ballots (监票人、计票人).
     Teller,
-    /// 三长 (网格长、楼栋长、单元长): visits the buildings assigned.
+    /// Visits owners in assigned buildings (网格长、楼栋长、单元长).
     Canvasser,
-    /// 审计人.
+    /// Audits the poll (审计人).
     Auditor,
 }
 

@@ -9,17 +9,16 @@ use super::spelling::{address, name};
 /// A search query, normalised once for matching many rows.
 #[derive(Debug)]
 pub struct Search {
-    /// Folded, without spaces.
+    /// The normalised query, without spaces.
     text: String,
-    /// The same with digits for Chinese numbers. `None` for one character, because 一 would find
-    /// every text with a 1.
+    /// The query with Chinese numerals as digits. `None` for a single character, because 一 would
+    /// match every 1.
     text_in_digits: Option<String>,
     /// Address patterns, in which empty parts match anything.
     addresses: Vec<UnitAddress>,
-    /// What the words mean as a whole address, however a roll divides it.
+    /// Every interpretation of the query as a full address.
     whole: Vec<UnitAddress>,
-    /// The beginning of a name. `None` if the words contain a digit, because then they are an
-    /// address or a number.
+    /// The query as a name prefix, or `None` if it contains a digit and so is an address or number.
     name: Option<String>,
 }
 
@@ -34,7 +33,7 @@ fn is_same_part(query: &str, own: &str) -> bool {
 }
 
 impl Search {
-    /// Prepares what somebody typed.
+    /// Parses a query.
     pub fn new(words: &str) -> Self {
         let mut addresses = address::partial_addresses(words);
         addresses.retain(|unit| {
@@ -71,7 +70,7 @@ impl Search {
         self.addresses.iter().any(meant) || self.whole.contains(unit)
     }
 
-    /// Whether a name begins with the words, in any script and case.
+    /// Whether a name starts with the query, ignoring script and case.
     pub fn is_name(&self, name: &str) -> bool {
         let mut characters = name::list_characters(name);
         self.name
@@ -79,19 +78,19 @@ impl Search {
             .is_some_and(|own| own.chars().all(|character| characters.next() == Some(character)))
     }
 
-    /// Whether the words can be a name.
+    /// Whether the query could be a name.
     pub const fn is_for_name(&self) -> bool {
         self.name.is_some()
     }
 
-    /// Whether the words ask for more of a name than its first character, which masked names show
-    /// to everybody.
+    /// Whether the query could reveal more of a name than the first character, which masking leaves
+    /// visible.
     pub fn unmasks_names(&self) -> bool {
         self.name.as_ref().is_some_and(|own| own.chars().count() > 1)
     }
 
-    /// Whether this is the number of something, `17` or `K7P4-92XD`, or the beginning of such a
-    /// serial.
+    /// Whether the query matches a reference number such as `17`, or a prefix of a serial such as
+    /// `K7P4-92XD`.
     pub fn is_number(&self, number: &str) -> bool {
         let strip = |text: &str| text.replace('-', "").to_lowercase();
         let query = strip(&self.text);
@@ -99,7 +98,7 @@ impl Search {
         query == number || (query.len() >= 4 && number.starts_with(&query))
     }
 
-    /// Whether a text contains the words.
+    /// Whether the text contains the query.
     pub fn is_in(&self, text: &str) -> bool {
         normalise(text).contains(&self.text)
             || self
@@ -166,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_found_by_their_beginning() {
+    fn names_match_by_prefix() {
         for words in ["王", "王小", "王小明", " 王　小明 ", "王·小"] {
             assert!(Search::new(words).is_name("王小明"), "{words}");
         }
@@ -184,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_and_texts_are_found() {
+    fn matches_reference_numbers_and_substrings() {
         for (words, number) in [
             ("17", "17"),
             ("k7p4-92xd", "K7P492XD"),

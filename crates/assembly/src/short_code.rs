@@ -9,7 +9,7 @@ use std::fmt;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::serial::{ALPHABET, typed_characters, value};
 
-/// Characters of a code, of five bits each.
+/// The number of characters in a code. Each encodes five bits.
 const LENGTH: usize = 12;
 
 /// A short code. Printed as `K7P4-92XD-M3TA`.
@@ -33,7 +33,7 @@ impl ShortCode {
             .then(|| Self(digits.into_iter().fold(0, |bits, digit| bits << 5 | u64::from(digit))))
     }
 
-    /// What the hexadecimal digests of its ballots begin with.
+    /// The hex prefix of any ballot digest with this code.
     pub fn digest_prefix(self) -> String {
         format!("{:015x}", self.0)
     }
@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_code_is_the_beginning_of_the_digest() {
+    fn a_code_encodes_a_prefix_of_the_digest() {
         let digest = Digest::of(b"abc");
         let code = ShortCode::from_digest(&digest);
         assert_eq!(code.to_string(), "Q9W1-DFWF-077Y");

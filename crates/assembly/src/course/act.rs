@@ -23,31 +23,30 @@ pub enum Actor {
 pub struct Act {
     /// Who performs the action.
     pub by: Actor,
-    /// When, UTC milliseconds; not before the previous action.
+    /// The time of the action, in UTC milliseconds. It must not precede the previous action.
     pub at: i64,
     /// The action to perform.
     pub action: Action,
-    /// The reason for not waiting for a legal period. Becomes public. `None`: the period has to be
-    /// waited for.
+    /// The public reason for waiving a legal period, or `None` to enforce the period.
     pub override_reason: Option<String>,
 }
 
 /// An action on a poll. Digests are SHA-256.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Action {
-    /// 名册公示: the roll is published, or a corrected one in its place.
+    /// Publishes the roll, or a corrected version of it (名册公示).
     PublishRoll {
         /// The digest of the salted roll (`Roll::digest`).
         roll: Digest,
         /// The number of rows that still need review.
         waiting_rows: u32,
     },
-    /// 报名: owners may put themselves forward.
+    /// Opens nominations (报名).
     OpenNomination {
         /// Objections to the roll.
         objections: Objections,
     },
-    /// 候选人公示: the candidates are published in their order, or changed ones in their place.
+    /// Publishes the ordered candidate list, or a revised version of it (候选人公示).
     PublishCandidates {
         /// The [`candidates_digest`](yepiao_election::package::candidates_digest) of the list.
         candidates: Digest,
@@ -56,11 +55,11 @@ pub enum Action {
         /// Nominations that are not decided.
         undecided: u32,
     },
-    /// 会议公告.
+    /// Announces the meeting (会议公告).
     Announce {
         /// The announced package.
         package: CheckedPackage,
-        /// The roll that is frozen for it.
+        /// The digest of the roll frozen for this poll.
         frozen_roll: Option<Digest>,
         /// Objections to the roll or the candidates.
         objections: Objections,
@@ -69,50 +68,50 @@ pub enum Action {
         /// When it ends, UTC milliseconds.
         closes: i64,
     },
-    /// 投票开始.
+    /// Opens voting (投票开始).
     Open {
-        /// Keys, credentials and lists, as the opening binds them.
+        /// The opening, which commits to the keys, credentials and voter lists.
         opening: Option<OpeningSummary>,
         /// When the meeting notice was posted at the last required location, in UTC milliseconds
         /// ([`hung`](crate::notice::posting::hung)). `None` if a location is still missing.
         notice_since: Option<i64>,
     },
-    /// 延期.
+    /// Extends the voting period (延期).
     Extend {
         /// The new end, UTC milliseconds.
         until: i64,
     },
-    /// 截止.
+    /// Closes voting (截止).
     Close,
     /// 计票: both tallies have been decrypted and the record has passed its audit.
     Count {
-        /// Whether the sheet of the paper ballots is logged.
+        /// Whether the tally sheet for paper ballots has been logged.
         sheet_logged: bool,
         /// Whether the audit of the whole record found no fault.
         audit_passed: bool,
         /// The digest of the certificate.
         certificate: Digest,
     },
-    /// 结果公示.
+    /// Publishes the result (结果公示).
     PublishResult {
         /// The digest of the certificate in the notice.
         certificate: Digest,
     },
-    /// 生效.
+    /// Makes the result final (生效).
     MakeFinal {
         /// Objections to the result or the conduct of the vote.
         objections: Objections,
     },
-    /// 备案.
+    /// Records that the result was filed with the authorities (备案).
     File,
-    /// Back to an earlier state before `announced`.
+    /// Returns to an earlier state. This is possible only before the announcement.
     GoBack {
         /// The state to return to.
         to: Phase,
         /// Why the poll goes back.
         reason: String,
     },
-    /// 取消.
+    /// Cancels the poll (取消).
     Cancel {
         /// Why the poll is cancelled.
         reason: String,
@@ -165,7 +164,7 @@ pub struct CheckedPackage {
 }
 
 impl CheckedPackage {
-    /// Checks the package alone and under the rules.
+    /// Validates the package and checks it against the rules.
     pub fn of(package: &Package, rules: &RuleSet) -> Result<Self, PackageFault> {
         // Check the package before converting it, because `Agenda` would also accept version 2.
         package.check_rules(rules)?;
@@ -185,8 +184,8 @@ impl CheckedPackage {
     }
 }
 
-/// The digests and times that an opening fixes. `Opening::faults` checked before that it fits
-/// election, trustees and lists.
+/// The digests and times fixed by an opening. `Opening::faults` has already checked the opening
+/// against the election, trustees and lists.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct OpeningSummary {
     pub(super) digest: Digest,

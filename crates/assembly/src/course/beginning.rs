@@ -48,7 +48,7 @@ impl Course {
         ensure(!planned && due.is_none_or(|due| due > announced.opens), CourseRefusal::TooEarly)?;
 
         let mut next = Self { last: at, ..self.clone() };
-        // Later than the announcement, so that it is not taken for a part of it.
+        // Date the waiver after the announcement, to distinguish it from one made while announcing.
         let at = at.max(announced.at.saturating_add(1));
         next.overrides.push(Override {
             period: LegalPeriod::Notice,

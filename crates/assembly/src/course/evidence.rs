@@ -16,7 +16,7 @@ pub enum NoticeRecord {
     Incomplete,
 }
 
-/// The notices of periods. A period without an entry begins with the publication by the service.
+/// The posting status for each period. A period without an entry starts on online publication.
 pub type NoticeRecords = BTreeMap<LegalPeriod, NoticeRecord>;
 
 /// The evidence for the legal periods of a step.
@@ -24,7 +24,7 @@ pub type NoticeRecords = BTreeMap<LegalPeriod, NoticeRecord>;
 pub struct PeriodEvidence {
     /// The posting status of each period's notice.
     pub notices: NoticeRecords,
-    /// Why the chair does not wait: one reason for each period. Becomes public.
+    /// The chair's public reason for each waived period.
     pub reasons: BTreeMap<LegalPeriod, String>,
 }
 

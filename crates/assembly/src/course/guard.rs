@@ -285,7 +285,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// The latest end that the rule set allows by extension; `None`: no extension.
+    /// The latest closing time that an extension may set, or `None` if the rules allow none.
     pub(super) fn max_extended_end(&self, closes: i64) -> Option<i64> {
         let allowed = self.rules.extension.value.days(self.next.candidates.is_some())?;
         Some(closes.saturating_add(days(allowed)))

@@ -1,9 +1,9 @@
 //! The course of a poll: its states, the transitions between them, and the legal periods.
 //!
-//! Why a pure function: [`Course::apply`] takes who acts, when and with which evidence, and returns
-//! the next course or one refusal with its code. It has no clock and reads nothing else, so the
-//! same rules decide in the service, in a test and in court. The evidence for an action is a value
-//! that can only be made from the checked document ([`CheckedPackage`], [`OpeningSummary`]).
+//! [`Course::apply`] is a pure function. It takes the actor, time and evidence, and returns the
+//! next state or an error with a code. It reads no clock or other input, so a decision can be
+//! reproduced in a test or in court. Evidence values can only be built from validated documents
+//! ([`CheckedPackage`], [`OpeningSummary`]).
 //!
 //! Legal periods are counted in the rule set's local days (民法典 200-204,
 //! [`yepiao_election::rules::Calendar`]). To continue before a period ends, the chair must give a
@@ -59,7 +59,7 @@ pub struct Announcement {
     pub closes: i64,
 }
 
-/// The one extension. Times in UTC milliseconds.
+/// An extension of the voting period, allowed once per poll. Times are in UTC milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct VotingExtension {
@@ -81,7 +81,7 @@ pub enum LegalPeriod {
     Notice,
     /// `vote_window_days`: 投票期.
     VoteWindow,
-    /// `result_publish_days`: within which the result is published.
+    /// `result_publish_days`: the deadline for publishing the result.
     ResultPublish,
     /// `result_comment_days`: 结果公示期.
     ResultComment,
@@ -95,24 +95,24 @@ pub enum LegalPeriod {
 pub struct Override {
     /// The waived period.
     pub period: LegalPeriod,
-    /// When it would have ended, UTC milliseconds; `None` if the rule set has no holidays of that
-    /// year, so that nobody can say.
+    /// When the period would have ended, in UTC milliseconds, or `None` if that year's holidays are
+    /// unknown.
     pub due: Option<i64>,
-    /// When it was set aside.
+    /// When the period was waived.
     pub at: i64,
-    /// Why, in the chair's words.
+    /// The chair's reason.
     pub reason: String,
 }
 
-/// A missed time limit. Public.
+/// The public record of a missed deadline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Late {
     /// The period whose deadline was missed.
     pub period: LegalPeriod,
-    /// When it ended, UTC milliseconds.
+    /// The deadline, in UTC milliseconds.
     pub due: i64,
-    /// When it was done.
+    /// When the overdue action was performed.
     pub at: i64,
 }
 
@@ -142,7 +142,7 @@ pub struct Course {
 }
 
 impl LegalPeriod {
-    /// All of them.
+    /// All legal periods.
     pub const ALL: [Self; 7] = [
         Self::Roll,
         Self::Candidates,
@@ -177,8 +177,7 @@ impl Course {
         }
     }
 
-    /// Performs `act`: returns the next course, or the refusal. The act's own reason sets one
-    /// period aside and no other.
+    /// Performs `act` and returns the next state. The act's reason can waive at most one period.
     pub fn apply(&self, act: &Act, rules: &RuleSet) -> Result<Self, CourseRefusal> {
         self.apply_with(act, &PeriodEvidence::default(), rules)
     }
@@ -239,8 +238,8 @@ impl Course {
         self.extended
     }
 
-    /// The beginning of the voting, UTC milliseconds: as announced, unless the chair began it
-    /// later.
+    /// When voting starts, in UTC milliseconds. This is the announced time unless the chair opened
+    /// it late.
     #[doc(hidden)]
     pub fn begins(&self) -> Option<i64> {
         self.began
@@ -267,18 +266,18 @@ impl Course {
         self.result
     }
 
-    /// Periods that were set aside, in order.
+    /// The waived periods, in order.
     pub fn overrides(&self) -> &[Override] {
         &self.overrides
     }
 
-    /// Limits that were missed, in order.
+    /// The missed deadlines, in order.
     pub fn late(&self) -> &[Late] {
         &self.late
     }
 
-    /// Judges the filing by when its papers reached the office, not by when the answer was
-    /// recorded.
+    /// Recomputes whether the filing was late, using the time of submission instead of the time
+    /// when the office's reply was recorded.
     #[cfg(feature = "service")]
     #[doc(hidden)]
     pub fn date_filing(&mut self, handed_in: i64) {

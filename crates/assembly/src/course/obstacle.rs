@@ -1,8 +1,8 @@
 //! Lists everything that blocks an action on a poll, not only the first refusal.
 //!
-//! How: the action is tried on a copy. Each refusal is noted and its cause removed there (an
-//! objection answered, a period waited for), and the action is tried again. Why: the list comes
-//! from the same conditions that decide about the real action, so the two cannot disagree.
+//! The action is tried on a copy. After each refusal, its cause is removed from the copy (for
+//! example by advancing the time) and the action is retried. The list therefore comes from the same
+//! checks as the real action and cannot disagree with them.
 
 use yepiao_election::rules::RuleSet;
 use yepiao_election::time::DAY_MS;
@@ -18,9 +18,9 @@ const MAX_ATTEMPTS: usize = 16;
 pub struct Obstacle {
     /// The refusal.
     pub refusal: CourseRefusal,
-    /// When it ends by itself, UTC milliseconds.
+    /// When the obstacle expires, in UTC milliseconds.
     pub until: Option<i64>,
-    /// Whether the chair may go on in spite of it, with a reason that becomes public.
+    /// Whether the chair may override the obstacle by giving a public reason.
     pub can_be_set_aside: bool,
 }
 
@@ -29,14 +29,15 @@ pub struct Obstacle {
 pub struct Outlook {
     /// The current obstacles.
     pub obstacles: Vec<Obstacle>,
-    /// The action at its earliest possible time, if all obstacles that do not end by themselves
-    /// were removed now. For an announcement also the earliest beginning and end of the voting.
-    /// `None` if nobody can say when.
+    /// The action at its earliest possible time, or `None` if that is unknown.
+    ///
+    /// This assumes that all obstacles that need someone to act are resolved now. An announcement
+    /// also gets the earliest voting dates.
     pub earliest: Option<Act>,
 }
 
 impl Course {
-    /// Finds the obstacles to `act`, if no period is set aside.
+    /// Finds the obstacles to `act`, assuming that no period is waived.
     pub fn outlook(&self, act: &Act, rules: &RuleSet) -> Outlook {
         self.outlook_with(act, &NoticeRecords::new(), rules)
     }
@@ -55,8 +56,7 @@ impl Course {
 
             let before = act.at;
             let removed = self.remove_obstacle(&mut act, refusal, rules);
-            // Impossible days in an announcement are for its author to correct, so they are not
-            // listed.
+            // Invalid voting dates are not listed, because the chair can simply choose others.
             if !(removed
                 && matches!(act.action, Action::Announce { .. })
                 && concerns_voting_dates(refusal))

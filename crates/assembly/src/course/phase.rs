@@ -3,33 +3,33 @@
 use serde::{Deserialize, Serialize};
 use yepiao_election::log::leaf::State;
 
-/// A state of a poll, in the order in which they follow.
+/// The states of a poll, in chronological order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Phase {
-    /// 草案.
+    /// The poll is being drafted (草案).
     Draft,
-    /// 名册公示.
+    /// The roll is on display (名册公示).
     RollPublished,
-    /// 报名; only with the election of a committee.
+    /// Nominations are open (报名). Only elections have this state.
     Nominating,
-    /// 候选人公示; only with the election of a committee.
+    /// The candidates are on display (候选人公示). Only elections have this state.
     CandidatesPublished,
     /// 会议公告: the agenda, roll and rules are fixed.
     Announced,
-    /// 投票中.
+    /// Voting is open (投票中).
     Open,
-    /// 截止.
+    /// Voting has closed (截止).
     Closed,
-    /// 计票.
+    /// The ballots have been counted (计票).
     Counted,
-    /// 结果公示.
+    /// The result is on display (结果公示).
     Published,
-    /// 生效.
+    /// The result has taken effect (生效).
     Final,
-    /// 备案.
+    /// The result has been filed (备案).
     Filed,
-    /// 取消.
+    /// The poll was cancelled (取消).
     Cancelled,
 }
 

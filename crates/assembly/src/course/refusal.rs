@@ -1,4 +1,4 @@
-//! Refusals of an action on a poll, with their codes and the words for people.
+//! Errors for actions on a poll, with their codes and messages.
 
 use jiff::civil::Date;
 use yepiao_election::language::{Language, Text};
@@ -15,19 +15,19 @@ pub enum CourseRefusal {
     WrongRole,
     /// The time is before the previous action.
     ClockWentBack,
-    /// Not the rule set that was fixed when the roll was published.
+    /// The rule set differs from the one fixed when the roll was published.
     OtherRules,
     /// The action is not possible in this state.
     WrongPhase(Phase),
-    /// Rows of the roll wait for a decision.
+    /// Some rows of the roll still need review.
     RowsWaiting(u32),
     /// The document is published already; publishing it again would only restart the period.
     SameAsPublished,
-    /// Objections have no answer.
+    /// Some objections are unanswered.
     ObjectionsUnanswered(u32),
     /// There are no candidates.
     NoCandidates,
-    /// Nominations have no decision.
+    /// Some nominations are still under review.
     NominationsUndecided(u32),
     /// No roll is frozen.
     RollNotFrozen,
@@ -39,26 +39,25 @@ pub enum CourseRefusal {
     NotNominated,
     /// Candidates were published, but the package elects nobody.
     NoElection,
-    /// A legal period has not ended. May be set aside with a reason.
+    /// A legal period has not ended. The chair may waive it with a reason.
     PeriodRuns {
         /// The period that is still running.
         period: LegalPeriod,
         /// Its last day; it ends at 24:00 local time.
         last_day: Date,
     },
-    /// The voting would be shorter or longer than the rule set allows. May be set aside with a
-    /// reason.
+    /// The voting period is too short or too long. The chair may waive the limit with a reason.
     VoteWindow {
-        /// Days at least.
+        /// The minimum number of days.
         min: u16,
-        /// Days at most.
+        /// The maximum number of days.
         max: u16,
     },
     /// The voting would end before it begins.
     EndsBeforeBeginning,
     /// It is not time yet.
     TooEarly,
-    /// The time is over.
+    /// The deadline for the action has passed.
     TooLate,
     /// Keys, credentials or lists are missing: there is no opening.
     NoOpening,
@@ -70,21 +69,21 @@ pub enum CourseRefusal {
     NoExtension,
     /// The voting was extended already.
     ExtendedBefore,
-    /// It would last longer than is allowed.
+    /// The extension exceeds the allowed length.
     ExtensionTooLong,
-    /// The paper ballots are not counted: no sheet.
+    /// The tally sheet for paper ballots is missing.
     SheetMissing,
     /// The audit of the record found a fault.
     AuditFailed,
-    /// Not the certificate that was counted.
+    /// The certificate differs from the one produced by the count.
     CertificateDiffers,
-    /// A poll can return only to an earlier state that it can have.
+    /// The target is not an earlier state of this poll.
     NotEarlier,
     /// A reason is needed.
     ReasonMissing,
     /// A reason that cannot be printed.
     Reason(TextFault),
-    /// A date cannot be computed. May be set aside with a reason.
+    /// A date cannot be computed. The chair may waive the period with a reason.
     Calendar(CalendarFault),
 }
 
@@ -117,8 +116,7 @@ impl LegalPeriod {
 }
 
 impl CourseRefusal {
-    /// Whether a legal period is the reason, so that the chair may go on with a public reason for
-    /// this period.
+    /// Whether the error concerns a legal period, which the chair may waive with a public reason.
     pub const fn is_about_a_period(&self) -> bool {
         matches!(
             self,
@@ -167,7 +165,7 @@ impl CourseRefusal {
         }
     }
 
-    /// The message for people: what it means and what to do.
+    /// A user-facing message that explains the error and what to do.
     pub fn words(&self, language: Language) -> String {
         language.select(self.both())
     }

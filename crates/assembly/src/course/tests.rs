@@ -19,7 +19,7 @@ fn rules() -> RuleSet {
     RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap()
 }
 
-/// 10:00 in Beijing of a day of 2026.
+/// Returns 10:00 Beijing time on the given day of 2026.
 fn day(text: &str) -> i64 {
     let date: Date = format!("2026-{text}").parse().unwrap();
     rules().rules().calendar.value.end_of(date).unwrap() - 14 * HOUR_MS
@@ -38,8 +38,8 @@ fn package(candidates: Option<&str>) -> CheckedPackage {
     }
 }
 
-// Monday 2 March: the roll. 16 March: nominations. 23 March: candidates. 1 April: the notice. 20
-// April to 10 May: the voting.
+// The roll is published on Monday 2 March, nominations open on 16 March, and candidates are
+// published on 23 March. The notice follows on 1 April, and voting runs from 20 April to 10 May.
 const OPENS: &str = "04-20";
 const CLOSES: &str = "05-10";
 
@@ -148,7 +148,7 @@ fn a_poll_without_an_election_skips_the_candidates() {
         at(Phase::RollPublished).apply(&chair(day("03-16"), announce(None)), &rules()).unwrap();
     assert_eq!(course.phase(), Phase::Announced);
 
-    // But an election cannot skip them, nor can candidates be forgotten.
+    // An election cannot skip nominations, and published candidates cannot be omitted.
     assert_eq!(
         refused(&at(Phase::RollPublished), &chair(day("03-16"), announce(Some("candidates")))),
         CourseRefusal::NotNominated
@@ -217,8 +217,7 @@ fn each_state_allows_only_its_own_transitions() {
             let act = chair(at, action);
             let next = course.apply(&act, &rules()).map(|next| next.phase());
             let wanted = match (letter, &act.action) {
-                // Going back is possible from these states, only not to a state that is not
-                // earlier.
+                // These states allow going back, but the target must be an earlier state.
                 ('.', Action::GoBack { .. })
                     if matches!(phase, RollPublished | Nominating | CandidatesPublished) =>
                 {
@@ -276,7 +275,7 @@ fn transitions_require_an_authorised_actor() {
 
 #[test]
 fn periods_end_at_midnight_of_their_last_day() {
-    // Published on Monday 2 March: seven days, the first not counted, end on the 9th at 24:00.
+    // The seven days start on the day after Monday 2 March and end at 24:00 on the 9th.
     let midnight = day("03-09") + 14 * HOUR_MS;
     let act = |at| chair(at, Action::OpenNomination { objections: Objections::default() });
     let course = at(Phase::RollPublished);
@@ -560,7 +559,7 @@ fn opening_requires_the_full_notice_period_or_a_waiver() {
     let hurried = Act { override_reason: Some("2 栋公告栏维修".into()), ..late(day(OPENS)) };
     assert_eq!(announced.apply(&hurried, &rules()).unwrap().overrides().len(), 1);
 
-    // Announced for a shorter time with a reason: the reason is asked for once.
+    // A period that was waived in the announcement needs no second reason.
     let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates"))
     else {
         panic!()
@@ -600,7 +599,7 @@ fn voting_can_be_extended_once_if_the_opening_and_rules_allow_it() {
     let fixed = at(Phase::Announced).apply(&act, &rules()).unwrap();
     assert_eq!(refused(&fixed, &extend(day("05-01"), day("05-20"))), CourseRefusal::NoExtension);
 
-    // 深圳: not for elections.
+    // Shenzhen does not allow elections to be extended.
     let text = BuiltIn::National.text().replacen("elections = true", "elections = false", 1);
     let shenzhen = RuleSet::parse(text.as_bytes()).unwrap();
     let mut course = at(Phase::Announced);
@@ -686,7 +685,7 @@ fn a_poll_can_continue_with_a_reason_when_holidays_are_unknown() {
     let rules = rules();
     let calendar = &rules.rules().calendar.value;
     let unknown = calendar.years.last().unwrap() + 1;
-    // In the last week that the table has.
+    // Publish in the last week covered by the holiday table.
     let published = calendar.end_of(Date::new(unknown - 1, 12, 28).unwrap()).unwrap();
     let mut act = chair(published, publish_roll());
     let course = Course::draft(day("03-01")).apply(&act, &rules).unwrap();
@@ -700,7 +699,7 @@ fn a_poll_can_continue_with_a_reason_when_holidays_are_unknown() {
     act.override_reason = Some("规则缺节假日表，已公示 30 天".into());
     assert_eq!(course.apply(&act, &rules).unwrap().phase(), Phase::Nominating);
 
-    // And a result of December is filed in January.
+    // A December result can still be filed in January.
     let course = at(Phase::Final);
     assert!(course.apply(&chair(published + 30 * DAY_MS, Action::File), &rules).is_ok());
 }

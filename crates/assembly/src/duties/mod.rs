@@ -50,7 +50,7 @@ static LAWS: LazyLock<BTreeMap<&str, Law>> = LazyLock::new(|| {
         .collect()
 });
 
-/// The values of one place. `national.toml` says what each means.
+/// One jurisdiction's requirements. Each field is documented in `national.toml`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Law {
@@ -64,7 +64,7 @@ pub struct Law {
     /// only causes a warning. A requirement confirmed in a statute sets the rule set's `channel`,
     /// which is enforced.
     official_platform: Option<Ruled<bool>>,
-    /// Whether the place asks that owners vote under their names 实名.
+    /// Whether the jurisdiction requires real-name voting (实名).
     pub named_votes: Option<Ruled<bool>>,
     pub term_years: Ruled<Years>,
     pub(crate) too_few: Ruled<Fraction>,
@@ -79,8 +79,7 @@ pub struct Law {
     pub absent_votes: Ruled<bool>,
     pub absence: Ruled<Fraction>,
     pub accounts_months: Ruled<u8>,
-    /// The time for answering an objection to what was disclosed to the owners, where the place
-    /// sets one.
+    /// The local deadline for answering an objection to a disclosure, if any.
     disclosure_answer_days: Option<Ruled<Period>>,
     duties: BTreeMap<Duty, Ruled<Deadline>>,
 }
@@ -94,12 +93,12 @@ pub struct Years {
 }
 
 impl Law {
-    /// The row of a duty. `None` if the place has no such duty.
+    /// The deadline rule for a duty, or `None` if it does not apply in this jurisdiction.
     pub fn duty(&self, duty: Duty) -> Option<&Ruled<Deadline>> {
         self.duties.get(&duty)
     }
 
-    /// The rows of the duties that an event brings.
+    /// The duties triggered by an event, with their deadline rules.
     pub fn duties_of(&self, event: Event) -> impl Iterator<Item = (Duty, &Ruled<Deadline>)> {
         self.duties
             .iter()

@@ -7,14 +7,14 @@ use yepiao_election::rules::Rules;
 
 use super::find_law;
 
-/// What a rule set says of votes by phone. `source` names the article, or the estate's own rule.
+/// Whether a rule set allows voting by phone. `source` cites the article or community rule.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PhoneVotes {
     #[default]
     Taken,
-    /// Taken with a warning: only a secondary source says that the place allows just its official
-    /// platform.
+    /// Allowed with a warning, because a secondary source says that the official platform is
+    /// mandatory.
     Doubted {
         source: String,
     },
@@ -40,7 +40,7 @@ impl PhoneVotes {
         !matches!(self, Self::Refused { .. } | Self::Unavailable)
     }
 
-    /// What staff and owners of a signed vote have to know, with the source.
+    /// Explains any restriction on a recorded vote to staff and owners, citing its source.
     pub fn explain(&self) -> Option<Text<String>> {
         match self {
             Self::Taken => None,

@@ -1,4 +1,4 @@
-//! Shares of the owners and of the committee, compared in integers.
+//! Thresholds for owners and committee members, computed with integers.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,14 +6,14 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Fraction {
-    /// 过半数: the figure itself is not enough.
+    /// Strictly more than the fraction (过半数).
     MoreThan([u8; 2]),
-    /// 以上, which includes the figure (民法典 1259).
+    /// At least the fraction (以上, which is inclusive under 民法典 1259).
     AtLeast([u8; 2]),
 }
 
 impl Fraction {
-    /// The least number that is this share of `total`.
+    /// The smallest count that meets this fraction of `total`.
     pub(crate) fn least_of(self, total: usize) -> usize {
         let (Self::MoreThan([numerator, denominator]) | Self::AtLeast([numerator, denominator])) =
             self;
@@ -30,7 +30,7 @@ impl Fraction {
     }
 }
 
-/// What the percentage of a petition is taken of.
+/// The quantity that a petition's percentage applies to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Measure {
@@ -41,7 +41,7 @@ pub enum Measure {
     Either,
 }
 
-/// How many have to sign a petition.
+/// The signature threshold for a petition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
 pub enum Threshold {
@@ -69,7 +69,7 @@ impl Threshold {
         let (people, area) = self.needed(total);
         let by_people = signed.0 >= people;
         let by_area = area.is_none_or(|area| signed.1 >= area);
-        // An area of zero is an unknown one, which nobody has reached.
+        // A total area of zero means "unknown", so it cannot satisfy the threshold.
         if matches!(self, Self::Share { of: Measure::Either, .. }) {
             by_people || (by_area && total.1 > 0)
         } else {

@@ -1,10 +1,10 @@
-//! The rows of the table of duties: what has to be done, after or before which event, and by when.
+//! Legal duties, the events that trigger them, and their deadlines.
 
 use jiff::Span;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-/// Something that has to be done by a day.
+/// An obligation with a deadline.
 #[derive(
     Debug,
     Clone,
@@ -21,29 +21,29 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
 pub enum Duty {
-    /// Publish the result of a poll. The period is that of the poll's own rules.
+    /// Publish a poll's result, within the period set by its rules.
     PostResult,
-    /// File the result of a poll with the 街道. The period is that of the poll's own rules.
+    /// File a poll's result with the subdistrict office, within the period set by its rules.
     FileResult,
-    /// Send a decision of the assembly to the 街道.
+    /// Report an assembly decision to the subdistrict office.
     ReportDecision,
-    /// A new committee meets and chooses its offices.
+    /// Hold a new committee's first meeting and elect its officers.
     FirstMeeting,
-    /// The earlier body hands seals, papers and money over.
+    /// Transfer seals, documents and funds from the outgoing body.
     HandOver,
-    /// A member whose seat has ended returns what they kept.
+    /// Return the documents and property held by a departing member.
     ReturnPapers,
     /// Let an alternate step in, or call a by-election.
     FillSeat,
-    /// File a change of members with the 街道.
+    /// File a membership change with the subdistrict office.
     FileChange,
-    /// Elect a whole committee, because too few are left.
+    /// Elect a new committee, because too few members remain.
     ElectAnew,
     /// Begin the election of the next committee 换届.
     BeginRenewal,
     /// Post the agenda of a meeting of the committee.
     PostAgenda,
-    /// Tell the 居委会 that agenda.
+    /// Send the meeting agenda to the residents' committee.
     TellResidents,
     /// Post what the meeting has resolved.
     PostResolutions,
@@ -53,19 +53,19 @@ pub enum Duty {
     DemandedMeeting,
     /// Let the owners decide on the property company before its contract ends.
     VoteOnContract,
-    /// The 街道 forms a preparatory group.
+    /// The subdistrict office must form a preparatory group.
     FormGroup,
     /// Call the assembly that a petition asks for.
     AnswerPetition,
-    /// Post the accounts of 公共收益.
+    /// Post the accounts for common income (公共收益).
     PostAccounts,
     /// Answer an issue that an owner has raised.
     AnswerIssue,
-    /// Enter the offices that a new committee has chosen at its first meeting.
+    /// Record the officers elected at a new committee's first meeting.
     EnterOffices,
     /// Sign the contract with the company that the owners chose or kept, and post it.
     SignContract,
-    /// End the access of the earlier company, and invite the chosen one.
+    /// Revoke the outgoing company's access and invite the new one.
     ChangeCompanyAccount,
     /// Tell the company in writing that the owners have dismissed it (民法典 946).
     NotifyCompany,
@@ -73,9 +73,9 @@ pub enum Duty {
     ChooseCompany,
     /// Post the rules that the owners have adopted.
     PostRules,
-    /// Post what a work that the fund pays has finally cost.
+    /// Post the final cost of work paid for by the maintenance fund.
     PostSettlement,
-    /// Carry out a decision about the company of which the service does not know the meaning.
+    /// Carry out an unclassified decision about the property company.
     FollowDecision,
 }
 
@@ -86,13 +86,13 @@ impl Duty {
     }
 }
 
-/// What the period of a duty is counted from.
+/// The event from which a duty's deadline is counted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
     /// A poll is counted.
     Decided,
-    /// A term begins. For the first meeting, the day of the election's count.
+    /// A term begins. The first meeting's deadline runs from the day of the count instead.
     TermBegan,
     SeatEnded,
     MembersChanged,
@@ -110,7 +110,7 @@ pub enum Event {
     FirstMeetingAsked,
     /// Another petition is handed in.
     MeetingAsked,
-    /// The longest period of accounts is over.
+    /// The longest allowed accounting period has ended.
     PeriodEnded,
     IssueRaised,
 }
@@ -120,7 +120,7 @@ pub enum Event {
 #[serde(rename_all = "snake_case")]
 pub enum Offset {
     Days(i16),
-    /// To the same day of the month, or to its last one (民法典 202).
+    /// Months, clamped to the last day of a shorter month (民法典 202).
     Months(i16),
 }
 

@@ -82,7 +82,7 @@ fn deadlines_clamp_to_the_end_of_shorter_months() {
 }
 
 #[test]
-fn a_period_of_accounts_is_over_after_its_last_day() {
+fn an_accounting_period_is_complete_only_after_its_last_day() {
     let ends = |today| {
         list_ended_periods(date(2027, 4, 1), 3, today)
             .into_iter()
@@ -126,7 +126,7 @@ fn a_committee_is_too_small_when_under_half_its_seats_are_filled() {
     assert_eq!([too_few(3, 7), too_few(4, 7), too_few(3, 6)], [true, false, false]);
 }
 
-/// Every value of a place that is not a default, as `name value article`.
+/// Lists a jurisdiction's non-default values as `name value article`.
 fn list_values(law: &Law) -> Vec<String> {
     fn show<T>(
         name: &str,

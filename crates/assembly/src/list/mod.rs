@@ -27,7 +27,7 @@ use crate::duties::CompanyDecision;
 use crate::plan::{add_days, lengthen_for_holidays};
 
 /// No run of holidays and weekends is longer than this.
-const LONGEST_REST_DAYS: i64 = 10;
+const LONGEST_HOLIDAY_DAYS: i64 = 10;
 
 /// The state of a consultation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,29 +36,28 @@ pub enum State {
     Draft,
     /// The text is public and frozen, and the notice period runs.
     Published,
-    /// From the opening until the list is closed, at the latest when the time for entering papers
-    /// after the last day is up.
+    /// Accepting responses. This ends no later than the deadline for entering paper responses.
     Open,
     Closed,
     Cancelled,
 }
 
-/// What is frozen when a list is published.
+/// The content that is frozen when a consultation is published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Content {
     pub title: String,
     pub text: String,
-    /// Empty for the whole estate.
+    /// The scope, or empty for the whole community.
     pub extent: Vec<Part>,
     pub annexes: Vec<Annex>,
     pub questions: Vec<Question>,
-    /// What a signed vote decides. Other lists have none.
+    /// The legal subject of a recorded vote. Other consultations have none.
     pub subject: Option<Subject>,
-    /// For a signed vote about the property company: what is decided if it passes.
+    /// The effect of passing a recorded vote about the property company.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub company_decision: Option<CompanyDecision>,
     pub convener: Convener,
-    /// For how many whole days owners can answer.
+    /// The response period, in whole days.
     pub days: u16,
 }
 
@@ -89,8 +88,8 @@ pub fn schedule(
     Ok((calendar.end_of(last_notice_day)?, calendar.end_of(add_days(last_notice_day, days)?)?))
 }
 
-/// In a year whose holidays are unknown, the notice hangs so long that no holiday could make the
-/// period longer.
+/// Finds the end of the notice period. If the year's holidays are unknown, it allows for the
+/// longest possible one.
 fn find_last_notice_day(rules: &Rules, today: Date) -> Result<Date, CalendarFault> {
     let period = rules.notice_days.value;
     match rules.calendar.value.last_day(today, period) {
@@ -100,7 +99,7 @@ fn find_last_notice_day(rules: &Rules, today: Date) -> Result<Date, CalendarFaul
             } else {
                 2
             });
-            add_days(today, days.saturating_add(LONGEST_REST_DAYS))
+            add_days(today, days.saturating_add(LONGEST_HOLIDAY_DAYS))
         }
         last_day => last_day,
     }

@@ -1,4 +1,4 @@
-//! The posted result of a list. Its sentences are part of the evidence format.
+//! The published result of a consultation. Its wording is part of the evidence format.
 
 use yepiao_election::evidence::result::{self, Topic};
 pub use yepiao_election::evidence::result::{name_verdict, write_cancellation, write_disclosure};
@@ -6,7 +6,7 @@ pub use yepiao_election::evidence::result::{name_verdict, write_cancellation, wr
 use super::disclosure::Disclosure;
 use super::{Content, Purpose, Totals};
 
-/// The title and the text of a closed list's entry on the board.
+/// Returns the title and text of a closed consultation's board entry.
 pub fn write_result(
     purpose: Purpose,
     content: &Content,

@@ -47,7 +47,7 @@ fn vote_on_lift(took_part: [usize; 2], in_favour: [usize; 2]) -> (Totals, Matter
 }
 
 #[test]
-fn a_lift_needs_two_thirds_to_take_part_and_three_quarters_of_them() {
+fn a_lift_needs_two_thirds_turnout_and_three_quarters_approval() {
     for (took_part, in_favour, answered, favour, expected) in [
         ([8, 8], [6, 6], (16, 105_080), (12, 78_810), MatterVerdict::Carried),
         ([8, 8], [7, 5], (16, 105_080), (12, 77_295), MatterVerdict::NoDecision),
@@ -77,7 +77,7 @@ fn a_lift_needs_two_thirds_to_take_part_and_three_quarters_of_them() {
 }
 
 #[test]
-fn the_latest_signed_response_counts_and_a_sellers_lapses() {
+fn the_latest_signed_response_counts_unless_the_owner_has_sold() {
     let line = |signer, signed_at, number, option: Option<usize>| Line {
         signer,
         signed_at,
@@ -87,7 +87,7 @@ fn the_latest_signed_response_counts_and_a_sellers_lapses() {
     };
     let lines = [
         line(Signer::Voter(0), 20, 1, Some(1)),
-        // It was signed at the door before, and uploaded afterwards.
+        // This response was signed earlier, at the door, but uploaded later.
         line(Signer::Voter(0), 10, 2, Some(0)),
         line(Signer::Voter(1), 30, 3, Some(0)),
         line(Signer::Voter(1), 30, 4, None),
@@ -123,7 +123,7 @@ fn the_last_phone_response_to_arrive_counts_unless_the_number_changed() {
         line(0, 15, 2, None, BY_PHONE),
         line(1, 20, 3, Some(1), BY_PHONE),
         line(1, 21, 4, Some(0), from("new")),
-        // An owner with a new number can change her mind, but yet another number cannot.
+        // The owner can revise her response from the new number, but not from a third one.
         line(2, 20, 5, Some(0), from("new")),
         line(2, 21, 6, Some(1), from("new")),
         line(2, 22, 7, Some(0), from("newer")),

@@ -15,10 +15,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::duties::{Fraction, Law};
 
-/// What is announced before a meeting, apart from its day.
+/// The announced details of a meeting, other than its date.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Plan {
-    /// Such as `19:00`.
+    /// The start time, such as `19:00`.
     pub time: String,
     pub place: String,
     pub agenda: Vec<String>,
@@ -35,8 +35,8 @@ pub struct Attendee {
     /// The printed title, such as 主任.
     pub office: String,
     pub is_present: bool,
-    /// The day on which the member had left, as known when the minutes were entered. They still
-    /// count, because that was posted only after the meeting.
+    /// The member's departure date, if known when the minutes were entered. They still count,
+    /// because the departure was posted after the meeting.
     #[serde(default, with = "crate::term::day::optional")]
     pub left_on: Option<Date>,
 }
@@ -44,7 +44,7 @@ pub struct Attendee {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Resolution {
     pub text: String,
-    /// Ids of members, each once.
+    /// The unique ids of the members who voted in favour.
     pub agreed: Vec<String>,
     /// Ids of the members who voted against. Those present who did neither have abstained. `None`
     /// if only the votes in favour were recorded.
@@ -57,7 +57,7 @@ pub struct Resolution {
 }
 
 impl Resolution {
-    /// 弃权. `false` for everybody if only the votes in favour were recorded.
+    /// Whether the member abstained. Always `false` if only votes in favour were recorded.
     pub(crate) fn has_abstained(&self, member: &Attendee) -> bool {
         member.is_present
             && !self.agreed.contains(&member.id)
@@ -65,20 +65,19 @@ impl Resolution {
     }
 }
 
-/// How many members a meeting needs.
+/// A meeting's quorum and majority thresholds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Needed {
     pub present: usize,
     pub agreed: usize,
-    /// How many would have to agree if empty seats counted. No text that was read says whether they
-    /// do.
+    /// The majority needed if vacant seats count. The laws we consulted do not say whether they do.
     pub agreed_of_seats: usize,
 }
 
 impl Needed {
     pub fn new(law: &Law, members: usize, seats: usize) -> Self {
-        // A committee that has to be elected anew decides nothing: it would need more members than
-        // it has.
+        // A committee that must be re-elected cannot decide anything, so its quorum exceeds its
+        // size.
         let present = if law.has_too_few(members, seats) {
             law.too_few.value.least_of(seats)
         } else {
@@ -99,9 +98,10 @@ pub struct Minutes {
     pub seats: usize,
     pub members: Vec<Attendee>,
     pub needed: Needed,
-    /// Who else came 列席. May be empty.
+    /// Non-voting attendees (列席). May be empty.
     pub guests: String,
-    /// What was said. It is in the minutes, and not in the public notice. May be empty.
+    /// A summary of the discussion, included in the minutes but not the public notice. May be
+    /// empty.
     #[serde(default)]
     pub discussion: String,
     pub resolutions: Vec<Resolution>,
@@ -142,7 +142,7 @@ impl Minutes {
     }
 }
 
-/// How often a member stayed away from the meetings that were held while they had a seat.
+/// A member's absences from meetings held during their tenure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Absence {
     pub missed: usize,

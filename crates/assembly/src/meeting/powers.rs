@@ -8,8 +8,8 @@ pub struct Cue {
     pub objects: &'static [&'static str],
 }
 
-/// In the order of the article. A guess is only a suggestion, because most resolutions name the
-/// company or a common part.
+/// Keyword cues, in the article's order. A match is only a hint, because most resolutions mention
+/// the company or common property.
 pub const CUES: [Cue; 7] = [
     Cue {
         acts: &["制定", "修改", "修订", "废止"], objects: &["议事规则", "管理规约"]
@@ -65,7 +65,7 @@ pub const CUES: [Cue; 7] = [
     },
 ];
 
-/// Whether the words of a resolution suggest a matter of the owners.
+/// Whether a resolution's wording suggests a matter reserved for the owners.
 pub fn suggests_owners_matter(text: &str) -> bool {
     let has_any = |words: &[&str]| words.iter().any(|word| text.contains(word));
     CUES.iter().any(|cue| has_any(cue.acts) && has_any(cue.objects))

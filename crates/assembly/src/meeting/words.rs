@@ -1,4 +1,4 @@
-//! What the notices and the minutes of a meeting say. A notice has a paragraph on each line.
+//! Generates meeting notices and minutes. Notices have one paragraph per line.
 
 use jiff::civil::Date;
 
@@ -57,8 +57,8 @@ pub fn explain_departure(minutes: &Minutes, member: &Attendee, day: Date) -> Str
     )
 }
 
-/// The notice of what a meeting has resolved. `find_departure` gives the day on which a member had
-/// left.
+/// Writes the notice of a meeting's resolutions. `find_departure` returns a member's departure
+/// date.
 pub fn report(
     day: Date,
     plan: &Plan,
@@ -121,8 +121,8 @@ pub fn describe_attendance(minutes: &Minutes) -> String {
     }
 }
 
-/// The count of a resolution and what follows from it. It names the absent members who agreed, so
-/// that they and the owners can check it.
+/// Describes a resolution's vote count and outcome. Absent members who agreed are named, so that
+/// they and the owners can check it.
 pub fn describe_verdict(minutes: &Minutes, resolution: &Resolution) -> String {
     let mut text = describe_count(minutes, resolution);
     let agreed_in_absence =
@@ -171,7 +171,7 @@ fn describe_count(minutes: &Minutes, resolution: &Resolution) -> String {
     }
 }
 
-/// Who voted how. Only the minutes have these names.
+/// Lists each member's vote. This appears only in the minutes.
 pub fn list_votes(minutes: &Minutes, resolution: &Resolution) -> String {
     let agreed = format!(
         "同意的委员：{}",

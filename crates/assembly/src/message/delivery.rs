@@ -1,18 +1,16 @@
 //! The delivery of a message: its states, and when a failed attempt is repeated.
 //!
-//! It is a pure function of past events, so a service that was killed in the middle continues where
-//! it was. Every attempt hands the message to the gateway with the same id, so a gateway that
-//! answered too late does not send it twice.
+//! The state is a pure function of past events, so delivery resumes after a crash. Every attempt
+//! uses the same message id, so the gateway can deduplicate retries.
 
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of send attempts.
 pub const ATTEMPTS: u32 = 6;
-/// Pause after the first failed attempt, in milliseconds; four times as long after each further
-/// one.
-const FIRST_PAUSE: i64 = 30_000;
-/// The longest pause.
-const LONGEST_PAUSE: i64 = 3_600_000;
+/// The first retry delay, in milliseconds. It quadruples after each failure.
+const FIRST_RETRY_DELAY: i64 = 30_000;
+/// The maximum retry delay.
+const MAX_RETRY_DELAY: i64 = 3_600_000;
 
 /// The state of a message. Times in UTC milliseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,10 +27,10 @@ pub enum Delivery {
     Sending {
         /// Attempts that failed before.
         failed: u32,
-        /// Since when.
+        /// When the current attempt started.
         since: i64,
     },
-    /// The gateway has it.
+    /// The gateway accepted the message.
     Accepted {
         /// When the gateway accepted it.
         at: i64,
@@ -55,13 +53,13 @@ pub enum Delivery {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Failure {
-    /// The gateway refuses it: a wrong number, a template that is not approved.
+    /// The gateway rejected it, for example for an invalid number or unapproved template.
     Refused,
     /// The carrier could not deliver it.
     Undeliverable,
     /// Too many attempts.
     Attempts,
-    /// It would come too late to be of use: a one-time code.
+    /// The message, such as a one-time code, expired before it could be sent.
     Expired,
 }
 
@@ -70,20 +68,20 @@ pub enum Failure {
 pub enum Event {
     /// An attempt begins.
     Send,
-    /// The gateway took it.
+    /// The gateway accepted the message.
     Taken,
-    /// The gateway refuses it and always will.
+    /// The gateway rejected the message permanently.
     Refused,
-    /// The gateway was not reached, answered with an error of its own, or not in time.
+    /// The gateway was unreachable, had an internal error or timed out.
     Unreachable,
     /// The carrier reports that it arrived.
     Arrived,
-    /// The carrier reports that it did not.
+    /// The carrier reports that delivery failed.
     NotArrived,
 }
 
 impl Delivery {
-    /// A new message, not before `at`.
+    /// Queues a message to be sent no earlier than `at`.
     pub const fn new(at: i64) -> Self {
         Self::Waiting { failed: 0, at }
     }
@@ -98,8 +96,8 @@ impl Delivery {
         matches!(self, Self::Delivered { .. } | Self::Failed { .. })
     }
 
-    /// Returns the state after `event` at `now`. `expires`: when the message becomes useless. An
-    /// event that cannot follow changes nothing, because reports come late, twice and out of order.
+    /// Returns the state after `event`, for a message that is valid until `expires`. Invalid
+    /// transitions are ignored, because reports can be late, duplicated or out of order.
     #[must_use]
     pub const fn after(self, event: Event, now: i64, expires: Option<i64>) -> Self {
         let expired = matches!(expires, Some(expires) if expires <= now);
@@ -149,12 +147,12 @@ impl Delivery {
         }
     }
 
-    /// Returns the state of a one-time code after an attempt that failed. Somebody is waiting for
-    /// it, so it is tried after the shortest pause each time, until it `expires`.
+    /// Returns a one-time code's state after a failed attempt. The user is waiting, so it is
+    /// retried without backoff until it `expires`.
     #[cfg(feature = "service")]
     #[doc(hidden)]
     pub const fn retry_code(self, now: i64, expires: i64) -> Self {
-        let at = now.saturating_add(FIRST_PAUSE);
+        let at = now.saturating_add(FIRST_RETRY_DELAY);
         match self {
             Self::Sending { .. } if expires <= at => {
                 Self::Failed { at: now, because: Failure::Expired }
@@ -174,12 +172,11 @@ impl Delivery {
     }
 }
 
-/// How long to wait after so many failed attempts, in milliseconds: 30 s, 2 min, 8 min, 32 min, 1
-/// h.
+/// The retry delay after `failed` attempts, in milliseconds: 30 s, 2 min, 8 min, 32 min, 1 h.
 pub const fn pause(failed: u32) -> i64 {
     let times = 4_i64.saturating_pow(failed.saturating_sub(1));
-    let pause = FIRST_PAUSE.saturating_mul(times);
-    if pause < LONGEST_PAUSE { pause } else { LONGEST_PAUSE }
+    let pause = FIRST_RETRY_DELAY.saturating_mul(times);
+    if pause < MAX_RETRY_DELAY { pause } else { MAX_RETRY_DELAY }
 }
 
 #[cfg(test)]
@@ -254,7 +251,7 @@ mod tests {
     fn retries_back_off_and_stop_at_the_attempt_limit() {
         let pauses: Vec<i64> = (1..=6).map(|failed| pause(failed) / 1_000).collect();
         assert_eq!(pauses, [30, 120, 480, 1_920, 3_600, 3_600]);
-        assert_eq!(pause(u32::MAX), LONGEST_PAUSE);
+        assert_eq!(pause(u32::MAX), MAX_RETRY_DELAY);
 
         let mut message = Delivery::new(0);
         let mut now = 0;

@@ -11,23 +11,22 @@ use super::template::{Template, TemplateFault};
 pub enum Kind {
     /// 验证码: a one-time code, with `purpose` and `code`.
     Code,
-    /// 测试: whether messages arrive at all. No variables.
+    /// A delivery test. No variables.
     Trial,
-    /// 收到选票: a ballot of this voter is in the log. No variables.
+    /// Confirms that the voter's ballot was logged. No variables.
     BallotReceived,
-    /// 票单编号: the slip of an owner who is far away, with `serial`.
+    /// Sends a slip's `serial` to an owner who lives elsewhere.
     SlipSent,
-    /// 票单作废: a slip that was sent is void and no other one was sent in its place, with its
-    /// `serial`.
+    /// Reports that the slip with this `serial` was voided without a replacement.
     SlipVoided,
-    /// 选票作废: the ballot of this voter that counted was taken out. No variables.
+    /// Reports that the voter's ballot was voided. No variables.
     BallotVoided,
-    /// 收到纸质票: a paper ballot of this voter counts. No variables.
+    /// Confirms that the voter's paper ballot was accepted. No variables.
     PaperReceived,
 }
 
 impl Kind {
-    /// All of them.
+    /// All message kinds.
     pub const ALL: [Self; 7] = [
         Self::Code,
         Self::Trial,
@@ -38,7 +37,7 @@ impl Kind {
         Self::PaperReceived,
     ];
 
-    /// Its stable name, under which a gateway knows the reviewed template.
+    /// The stable name that identifies the approved template to a gateway.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Code => "code",
@@ -69,7 +68,7 @@ impl Kind {
         }
     }
 
-    /// The template: `signature` is the text in 【】, `host` the fixed address of the service,
+    /// Builds the template. `signature` is the text in 【】, and `host` is the service's address
     /// without `https://`.
     pub fn template(self, signature: &str, host: &str) -> Result<Template, TemplateFault> {
         Template::parse(&self.words(signature, host))

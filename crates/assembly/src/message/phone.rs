@@ -1,7 +1,7 @@
-//! Which phone numbers take SMS.
+//! Checks whether a phone number can receive SMS.
 
-/// Whether this is a mobile number of mainland China, digits only: 11 digits from 13 to 19.
-/// Landlines, hotlines and numbers abroad get no message from the carriers' gateways.
+/// Whether this is a mainland mobile number: 11 digits, starting with 13 to 19. Gateways do not
+/// deliver to landlines, hotlines or foreign numbers.
 pub fn takes_sms(number: &str) -> bool {
     let digits = number.len() == 11 && number.bytes().all(|byte| byte.is_ascii_digit());
     digits && matches!(number.as_bytes(), [b'1', b'3'..=b'9', ..])
@@ -12,7 +12,7 @@ mod tests {
     use super::takes_sms;
 
     #[test]
-    fn mobile_numbers_take_sms() {
+    fn only_mainland_mobile_numbers_can_receive_sms() {
         for number in ["13804312345", "14504312345", "19900008133"] {
             assert!(takes_sms(number), "{number}");
         }

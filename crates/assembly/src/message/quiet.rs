@@ -15,10 +15,9 @@ const SENDING_HOURS: [i64; 2] = [MORNING_HOUR, 21];
 /// Whether an owner is waiting for a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
-    /// The owner asked for it a moment ago and waits for it: a one-time code, the receipt of a
-    /// ballot cast now.
+    /// The owner just requested the message, such as a one-time code or ballot receipt.
     Asked,
-    /// Everything else waits for the morning.
+    /// Any other message. It is delayed during quiet hours.
     Notice,
 }
 

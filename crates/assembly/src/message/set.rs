@@ -1,11 +1,10 @@
 //! The sets of templates that an operator can have registered, and the texts of the third and
 //! fourth set.
 //!
-//! The third set follows the carriers' rules as the second does ([`super::text`]). It uses the
-//! words of the screens, and says 工作人员 for whoever convenes the meeting, because that may be a
-//! preparatory group, a committee or the street office. A name belongs to one text for ever, so
-//! that a gateway cannot confuse two sets. The fourth set is the third with two more [`Decision`]s,
-//! the [`Alert`]s and the [`StaffText`]s, and with another text for a paper ballot.
+//! The third set follows the same carrier rules as the second ([`super::text`]). It matches the web
+//! app's wording and calls the convener 工作人员 (staff), since the convening body varies. A template
+//! name is never reused for different text, so gateways cannot confuse sets. The fourth set adds
+//! two [`Decision`]s, the [`Alert`]s and the [`StaffText`]s, and rewords the paper ballot message.
 
 use yepiao_election::language;
 use zeroize::Zeroizing;
@@ -27,8 +26,7 @@ pub enum TemplateSet {
     FourthWithoutLink,
 }
 
-/// What became of something that an owner handed in. The first and second set have no texts for
-/// these.
+/// The outcome of an owner's submission. The first two sets have no templates for these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Decision {
@@ -36,12 +34,11 @@ pub enum Decision {
     ClaimRejected,
     NominationAccepted,
     NominationRejected,
-    /// Has the value `number`, the objection's number.
+    /// An objection was answered. The `number` variable identifies it.
     ObjectionAnswered,
     /// Somebody entered a consultation response on the owner's behalf.
     LineEntered,
-    /// An issue, a comment on a draft, or an objection to a named list has a new reply. Only in the
-    /// fourth set.
+    /// An issue, comment or consultation objection has a new reply. Fourth set only.
     IssueAnswered,
     /// The staff have answered a request for a slip, for paper or for help. Only in the fourth set.
     RequestAnswered,
@@ -52,35 +49,33 @@ pub enum Decision {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Alert {
-    /// The recipient's number no longer stands for an owner on the roll.
+    /// The recipient's number is no longer registered to an owner on the roll.
     PhoneChanged,
 }
 
-/// A message to a member of the staff or to the operator. It belongs to no estate. Only the fourth
-/// set has texts for these.
+/// A message to staff or the operator that is not tied to a community. Fourth set only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StaffText {
-    /// Has the value `code`, with which staff sign in or change their account's phone.
+    /// A one-time `code` for signing in or changing the account's phone number.
     Code,
-    /// Somebody made a link that sets a new password for the recipient's account.
+    /// A password reset link was created for the recipient's account.
     ResetLinkMade,
     /// A health check failed. The text omits the details, because some providers allow no variables
     /// in a notice.
     Trouble,
 }
 
-/// What an owner needs a code for. A provider can refuse the template of one use and take the
-/// others.
+/// The purpose of an owner's code. Providers approve each purpose's template separately.
 #[derive(Debug, Clone, Copy)]
 pub enum CodeUse {
     Voting,
     /// A nomination, or the download of a record.
     Nomination,
-    /// Lists, petitions and issues.
+    /// Consultations, petitions and issues.
     Estate,
 }
 
-/// A template as the operator hands it in for review.
+/// A template in the form submitted for carrier review.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Registration {
     pub name: &'static str,
@@ -89,7 +84,7 @@ pub struct Registration {
     /// The names of the variables, in the order of the text.
     pub variables: Vec<String>,
     pub is_code: bool,
-    /// What to register it as, in Chinese and English. The first set follows no rule.
+    /// Registration instructions in Chinese and English. The first set has none.
     pub rule: Option<language::Text>,
 }
 
@@ -138,7 +133,7 @@ pub const PAPER_RECORDED: Text = Text::new(
     Category::Notice,
     "已收到您的纸质选票，以它为准，之前投过的电子选票不再计票。如果您没有交过纸质选票，请马上联系居委会。",
 );
-/// Owners who had not voted by phone took [`PAPER_RECORDED`] to say that somebody had done so in
+/// Replaces [`PAPER_RECORDED`], which owners misread as saying that someone had voted by phone in
 /// their name.
 const PAPER_ACCEPTED: Text = Text::new(
     "paper_accepted",
@@ -153,7 +148,7 @@ const VOTING_OPEN: Text = Text::new(
 const PHONE_REACHED: Text =
     Text::new("phone_reached", Category::Notice, "您的手机可以收到业主大会的短信通知，不用回复。");
 
-/// The purposes of the codes with which somebody votes, as the flows name them.
+/// The `purpose` values that the flows use for voting codes.
 const VOTING_PURPOSES: [&str; 2] = ["业主大会投票", "打开您的电子选票"];
 
 const NUMBER_RULE: language::Text = [
@@ -161,8 +156,7 @@ const NUMBER_RULE: language::Text = [
     "register as 通知 (notice): one variable of up to 6 digits, no link",
 ];
 
-/// What a template of the third or fourth set is for, in Chinese. Those of the older sets are known
-/// by their names.
+/// A template's Chinese title. Templates in the first two sets use their name instead.
 pub fn template_title(name: &str) -> &str {
     match name {
         "otp_vote" => "投票验证码",
@@ -239,7 +233,8 @@ impl Decision {
                 Category::Values,
                 "您提出的第 {number} 号异议已有答复，请到业主大会的公开页查看。",
             ),
-            // Both go without a number, because a provider may allow no variable in a notice.
+            // These two omit the reference number, because some providers allow no variables in a
+            // notice.
             Self::IssueAnswered => Text::new(
                 "issue_answered",
                 Category::Notice,
@@ -293,7 +288,7 @@ impl StaffText {
 }
 
 impl TemplateSet {
-    /// The words of the setting `--sms-templates`.
+    /// The accepted values of `--sms-templates`.
     pub const WORDS: [&'static str; 6] = ["1", "2", "3", "3-no-link", "4", "4-no-link"];
 
     pub fn parse(word: &str) -> Option<Self> {
@@ -473,8 +468,8 @@ impl TemplateSet {
     }
 }
 
-/// The names between braces. It does not parse the template, so that it also works under a
-/// signature that is not valid.
+/// Lists the variable names in braces. This avoids full parsing, so it works even with an invalid
+/// signature.
 pub fn variables(words: &str) -> Vec<String> {
     words.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0.to_owned())).collect()
 }

@@ -9,8 +9,7 @@ use std::ops::RangeInclusive;
 use yepiao_election::language::Text;
 
 const LENGTH: RangeInclusive<usize> = 2..=12;
-/// Names of a kind of body, which say nothing about who sends. The first is the default of
-/// `--sms-signature`.
+/// Generic names that do not identify the sender. The first is the default `--sms-signature`.
 const GENERIC: [&str; 8] =
     ["业主大会", "业主委员会", "业委会", "筹备组", "居委会", "街道办", "物业", "业票"];
 

@@ -19,7 +19,7 @@ const MAX_SEGMENTS: usize = 4;
 const SIGNATURE_CHARS: std::ops::RangeInclusive<usize> = 2..=12;
 /// The maximum length of a variable's value.
 const MAX_VALUE_CHARS: usize = 20;
-/// Letters and digits in a row in a value: a serial has 8. More would be a token.
+/// The longest alphanumeric run in a value. This fits a serial but not a token.
 const MAX_CODE_CHARS: usize = 8;
 /// Words that carriers treat as advertising.
 const ADVERTISING: [&str; 14] = [
@@ -38,7 +38,7 @@ const ADVERTISING: [&str; 14] = [
     "拒收请回复",
     "返现",
 ];
-/// Words that tell how to vote.
+/// Phrases that tell owners how to vote.
 const STEERING: [&str; 5] = ["请投同意", "请投反对", "请投弃权", "请支持", "务必同意"];
 
 /// A template: `【签名】文字{变量}文字`.
@@ -60,16 +60,16 @@ pub enum TemplateFault {
     /// It does not begin with a signature of 2 to 12 characters in 【】, or has a second one.
     #[error("a template begins with one signature of 2 to 12 characters in 【】")]
     Signature,
-    /// A brace without its partner, or a variable whose name is not of `a-z` and `_`.
+    /// A brace is unmatched, or a variable name has characters other than `a-z` and `_`.
     #[error("a variable is written {{name}} with the letters a-z and _")]
     Braces,
     /// A text that cannot be sent.
     #[error("the text {0}")]
     Text(TextFault),
-    /// Words that sell.
+    /// The text contains advertising.
     #[error("words of advertising: {0}")]
     Selling(&'static str),
-    /// Words that tell how to vote.
+    /// The text tells owners how to vote.
     #[error("words that tell how to vote: {0}")]
     Steering(&'static str),
     /// Too long even with short values.
@@ -99,7 +99,7 @@ impl TemplateFault {
     }
 }
 
-/// A message ready to go. It may hold a one-time code: not shown by `Debug`, wiped when dropped.
+/// A rendered message. It may hold a one-time code, so it is hidden from `Debug` and wiped on drop.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Rendered(Zeroizing<String>);
 
@@ -109,7 +109,7 @@ impl Rendered {
         &self.0
     }
 
-    /// How many messages a carrier makes of it.
+    /// The number of SMS segments.
     pub fn segments(&self) -> usize {
         segments(units(&self.0))
     }
@@ -254,7 +254,7 @@ fn pieces(body: &str) -> Result<Vec<Piece>, TemplateFault> {
     }
 }
 
-/// Short, no link, no long token.
+/// Whether a value is short and contains no link or token.
 fn is_allowed_value(value: &str) -> bool {
     let mut run = 0_usize;
     let long_run = value.chars().any(|c| {
@@ -263,7 +263,7 @@ fn is_allowed_value(value: &str) -> bool {
         } else {
             0
         };
-        // A serial in print has a hyphen in its middle.
+        // Allow for the hyphen in a printed serial.
         run > MAX_CODE_CHARS.saturating_add(1)
     });
     let link =

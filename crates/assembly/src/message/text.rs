@@ -1,13 +1,12 @@
-//! Texts of SMS as carriers approve them now. Each says one thing, and what may vary is short.
+//! SMS templates that meet current carrier rules, with a single purpose and short variables.
 //!
-//! The rules are those that Alibaba Cloud, Tencent Cloud and Huawei Cloud publish;
-//! `docs/operate/sms.md` links them. A text with a code is registered as 验证码: it names its
-//! purpose, has the code as its only value, and neither a link nor anybody to call. Every other
-//! text is a notice 通知: it does not mention codes, a link is part of the fixed words, and a value
-//! has at most six letters and digits.
+//! The rules are published by Alibaba Cloud, Tencent Cloud and Huawei Cloud (see
+//! `docs/operate/sms.md`). A verification template (验证码) states its purpose, has the code as its
+//! only variable, and has no link or contact details. A notice template (通知) does not mention
+//! codes, has links only in its fixed text, and limits variables to six letters and digits.
 //!
-//! [`Kind::words`] has the texts of the first release. What was registered with them stays in use
-//! until the operator changes it.
+//! [`Kind::words`] has the first release's templates, which stay in use until the operator switches
+//! sets.
 
 use std::collections::BTreeMap;
 
@@ -19,11 +18,11 @@ use super::template::{Template, TemplateFault};
 /// The values of a template, by name.
 pub type Values = BTreeMap<String, Zeroizing<String>>;
 
-/// The purpose of the code with which an owner acts on the estate's page.
+/// The purpose shown in codes for actions on the community's page.
 #[doc(hidden)]
 pub const ESTATE_PURPOSE: &str = "业主签名、表决或提意见";
 
-/// What a text is registered as.
+/// The category under which a template is registered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Category {
     /// 验证码: a code.
@@ -63,9 +62,9 @@ impl Category {
 /// A text that a carrier reviews once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Text {
-    /// Its stable name, under which a gateway knows the reviewed template.
+    /// The stable name that identifies the approved template to a gateway.
     pub name: &'static str,
-    /// What it is registered as.
+    /// The registration category.
     pub category: Category,
     kind: Option<Kind>,
     /// What a code is for, as in the value `purpose` of [`Kind::Code`].
@@ -84,7 +83,7 @@ const fn notice(name: &'static str, category: Category, kind: Kind, body: &'stat
 }
 
 impl Text {
-    /// A text of the third or fourth set, which choose among their texts themselves.
+    /// Creates a template for the third or fourth set, which have their own selection logic.
     #[cfg(feature = "service")]
     pub(super) const fn new(name: &'static str, category: Category, body: &'static str) -> Self {
         Self { name, category, kind: None, purpose: "", body }
@@ -178,7 +177,7 @@ impl Text {
         ))
     }
 
-    /// The template: `signature` is the text in 【】, `host` the fixed address of the service,
+    /// Builds the template. `signature` is the text in 【】, and `host` is the service's address
     /// without `https://`.
     pub fn template(self, signature: &str, host: &str) -> Result<Template, TemplateFault> {
         Template::parse(&self.words(signature, host))
@@ -217,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn every_text_follows_the_rule_that_it_names() {
+    fn every_template_follows_its_categorys_rules() {
         for text in
             Text::ALL.into_iter().chain([Text::REMINDER, Text::RECORD_CODE, Text::ESTATE_CODE])
         {
@@ -240,8 +239,7 @@ mod tests {
                 Category::Values | Category::Link => &["first", "second"],
             };
             assert_eq!(template.variables(), expected, "{words}");
-            // A signature is refused anywhere else, and so are two variables without words between
-            // them.
+            // Carriers reject a second signature, and adjacent variables.
             assert_eq!((words.matches('【').count(), words.contains("}{")), (1, false), "{words}");
             assert!(words.chars().count() <= 500 && !words.contains("测试"), "{words}");
             assert_eq!(
@@ -258,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn every_message_has_its_text() {
+    fn every_message_kind_has_a_template() {
         let code = sent(Kind::Code, &[("code", "402917"), ("purpose", "业主大会投票")]);
         assert_eq!(code.0, "code_vote");
         assert!(

@@ -6,13 +6,13 @@ use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 /// The carriers' limits, as a number of codes per window of milliseconds.
 const LIMITS: [(usize, i64); 3] = [(1, 60_000), (5, HOUR_MS), (KEPT, DAY_MS)];
-/// Codes that matter for the next turn.
+/// The number of past send times needed to schedule the next code.
 pub const KEPT: usize = 10;
-/// Added to each time, in milliseconds: one code may be on its way a little longer than the next.
+/// A safety margin for variation in delivery time, in milliseconds.
 const MARGIN: i64 = 2_000;
 
-/// When the next code to a phone can go out, from `now` on. `turns`: when the last ones went out or
-/// will go out, in ascending order.
+/// The earliest time from `now` when a phone may be sent another code. `turns` lists past and
+/// scheduled send times in ascending order.
 pub fn next_turn(turns: &[i64], now: i64) -> i64 {
     let turns = || turns.iter().rev();
     let free = LIMITS.iter().filter_map(|(most, within)| {
@@ -28,7 +28,7 @@ mod tests {
 
     const SECOND: i64 = 1_000;
 
-    /// The turns of so many codes that are all asked for at once.
+    /// The send times for a number of codes requested at once.
     fn turns(codes: usize) -> Vec<i64> {
         let mut turns = Vec::new();
         for _ in 0..codes {

@@ -1,8 +1,8 @@
 //! Conflicts of interest between a person's roles in a poll.
 //!
-//! Candidates may neither run the preparation nor handle ballots, and the property company's staff
-//! may not handle ballots either: they want a certain result. Supervisor, auditor and operator
-//! decide nothing and handle no ballots.
+//! Candidates may neither organise the poll nor handle ballots, and property company staff may not
+//! handle ballots, because both have a stake in the result. Supervisors, auditors and operators are
+//! unrestricted, since they make no decisions and handle no ballots.
 
 use crate::role::Role;
 
@@ -18,11 +18,11 @@ pub struct Interests {
 /// Why a person may not hold a role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Conflict {
-    /// 候选人不得担任监票、计票、上门工作.
+    /// A candidate cannot be a teller or canvasser.
     CandidateTouchesBallots,
-    /// 物业企业人员不得担任监票、计票、上门工作.
+    /// Property company staff cannot be tellers or canvassers.
     PropertyStaffTouchesBallots,
-    /// 筹备组成员报名前须先退出筹备组.
+    /// A member of the preparatory group must leave it before standing.
     CandidateInGroup,
 }
 
@@ -36,7 +36,7 @@ impl Conflict {
         }
     }
 
-    /// The message for people, in Chinese and English: what it means and what to do.
+    /// A message in Chinese and English that explains the conflict.
     pub const fn words(self) -> [&'static str; 2] {
         match self {
             Self::CandidateTouchesBallots => [

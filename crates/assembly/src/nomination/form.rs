@@ -1,8 +1,8 @@
 //! The nomination form 自荐表、推荐表: the candidate's statements, and which of them are published.
 //!
-//! The fields are those of forms in use. The telephone number is not part of it: it is needed to
-//! reach the person, not to decide anything (个人信息保护法 6, 19). Only [`Form::public`] is
-//! published, and only with separate consent (个人信息保护法 25).
+//! The fields follow existing paper forms. The phone number is excluded because it is needed only
+//! for contact, not for the review (个人信息保护法 6, 19). Only [`Form::public`] is published, and only
+//! with separate consent (个人信息保护法 25).
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -26,13 +26,13 @@ pub fn shown_building<'c>(candidate: &'c Candidate, label: &str) -> Option<&'c s
     (label == candidate.name && candidate.building != NO_BUILDING).then_some(&candidate.building)
 }
 
-/// 性别.
+/// The nominee's sex (性别).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Sex {
-    /// 男.
+    /// Male.
     Male,
-    /// 女.
+    /// Female.
     Female,
 }
 
@@ -54,7 +54,7 @@ impl Birth {
         if on.month() > self.month { years } else { years.saturating_sub(1) }
     }
 
-    /// The band that is published instead: `18-29`, then tens of years, `80+`.
+    /// The age band to publish: `18-29`, a decade such as `30-39`, or `80+`.
     pub fn band(self, on: Date) -> &'static str {
         match self.age(on) {
             ..30 => "18-29",
@@ -72,15 +72,15 @@ impl Birth {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Statements {
-    /// 是否在物业企业任职.
+    /// Whether the nominee works for the property company.
     pub serves_property_company: Option<bool>,
-    /// 是否欠缴物业费.
+    /// Whether the nominee owes property fees.
     pub owes_property_fee: Option<bool>,
-    /// 是否欠缴维修资金.
+    /// Whether the nominee owes maintenance fund contributions.
     pub owes_maintenance_fund: Option<bool>,
-    /// 是否违建.
+    /// Whether the nominee has built an illegal structure.
     pub illegal_building: Option<bool>,
-    /// 是否失信被执行人、是否受过刑事处罚.
+    /// Whether the nominee is a listed debt defaulter (失信被执行人) or has a criminal record.
     pub dishonest_or_convicted: Option<bool>,
 }
 
@@ -88,29 +88,29 @@ pub struct Statements {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Form {
-    /// 姓名.
+    /// The nominee's name.
     pub name: String,
-    /// 性别.
+    /// The nominee's sex.
     pub sex: Sex,
-    /// 出生年月.
+    /// The year and month of birth.
     pub birth: Birth,
-    /// 政治面貌, if stated.
+    /// Political affiliation (政治面貌), if given.
     pub political_status: Option<String>,
-    /// 文化程度, if stated.
+    /// Level of education, if given.
     pub education: Option<String>,
-    /// 职业或专长, if stated.
+    /// Occupation or expertise, if given.
     pub occupation: Option<String>,
-    /// 房号.
+    /// The nominee's flat.
     pub unit: UnitAddress,
-    /// 简历.
+    /// The nominee's résumé.
     pub resume: String,
-    /// 履职设想.
+    /// The nominee's plans if elected (履职设想).
     pub plans: String,
     /// SHA-256 of the photo.
     pub photo: Option<Digest>,
     /// The answers to the form's questions.
     pub statements: Statements,
-    /// 承诺书: signed or confirmed.
+    /// Whether the nominee has signed or confirmed the pledge (承诺书).
     pub pledged: bool,
     /// Separate consent to the publication of [`Form::public`].
     pub publishable: bool,
@@ -123,7 +123,7 @@ pub enum Lack {
     Text(&'static str, TextFault),
     /// The month is invalid, or the year is not within the last 130 years.
     Birth,
-    /// Not of age on the day (民法典 17, 18).
+    /// The nominee is under 18 (民法典 17, 18).
     UnderAge,
     /// The unit is not on the published roll, or not this person's.
     NotOnRoll,
@@ -136,7 +136,7 @@ pub enum Lack {
 }
 
 impl Lack {
-    /// The message for people, in Chinese and English.
+    /// The error message in Chinese and English.
     pub fn words(&self) -> [String; 2] {
         let [chinese, english] = match self {
             Self::Text(_, fault) => {
@@ -191,8 +191,8 @@ fn describe_in_chinese(fault: TextFault) -> String {
 }
 
 impl Form {
-    /// Returns every fault of the form on a day. `on_roll`: whether the roll has this person as a
-    /// right holder of this unit.
+    /// Returns all validation errors as of the given date. `on_roll` is whether the roll lists the
+    /// nominee as an owner of the unit.
     pub fn lacks(&self, on: Date, on_roll: bool) -> Vec<Lack> {
         let mut lacks = Vec::new();
         let optional = |value: &Option<String>| {
@@ -241,7 +241,7 @@ impl Form {
         lacks
     }
 
-    /// The building as published. A package needs one, also where the roll names none.
+    /// The building to publish. Packages require one, even if the roll has none.
     #[doc(hidden)]
     pub fn building(&self) -> &str {
         if self.unit.building.is_empty() { NO_BUILDING } else { &self.unit.building }
@@ -264,7 +264,7 @@ impl Form {
 }
 
 impl Statements {
-    /// Each statement by its name.
+    /// All declarations, paired with their field names.
     pub const fn all(&self) -> [(&'static str, Option<bool>); 5] {
         [
             ("serves_property_company", self.serves_property_company),

@@ -1,5 +1,4 @@
-//! Nominations: from the form of an owner who wants to serve to a candidate on the ballot (指导规则
-//! 10-12, 31).
+//! Handles nominations, from the submitted form to the candidate on the ballot (指导规则 10-12, 31).
 //!
 //! A nomination is 自荐 or 推荐, with the nominee's own consent. Two people review it ([`review`]),
 //! and it is published in an order fixed by a rule ([`order`]). If a reviewed form changes, the
@@ -30,18 +29,18 @@ use self::review::{Person, Review, ReviewOutcome, ReviewRefusal};
 use super::course::Phase;
 use super::role::Role;
 
-/// How a person came to stand.
+/// The source of a nomination.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum Origin {
-    /// 自荐.
+    /// Self-nomination (自荐).
     SelfNominated,
-    /// 业主推荐: the voters' numbers on the published roll.
+    /// Recommended by other owners (业主推荐).
     Owners {
-        /// Ascending, each once.
+        /// The recommenders' voter numbers on the published roll, sorted and unique.
         voters: Vec<u32>,
     },
-    /// 居委会、街道推荐.
+    /// Recommended by the residents' committee or subdistrict office.
     Body {
         /// The name of the recommending body.
         name: String,
@@ -53,7 +52,7 @@ pub enum Origin {
 #[serde(deny_unknown_fields)]
 pub struct Nomination {
     origin: Origin,
-    /// The nominee's account, if there is one, and those of the recommenders: they do not review.
+    /// The accounts of the nominee and recommenders, who may not review this nomination.
     parties: Vec<Person>,
     form: Form,
     consented: bool,
@@ -65,7 +64,7 @@ pub struct Nomination {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Withdrawal {
-    /// When, UTC milliseconds.
+    /// The time of withdrawal, in UTC milliseconds.
     pub at: i64,
     /// Withdrawn after the meeting was announced. The name stays on the ballot, because items are
     /// fixed from then on; the notice board announces the withdrawal, and a person who is elected
@@ -91,11 +90,11 @@ pub enum Standing {
 /// Why a change of a nomination is refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum NominationRefusal {
-    /// The form lacks something.
+    /// The form is incomplete or invalid.
     Lacks(Vec<Lack>),
     /// The nominee holds a role that candidates may not hold.
     Conflict(Conflict),
-    /// No recommender, or one twice.
+    /// The list of recommenders is empty, unsorted or has duplicates.
     Recommenders,
     /// The nominee has not agreed to stand (民法典 140: silence is no consent).
     NoConsent,
@@ -122,7 +121,7 @@ impl NominationRefusal {
     }
 }
 
-/// Facts that decide about a nomination, besides the form.
+/// The context needed to validate a nomination.
 #[derive(Debug, Clone, Copy)]
 pub struct Circumstances<'a> {
     /// State of the poll.
@@ -131,7 +130,7 @@ pub struct Circumstances<'a> {
     pub today: Date,
     /// Whether the frozen or published roll has the nominee as right holder of the unit.
     pub on_roll: bool,
-    /// The offices that the nominee has in this poll.
+    /// The nominee's staff roles in this poll.
     pub offices: &'a [Role],
 }
 
@@ -171,7 +170,7 @@ impl Nomination {
         if lacks.is_empty() { Ok(()) } else { Err(NominationRefusal::Lacks(lacks)) }
     }
 
-    /// The recommended person agrees, with the form as that person completed it.
+    /// Records a recommended nominee's consent, along with their completed form.
     pub fn consent(
         &self,
         form: Form,
@@ -180,8 +179,7 @@ impl Nomination {
         self.amend(form, circumstances)
     }
 
-    /// The nominee changes the form. Existing reviews become void, because they were of another
-    /// form.
+    /// Replaces the form and discards the reviews of the old one.
     pub fn amend(
         &self,
         form: Form,
@@ -201,8 +199,8 @@ impl Nomination {
         self.form.unit = unit;
     }
 
-    /// Adds a review. `standing`: the accounts of all who stand in this poll; they do not review
-    /// one another.
+    /// Adds a review. `standing` lists the accounts of all nominees, who may not review one
+    /// another.
     pub fn review(
         &self,
         review: Review,
@@ -228,8 +226,8 @@ impl Nomination {
         Ok(Self { reviews: Vec::new(), ..self.clone() })
     }
 
-    /// The nominee withdraws. Possible until the count, but it changes the ballot only before the
-    /// announcement.
+    /// Withdraws the nomination. This is allowed until the count, but changes the ballot only
+    /// before the announcement.
     pub fn withdraw(&self, at: i64, phase: Phase) -> Result<Self, NominationRefusal> {
         if self.withdrawn.is_some() {
             return Err(NominationRefusal::Withdrawn);

@@ -5,11 +5,11 @@ use yepiao_election::roll::UnitAddress;
 
 use super::Form;
 
-/// Characters of a candidate's building in a package, at most.
+/// The maximum length of a candidate's building in a package, in characters.
 const MAX_LEN: usize = 60;
 
-/// What may be published as the building, from the least to the most: `1栋`, `1栋2单元`,
-/// `1栋2单元501室`, and for namesakes in one flat the building with the nomination's number.
+/// The possible building labels, least specific first: `1栋`, `1栋2单元`, `1栋2单元501室`. The last one
+/// uses the nomination number, for namesakes who share a flat.
 fn descriptions(form: &Form, number: &str) -> [String; 4] {
     let UnitAddress { building, stair, room } = &form.unit;
     let with_stair = match stair.as_str() {

@@ -13,29 +13,29 @@ use crate::role::Role;
 /// The maximum length of a note.
 const MAX_NOTE_CHARS: usize = 1_000;
 
-/// An account, as the service names it.
+/// A staff account's identifier.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Person(pub String);
 
-/// Why a nomination is rejected. The conditions of a committee member: 指导规则 31; more by local
-/// rule or 议事规则.
+/// A reason for rejecting a nomination. Eligibility is defined by 指导规则 31, local rules and the
+/// rules of procedure (议事规则).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {
-    /// 不是本小区业主.
+    /// The nominee is not an owner in this community.
     NotAnOwner,
-    /// 不具有完全民事行为能力.
+    /// The nominee does not have full legal capacity.
     NoFullCapacity,
-    /// 在为本小区服务的物业企业任职.
+    /// The nominee works for the community's property company.
     ServesPropertyCompany,
-    /// 欠缴物业费.
+    /// The nominee owes property fees.
     OwesPropertyFee,
-    /// 欠缴维修资金.
+    /// The nominee owes maintenance fund contributions.
     OwesMaintenanceFund,
-    /// 有违法搭建, not removed.
+    /// The nominee has not removed an illegal structure.
     IllegalBuilding,
-    /// 失信被执行人, or a sentence that the local rule names.
+    /// The nominee is a listed debt defaulter, or has a conviction covered by local rules.
     DishonestOrConvicted,
     /// A statement was found untrue.
     UntrueStatement,
@@ -43,7 +43,7 @@ pub enum Reason {
     ConflictOfOffice,
     /// An objection to the published candidate was upheld.
     ObjectionUpheld,
-    /// By 议事规则 or a local rule; the note says which article.
+    /// A local rule or the rules of procedure disqualify the nominee. The note cites the article.
     LocalRule,
 }
 
@@ -82,9 +82,9 @@ impl Reason {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// 通过.
+    /// The nominee is eligible.
     Accept,
-    /// 不通过.
+    /// The nominee is ineligible for these reasons.
     Reject(Vec<Reason>),
 }
 
@@ -96,7 +96,7 @@ pub struct Review {
     pub by: Person,
     /// The reviewer's role.
     pub role: Role,
-    /// When, UTC milliseconds.
+    /// The time of the review, in UTC milliseconds.
     pub at: i64,
     /// The reviewer's decision.
     pub verdict: Verdict,
@@ -109,9 +109,9 @@ pub struct Review {
 pub enum ReviewOutcome {
     /// This many more reviews are needed.
     Waiting(usize),
-    /// Two accepted.
+    /// Two reviewers accepted the nomination.
     Accepted,
-    /// Two rejected.
+    /// Two reviewers rejected the nomination.
     Rejected,
 }
 
@@ -122,7 +122,7 @@ pub enum ReviewRefusal {
     NotInGroup,
     /// The person reviewed this nomination already.
     Twice,
-    /// The person stands, or recommended the nominee.
+    /// The reviewer is a candidate or recommended the nominee.
     Partial,
     /// The nomination has already been accepted or rejected.
     Decided,
@@ -133,7 +133,7 @@ pub enum ReviewRefusal {
 }
 
 impl ReviewRefusal {
-    /// The message for people, in Chinese and English.
+    /// The error message in Chinese and English.
     pub const fn words(self) -> [&'static str; 2] {
         match self {
             Self::NotInGroup => [
@@ -181,8 +181,8 @@ pub fn outcome(reviews: &[Review]) -> ReviewOutcome {
     }
 }
 
-/// Whether `review` may be added. `interested`: those who stand in this poll or recommended this
-/// nominee.
+/// Checks that `review` may be added. `interested` lists the poll's nominees and this nominee's
+/// recommenders.
 pub(super) fn admit(
     reviews: &[Review],
     review: &Review,

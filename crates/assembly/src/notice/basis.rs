@@ -1,4 +1,4 @@
-//! The part 法律依据 of a draft: national law, then the articles of the place's own law.
+//! Drafts a notice's legal basis (法律依据), citing national law and then local law.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use yepiao_election::rules::{Basis, Ruled, Rules};
 use crate::convener::Convener;
 use crate::notice::{Kind, Known};
 
-/// Precedes, in a rule's source, an article that applies to the first meeting alone.
+/// The marker in a rule's source that introduces articles specific to the first meeting.
 const FIRST_MEETING: &str = "首次会议另见";
 
 /// The citations for a notice of the poll with this title.
@@ -51,8 +51,7 @@ const fn cite_for_later_meeting(kind: Kind) -> &'static str {
     }
 }
 
-/// The sources of the rules that a notice carries out; `None` for one that was not read in the
-/// statute itself.
+/// The sources of the rules behind a notice, with `None` for any not verified against the statute.
 fn list_sources(kind: Kind, rules: &Rules) -> Vec<Option<&str>> {
     fn statute<T>(rule: &Ruled<T>) -> Option<&str> {
         (rule.basis == Basis::L).then_some(&rule.source)
@@ -75,8 +74,8 @@ fn list_sources(kind: Kind, rules: &Rules) -> Vec<Option<&str>> {
     }
 }
 
-/// The law and articles at the start of a source such as `《吉林省物业管理条例》第 37、38 条：…`;
-/// none if it has another form.
+/// Parses the law and articles from a source such as `《吉林省物业管理条例》第 37、38 条：…`. Empty for other
+/// formats.
 fn parse_articles(source: &str) -> Vec<(&str, u8)> {
     let Some(law) = source.split_inclusive('》').next().filter(|law| law.starts_with('《'))
     else {
@@ -88,7 +87,7 @@ fn parse_articles(source: &str) -> Vec<(&str, u8)> {
     numbers.filter_map(|number| Some((law, number.trim().parse().ok()?))).collect()
 }
 
-/// `三十七`. From 100 on, digits.
+/// Formats a number in Chinese numerals (`三十七`), or in digits from 100 up.
 fn format_numeral(number: u8) -> String {
     let digit = |value: u8| {
         "一二三四五六七八九"
@@ -140,7 +139,7 @@ mod tests {
         );
         assert_eq!(local(shanghai, Kind::Meeting, "临时会议"), "");
 
-        // The days are assumed there, though the source names an article.
+        // Shandong's period is an assumption, so its article is not cited.
         assert_eq!(local(find_place("shandong").unwrap(), Kind::Candidates, ""), "");
         for kind in Kind::ALL {
             assert_eq!(

@@ -1,4 +1,4 @@
-//! What a notice says about a choice among offers: when one is chosen, and the run-off.
+//! Notice text for a choice among bids, covering the winning condition and the run-off.
 //!
 //! No law provides for a run-off, so the first notice has to announce it.
 
@@ -13,7 +13,7 @@ pub(super) fn has_choice(package: &Agenda) -> bool {
     package.items.iter().any(|item| matches!(item, AgendaItem::Choice(_)))
 }
 
-/// When an offer is chosen, without a full stop.
+/// Describes the majority that a bid needs, without a full stop.
 pub(super) const fn choice_words(majority: Majority) -> &'static str {
     match majority {
         Majority::Ordinary => {
@@ -25,7 +25,7 @@ pub(super) const fn choice_words(majority: Majority) -> &'static str {
     }
 }
 
-/// What follows if no offer is chosen. Empty if the poll has no choice.
+/// Explains what happens if no bid wins. Empty if the poll has no choice item.
 pub(super) fn describe_run_off(package: &Agenda, rules: &Rules) -> String {
     const REJECTION: &str = "选“都不同意”的面积和人数都过半数的，各方案均未通过。";
     if !has_choice(package) {

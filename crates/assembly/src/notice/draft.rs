@@ -25,7 +25,7 @@ use crate::course::Course;
 use crate::nomination::shown_building;
 use crate::notice::basis::cite;
 
-/// Marks a place that a person has to fill in. A notice that still has one cannot be frozen.
+/// A placeholder for staff to fill in. A notice that still has one cannot be frozen.
 pub const GAP: &str = "【请填写】";
 
 /// Who can stand (指导规则 31), and what the nomination form asks.
@@ -48,9 +48,9 @@ pub struct Facts<'f, P = Package> {
     pub rules: &'f Rules,
     /// SHA-256 of the masked roll as published.
     pub masked: Option<Digest>,
-    /// Where the public site is, without `https://`.
+    /// The public site's address, without `https://`.
     pub host: &'f str,
-    /// Now, UTC milliseconds.
+    /// The current time, in UTC milliseconds.
     pub now: i64,
     /// The frozen notice that is corrected, with its title and day.
     pub corrected: Option<(Digest, &'f str, Date)>,
@@ -73,13 +73,12 @@ impl<'f> Facts<'f> {
     }
 }
 
-/// Makes the draft. `None` if the poll has not got that far: no notice of a meeting that is not
-/// announced, or of a result that is not published.
+/// Drafts a notice. Returns `None` if the poll has not reached the stage that the notice announces.
 pub fn draft(kind: Kind, facts: &Facts<'_>) -> Option<Notice> {
     draft_with(kind, &facts.with_package(&facts.package.into()), &Known::default())
 }
 
-/// Makes the draft with everything that the service knows.
+/// Drafts a notice using the additional details in `known`.
 #[doc(hidden)]
 pub fn draft_with(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> Option<Notice> {
     let names = names(kind, facts)?;
@@ -101,8 +100,7 @@ pub fn draft_with(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> Optio
     })
 }
 
-/// The digests that a notice of this kind has to name now; `None` if what it would publish is not
-/// there.
+/// The digests that this kind of notice must include, or `None` if its document does not exist yet.
 pub fn names<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Vec<Digest>> {
     let course = facts.course;
     Some(match kind {
@@ -133,7 +131,7 @@ pub fn names<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Vec<Digest>> {
     })
 }
 
-/// The time that the notice is about, as far as the poll knows it.
+/// The date range that the notice covers, if known.
 pub fn window<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Window> {
     let calendar = &facts.rules.calendar.value;
     let today = calendar.date_at(facts.now).ok()?;
@@ -344,8 +342,8 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
         ),
         Kind::Counting => {
             let ends = course.ends().and_then(|at| end(calendar, at)).unwrap_or_else(|| GAP.into());
-            // The tellers' task begins when the voting ends. Only at midnight does somebody have to
-            // choose a later hour.
+            // Counting starts when voting ends. If that is at midnight, staff must enter a later
+            // time.
             let is_midnight =
                 course.ends().is_some_and(|at| matches!(calendar.end_at(at), Ok((_, 1440))));
             let opening = if is_midnight { GAP } else { "截止后随即开箱" };
@@ -430,7 +428,7 @@ fn objections(
         (Kind::Roll | Kind::Candidates | Kind::Result, Some(window), _) => {
             format!("{} 24:00 ", spoken(window.until))
         }
-        // An objection to the notice that nobody has answered keeps the voting from opening.
+        // An unanswered objection to the notice prevents voting from opening.
         (Kind::Meeting, _, Some(opens)) => format!("投票开始（{opens}）"),
         _ => GAP.into(),
     };
@@ -442,7 +440,7 @@ fn objections(
 
     let [name, place, phone] = [&known.name, &known.place, &known.phone].map(|text| or_gap(text));
     let convener = known.convener.name();
-    // The public page takes objections only to what a step of the poll has published.
+    // Online objections are accepted only for documents published by a poll step.
     let is_online = kind.names_digest() && known.access != OwnerAccess::Offline;
     let online = if is_online { "，或者在网上提出" } else { "" };
 
@@ -499,7 +497,7 @@ fn profiles(package: &Agenda) -> &'static str {
     if has_photos { "照片和简历" } else { "简历" }
 }
 
-/// `应选 5 人，候补不超过 2 人`.
+/// Formats the seats and alternates, as in `应选 5 人，候补不超过 2 人`.
 #[doc(hidden)]
 pub fn format_seats(&CommitteeItem { seats, alternates, .. }: &CommitteeItem) -> String {
     if alternates == 0 {
@@ -547,13 +545,12 @@ fn items(package: &Agenda) -> String {
     package.items.iter().enumerate().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// `2026年4月20日`.
+/// Formats a date as `2026年4月20日`.
 pub fn spoken(date: Date) -> String {
     format!("{}年{}月{}日", date.year(), date.month(), date.day())
 }
 
-/// When something begins: `2026年4月20日 08:00`. Midnight belongs to the day that begins:
-/// `2026年4月20日 00:00`.
+/// Formats a start time as `2026年4月20日 08:00`. Midnight is 00:00 of the new day.
 #[doc(hidden)]
 pub fn beginning(calendar: &Calendar, at: i64) -> Option<String> {
     match calendar.end_at(at).ok()? {
@@ -562,7 +559,7 @@ pub fn beginning(calendar: &Calendar, at: i64) -> Option<String> {
     }
 }
 
-/// When something ends. Midnight belongs to the day that ends: `2026年4月19日 24:00`.
+/// Formats an end time. Midnight is 24:00 of the day that is ending.
 fn end(calendar: &Calendar, at: i64) -> Option<String> {
     calendar.end_in_words(at).ok().map(|[chinese, _]| chinese)
 }

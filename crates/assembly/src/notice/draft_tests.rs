@@ -113,7 +113,7 @@ fn meeting_notice_is_filled_in_from_the_poll() {
     assert_eq!(meeting.names, [world.package.digest().unwrap()]);
     assert_eq!(meeting.window, Some(Window { from: date(2026, 4, 20), until: date(2026, 5, 10) }));
     assert_eq!(part(&meeting, Part::Title), "湖光小区业主大会会议公告");
-    // What ends at midnight ends with the day before.
+    // A midnight deadline is printed as the end of the previous day.
     assert_eq!(
         part(&meeting, Part::TimeWindow),
         "投票时间：2026年4月20日 08:00 至 2026年5月10日 24:00。"
@@ -279,7 +279,7 @@ fn a_draft_has_all_its_parts_once_the_poll_is_ready_for_it() {
     for kind in [Kind::Roll, Kind::Meeting, Kind::Reminder, Kind::Counting] {
         assert_eq!(draft(kind, &draft_only.facts()), None, "{kind:?}");
     }
-    // A correction of nothing.
+    // A correction needs a notice to correct.
     assert_eq!(draft(Kind::Correction, &world.facts()), None);
 }
 

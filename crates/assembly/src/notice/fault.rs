@@ -14,19 +14,19 @@ pub enum NoticeFault {
     /// A version that is not 1.
     #[error("version: {0} is not known, only 1")]
     Version(u32),
-    /// A part that this kind needs.
+    /// A required part is missing.
     #[error("{} is missing", .0.names()[1])]
     Missing(Part),
     /// Parts out of order, or one twice.
     #[error("{} stands twice or out of order", .0.names()[1])]
     Order(Part),
-    /// A place that somebody has to fill in.
+    /// A placeholder has not been filled in.
     #[error("{} is not finished", .0.names()[1])]
     Gap(Part),
     /// A text that cannot be printed.
     #[error("{} {fault}", .part.names()[1])]
     Text {
-        /// Which part.
+        /// The part with the invalid text.
         part: Part,
         /// The fault.
         fault: TextFault,
@@ -58,7 +58,7 @@ impl NoticeFault {
         }
     }
 
-    /// The part concerned, if it is one.
+    /// The affected part, if any.
     pub const fn part(&self) -> Option<Part> {
         match self {
             Self::Missing(part) | Self::Order(part) | Self::Gap(part) | Self::Text { part, .. } => {
@@ -68,7 +68,7 @@ impl NoticeFault {
         }
     }
 
-    /// Chinese and English.
+    /// The error message in Chinese and English.
     pub fn words(&self) -> [String; 2] {
         let chinese = match self {
             Self::Json(_) => "内容写法不对".to_owned(),

@@ -8,35 +8,35 @@ use crate::course::{LegalPeriod, Phase};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
-    /// 筹备组成立.
+    /// Formation of the preparatory group (筹备组成立).
     GroupFormed,
-    /// 名册公示.
+    /// Publication of the roll (名册公示).
     Roll,
-    /// 规约与议事规则草案.
+    /// Draft management rules and rules of procedure (规约与议事规则草案).
     DraftRules,
-    /// 候选人产生办法.
+    /// The nomination procedure (候选人产生办法).
     CandidateMethod,
-    /// 报名通知.
+    /// The call for candidates (报名通知).
     CallForCandidates,
-    /// 候选人公示.
+    /// Publication of the candidates (候选人公示).
     Candidates,
-    /// 会议公告.
+    /// The meeting notice (会议公告).
     Meeting,
-    /// 投票开始.
+    /// The start of voting (投票开始).
     VotingOpens,
-    /// 催票.
+    /// A reminder to vote (催票).
     Reminder,
-    /// 延期.
+    /// An extension of voting (延期).
     Extension,
-    /// 开箱计票.
+    /// The opening of ballot boxes and the count (开箱计票).
     Counting,
-    /// 结果公示.
+    /// Publication of the result (结果公示).
     Result,
-    /// 首次业委会会议.
+    /// The committee's first meeting (首次业委会会议).
     FirstCommitteeMeeting,
-    /// 备案.
+    /// The filing of the result (备案).
     Filing,
-    /// 更正.
+    /// A correction to an earlier notice (更正).
     Correction,
 }
 
@@ -44,29 +44,29 @@ pub enum Kind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Part {
-    /// 标题.
+    /// The title.
     Title,
-    /// 致全体业主.
+    /// The salutation to the owners.
     Salutation,
-    /// 法律依据.
+    /// The laws cited (法律依据).
     LegalBasis,
-    /// 事项.
+    /// The main text (事项).
     Matter,
-    /// 时间.
+    /// The dates and times.
     TimeWindow,
-    /// 地点和方式.
+    /// Where and how to take part.
     PlaceAndWay,
-    /// 计票规则.
+    /// How votes are counted.
     CountingRules,
-    /// 不投票的后果.
+    /// The effect of not voting.
     EffectOfSilence,
-    /// 异议: who, where, until when.
+    /// The contact, place and deadline for objections.
     Objections,
-    /// 附件.
+    /// The attachments.
     Annexes,
-    /// 落款.
+    /// The issuing body (落款).
     Signature,
-    /// 日期.
+    /// The date of issue.
     Date,
 }
 
@@ -93,7 +93,7 @@ impl Part {
         Self::Date,
     ];
 
-    /// Its name for people, in Chinese and English.
+    /// The display name, in Chinese and English.
     pub const fn names(self) -> [&'static str; 2] {
         match self {
             Self::Title => ["标题", "title"],
@@ -172,7 +172,7 @@ impl Kind {
         }
     }
 
-    /// Its name for people, in Chinese and English.
+    /// The display name, in Chinese and English.
     pub const fn names(self) -> [&'static str; 2] {
         match self {
             Self::GroupFormed => ["筹备组成立公告", "formation of the preparatory group"],
@@ -245,7 +245,7 @@ impl Kind {
         matches!(self, Self::Roll | Self::Candidates | Self::Meeting | Self::Result)
     }
 
-    /// Whether its time is that of the voting, as it was announced or extended.
+    /// Whether the notice's dates are the announced or extended voting period.
     pub const fn is_about_voting(self) -> bool {
         matches!(self, Self::Meeting | Self::VotingOpens | Self::Reminder | Self::Extension)
     }
@@ -262,9 +262,10 @@ impl Kind {
         }
     }
 
-    /// The first sentence of the part 法律依据. It has national law only; a draft adds the place's
-    /// own. The articles of 指导规则 are known from secondary sources: the preparatory group
-    /// confirms them before the first notice is posted.
+    /// The national law cited in the notice. Drafts add local law.
+    ///
+    /// The 指导规则 articles come from secondary sources, so the preparatory group should confirm them
+    /// before posting its first notice.
     pub const fn legal_basis(self) -> &'static str {
         match self {
             Self::GroupFormed | Self::CandidateMethod | Self::CallForCandidates => {

@@ -20,7 +20,7 @@ pub enum OwnerAccess {
 pub struct Known {
     /// Who signs the notice and takes objections.
     pub convener: Convener,
-    /// What the notice may offer owners.
+    /// The ways of taking part that the notice may offer.
     pub access: OwnerAccess,
     /// Whether owners vote only on paper.
     pub is_paper_only: bool,
@@ -40,10 +40,10 @@ pub struct Known {
     pub group: [Vec<String>; 2],
     /// The title of the first round, if the poll is a run-off.
     pub first_round: String,
-    /// The title of the poll whose undecided questions this one asks again, if any, and their
-    /// numbers in this one.
+    /// For a repeat vote, the earlier poll's title and the numbers of the repeated items in this
+    /// poll.
     pub repeated: Option<(String, Vec<usize>)>,
-    /// Whether nominations were taken over from an earlier attempt.
+    /// Whether nominations were copied from an earlier attempt.
     pub has_copied_nominations: bool,
     /// The tellers of the poll.
     pub tellers: Vec<String>,
@@ -83,7 +83,7 @@ impl Known {
     }
 }
 
-/// Names in a row, or a gap if there are none.
+/// Joins names into a list, or returns a placeholder if there are none.
 pub(super) fn listed(names: &[String]) -> String {
     if names.is_empty() { GAP.into() } else { names.join("、") }
 }

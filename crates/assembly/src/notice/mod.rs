@@ -48,9 +48,9 @@ pub struct Notice {
     pub version: u32,
     /// The poll's uuid.
     pub poll: String,
-    /// Which kind.
+    /// The kind of notice.
     pub kind: Kind,
-    /// First and last local day of the time that the notice is about.
+    /// The local date range that the notice covers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub window: Option<Window>,
     /// The texts, in the order of [`Part::ALL`].
@@ -154,7 +154,7 @@ impl Notice {
     }
 }
 
-/// `2026-04-20`.
+/// Serialises dates as `2026-04-20`.
 mod day {
     use jiff::civil::Date;
     use serde::{Deserialize, Deserializer, Serializer, de};

@@ -1,4 +1,4 @@
-//! Checks that the days in a notice are long enough for its legal period.
+//! Checks a notice's dates against its legal period.
 
 use jiff::civil::Date;
 use yepiao_election::rules::{Calendar, CalendarFault, DayUnit, Period, Rules};
@@ -6,7 +6,7 @@ use yepiao_election::rules::{Calendar, CalendarFault, DayUnit, Period, Rules};
 use super::draft::spoken;
 use super::{Kind, Notice};
 
-/// A fault of the days in a notice.
+/// An error in a notice's dates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum PeriodFault {
     /// The publication, or the time for comments, would end too early.
@@ -21,7 +21,7 @@ pub enum PeriodFault {
 }
 
 impl PeriodFault {
-    /// Chinese and English.
+    /// The error message in Chinese and English.
     pub fn words(&self) -> [String; 2] {
         let chinese = match self {
             Self::TooShort(day) => format!("按规则要公示到 {} 24:00", spoken(*day)),
@@ -71,7 +71,7 @@ pub fn check(notice: &Notice, posted: Date, rules: &Rules) -> Result<(), PeriodF
         return Ok(());
     };
     match notice.kind {
-        // Its window is the voting, which comes after the period.
+        // A meeting notice gives the voting dates, which must follow the notice period.
         Kind::Meeting if window.from <= last_day => Err(PeriodFault::BeginsTooEarly(last_day)),
         Kind::Meeting => Ok(()),
         _ if window.until < last_day => Err(PeriodFault::TooShort(last_day)),

@@ -8,7 +8,7 @@ use yepiao_crypto::hash::Digest;
 
 use crate::nomination::review::Person;
 
-/// One entry.
+/// An entry in the posting log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Posting {
@@ -18,11 +18,11 @@ pub struct Posting {
     pub place: String,
     /// The state of the notice there.
     pub seen: Seen,
-    /// When, UTC milliseconds.
+    /// The time of the observation, in UTC milliseconds.
     pub at: i64,
     /// SHA-256 of the photo.
     pub photo: Digest,
-    /// By whom.
+    /// The person who recorded the entry.
     pub by: Person,
 }
 
@@ -32,14 +32,14 @@ pub struct Posting {
 pub enum Seen {
     /// 已张贴: on display.
     Hangs,
-    /// 已脱落、被撕: it was gone.
+    /// The notice fell off or was torn down.
     Gone,
     /// 已取下: taken down by the preparatory group.
     TakenDown,
 }
 
 impl Seen {
-    /// All of them.
+    /// All posting states.
     pub const ALL: [Self; 3] = [Self::Hangs, Self::Gone, Self::TakenDown];
 
     /// Its stable name, as in JSON.
@@ -64,8 +64,7 @@ pub struct PostingSummary {
     pub missing: Vec<String>,
     /// When the last location got it, in UTC milliseconds. `None` while a location is missing.
     pub since: Option<i64>,
-    /// Places where it was found gone or was taken down before `until`, and not seen hanging
-    /// afterwards.
+    /// Locations where the notice went missing or was removed before `until`, and was not reposted.
     pub interrupted: Vec<String>,
 }
 

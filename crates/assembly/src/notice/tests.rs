@@ -14,7 +14,7 @@ fn rules() -> RuleSet {
     RuleSet::parse(BuiltIn::National.text().as_bytes()).unwrap()
 }
 
-/// A complete notice of a kind, about 20 April to 10 May.
+/// Builds a complete notice covering 20 April to 10 May.
 fn notice(kind: Kind) -> Notice {
     let text = |part: Part| PartText { part, text: format!("{}……", part.names()[0]) };
     Notice {
@@ -102,7 +102,7 @@ fn rejects_malformed_notices() {
 fn a_short_period_is_rejected_with_the_required_last_day() {
     let rules = rules();
     let rules = rules.rules();
-    // Posted on Saturday 4 April: fifteen days end on Sunday the 19th, so on Monday the 20th
+    // Fifteen days from Saturday 4 April end on a Sunday, so the deadline moves to Monday the 20th
     // (民法典 203).
     assert_eq!(last_day(Kind::Meeting, date(2026, 4, 4), rules), Ok(Some(date(2026, 4, 20))));
     assert_eq!(
@@ -147,7 +147,7 @@ fn a_notice_counts_as_posted_when_the_last_location_has_it() {
     assert_eq!(hung(&all, meeting, &places, 99).since, Some(30));
     // A photo taken after the cut-off time does not count.
     assert_eq!(hung(&all, meeting, &places, 20).missing, [places[1].clone()]);
-    // Another notice on the same board is not this one.
+    // Postings of one notice do not count for another.
     assert_eq!(hung(&all, Digest::of(b"other"), &places, 99).missing, places);
 
     let torn = [entry(0, Seen::Hangs, 10), entry(1, Seen::Hangs, 10), entry(1, Seen::Gone, 50)];

@@ -8,7 +8,7 @@ use super::choice::choice_words;
 
 const QUORUM: &str = "须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。";
 
-/// 计票规则, from the items: who has to take part, and what majority each item needs (民法典 278).
+/// Describes the quorum and the majority that each item needs (民法典 278).
 pub fn counting_words(language: Language, package: &Package) -> String {
     describe_counting(language, &package.into())
 }
@@ -58,7 +58,7 @@ pub(super) fn describe_counting(language: Language, package: &Agenda) -> String 
     text
 }
 
-/// The same for a notice that has numbered the items: those with one rule share a sentence.
+/// Describes the counting rules by item number, grouping items that share a rule.
 pub(super) fn counting_words_by_number(package: &Agenda) -> String {
     let rule = |item: &AgendaItem| match item {
         AgendaItem::Committee(_) => "候选人得到参与表决面积过半数且人数过半数同意的，按名次当选",
@@ -101,8 +101,7 @@ pub(super) fn ranking_words(rules: &Rules) -> String {
     format!("候选人的名次{order}；并列而影响当选的，{tie}决定。")
 }
 
-/// How many have to be elected for a committee to come about. Empty for a by-election, where any
-/// number will do.
+/// States the minimum number of members needed to form a committee. Empty for a by-election.
 pub(super) fn describe_least_number(item: &CommitteeItem, rules: &Rules) -> String {
     match item.committee(rules).least {
         0 | 1 => String::new(),
@@ -110,7 +109,7 @@ pub(super) fn describe_least_number(item: &CommitteeItem, rules: &Rules) -> Stri
     }
 }
 
-/// 不投票的后果.
+/// Describes the effect of not voting.
 pub const fn silence_words(language: Language, rule: NonResponse) -> &'static str {
     match (language, rule) {
         (Language::Chinese, NonResponse::NotParticipating) => {

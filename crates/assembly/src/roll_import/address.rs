@@ -8,7 +8,8 @@ pub(super) fn longest_run(text: &str) -> usize {
     text.split(|sign: char| !sign.is_ascii_alphanumeric()).map(str::len).max().unwrap_or(0)
 }
 
-/// Whether a text is the number of a record, such as the registry's 不动产单元号. No door has one.
+/// Whether the text is a record code, such as the registry's 不动产单元号, and too long for a flat
+/// number.
 pub(super) fn is_code(text: &str) -> bool {
     text.len() >= 10 && {
         let text = tight(text);
@@ -17,20 +18,20 @@ pub(super) fn is_code(text: &str) -> bool {
     }
 }
 
-/// Whether a heading promises the number of a record rather than that of a door.
+/// Whether a heading suggests record codes rather than flat numbers.
 pub(super) fn is_record_heading(heading: &str) -> bool {
     ["编", "代码", "户号", "房屋号"].iter().any(|word| heading.contains(word))
         && !word::is_villa(heading)
 }
 
-/// Whether a text is a floor and a door: `501`, `1202室`.
+/// Whether the text is a flat number that includes the floor, such as `501` or `1202室`.
 pub(super) fn is_room_number(text: &str) -> bool {
     let room = place::room(text);
     (3..=4).contains(&room.len()) && room.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Building, stair and room, if a cell has a whole address. Dates, phones and codes have dashes
-/// too.
+/// Parses a full address into building, stairwell and room. Rejects dates, phone numbers and codes,
+/// which also contain dashes.
 pub(super) fn read_flat(text: &str) -> Option<[String; 3]> {
     let divided = place::address(text).or_else(|| place::address(&part::split(text)?.1));
     let flat = divided.or_else(|| Some(split_behind_name(text)?.1))?;
@@ -40,8 +41,8 @@ pub(super) fn read_flat(text: &str) -> Option<[String; 3]> {
     (has_short_parts && (room.len() >= 3 || !text.is_ascii())).then_some(flat)
 }
 
-/// Divides an address that has no word for the building into the name of its street or estate and
-/// the flat: `湖光路88弄12号501室`, `翠湖天地3-2-501`.
+/// Splits an address with no building suffix into the street or community name and the flat, as in
+/// `湖光路88弄12号501室` or `翠湖天地3-2-501`.
 pub(super) fn split_behind_name(text: &str) -> Option<(String, [String; 3])> {
     let text = place::room(text);
     let front = text.trim_end_matches(|sign: char| sign.is_ascii_alphanumeric() || sign == '-');
@@ -62,7 +63,7 @@ pub(super) fn split_behind_name(text: &str) -> Option<(String, [String; 3])> {
     is_certain.then(|| (name.to_owned(), flat))
 }
 
-/// The building and stair that a text ends with: `湖光小区3栋`, `湖光路8号3号楼2单元`.
+/// Parses the building and stairwell at the end of text such as `湖光路8号3号楼2单元`.
 pub(super) fn read_building(text: &str) -> Option<[String; 2]> {
     let text = tight(text);
     let (_, building, rest) = place::building_in(&text)?;

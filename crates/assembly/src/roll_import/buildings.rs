@@ -1,4 +1,4 @@
-//! Names buildings and rooms by what all rows show together: parts of the estate, villas, and
+//! Adjusts addresses using patterns across all rows, such as community zones, villas and parking
 //! levels.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -14,7 +14,7 @@ use super::notes::Note;
 use super::reading::Reading;
 use super::value::{part, place};
 
-/// The least area of a house that is not called a villa, in 0.01 m².
+/// The minimum area for treating an unlabelled building as a villa, in 0.01 m².
 const MIN_HOUSE_AREA: u64 = 15_000;
 
 /// A room name this long is treated as a description.
@@ -26,8 +26,8 @@ fn is_home(draft: &Draft) -> bool {
     draft.likely_use() == UnitUse::Residential && !draft.address.room.is_empty()
 }
 
-/// Divides addresses such as `湖光路88弄12号501`, if no home has a building otherwise. Where the
-/// streets differ, they stay in the buildings' names.
+/// Splits addresses such as `湖光路88弄12号501` if no home has a building yet. If there are several
+/// streets, each building name includes its street.
 pub(super) fn divide_behind_names(reading: &mut Reading) {
     // A building that somebody typed into one row must not change how the others are read.
     if reading
@@ -116,14 +116,13 @@ pub(super) fn doubt_odd_places(reading: &mut Reading, layouts: &[Layout]) {
     }
 }
 
-/// Puts the part before each building, if the estate has several. An estate of one part keeps its
-/// plain numbers.
+/// Prefixes each building with its phase or zone, if the community has more than one.
 pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
     let parts: BTreeSet<&String> =
         reading.drafts.iter().map(|draft| &draft.part).filter(|part| !part.is_empty()).collect();
     let parts: Vec<String> = parts.into_iter().cloned().collect();
 
-    // The first part often has no name: `3栋` and `二期3栋`.
+    // The first phase is often unnamed, as in `3栋` alongside `二期3栋`.
     let is_later = |part: &String| part.ends_with(['期', '区', '团']) && !part.ends_with("小区");
     let units = |named: bool| {
         reading
@@ -166,8 +165,8 @@ pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
     reading.notes.insert(Note::parts(&parts));
 }
 
-/// Divides rooms such as `1-1-2-201`, if all of four parts repeat their floor. Otherwise the first
-/// number may be a part of the estate.
+/// Splits four-part addresses such as `1-1-2-201` if the third part is always the floor. Otherwise
+/// the first number could be a zone.
 pub(super) fn divide_rooms_with_floors(reading: &mut Reading) {
     let is_whole =
         |draft: &&mut Draft| draft.address.building.is_empty() && draft.address.stair.is_empty();
@@ -186,8 +185,7 @@ pub(super) fn divide_rooms_with_floors(reading: &mut Reading) {
     }
 }
 
-/// Puts the level before the parking spaces and storage rooms of a building, if their numbers begin
-/// anew on each level.
+/// Prefixes parking spaces and storage rooms with their level if numbering restarts on each level.
 pub(super) fn add_levels(reading: &mut Reading) {
     let has_level = |draft: &Draft| {
         !draft.level.is_empty()
@@ -215,8 +213,8 @@ pub(super) fn add_levels(reading: &mut Reading) {
     }
 }
 
-/// A building is one unit if no row gives it a room or a stair, all give it one area, and it is
-/// called a villa or is as large.
+/// Treats a building as one unit if its rows have no room or stairwell, agree on the area, and
+/// either call it a villa or give a villa-sized area.
 pub(super) fn find_villas(reading: &mut Reading) {
     let mut buildings: BTreeMap<String, Vec<_>> = BTreeMap::new();
     for draft in reading.drafts.iter_mut().filter(|draft| !draft.address.building.is_empty()) {

@@ -18,18 +18,18 @@ use super::value::{owner, surname};
 pub struct Cause {
     /// A stable id for the cause, which reveals nothing about the rows' contents.
     pub id: String,
-    /// The code of all rows.
+    /// The reason code shared by the rows.
     pub code: RowCode,
-    /// The column of all rows, if it is about one.
+    /// The affected column, if any.
     pub column: Option<Field>,
-    /// The word that all of these cells have (`空置`); empty if they differ.
+    /// The word shared by the affected cells, such as `空置`, or empty if they differ.
     pub word: String,
     /// The rows, sorted.
     pub rows: Vec<RowPosition>,
 }
 
 impl Cause {
-    /// What a decision about all rows says about their word, if that holds for other files too.
+    /// Derives a word's meaning from a bulk decision, if it can be reused for later files.
     pub fn word_meaning(&self, actions: &[Action]) -> Option<WordMeaning> {
         let meaning = match (self.code, actions) {
             (RowCode::ColumnUnknown, [Action::Fix { column, text }])

@@ -27,12 +27,12 @@ impl<'a> Cells<'a> {
         Self { layout, habits, line, fixes }
     }
 
-    /// Reads a text instead of a field's cell.
+    /// Overrides a field's cell with the given text.
     pub(super) fn replace(&mut self, field: Field, text: &'a str) {
         self.fixes.push((field, text));
     }
 
-    /// The cells with content in the columns of a role, with their headings.
+    /// The non-blank cells with this field and role, paired with their headings.
     pub(super) fn with_role(
         &self,
         field: Field,
@@ -46,8 +46,7 @@ impl<'a> Cells<'a> {
         cells.filter(|(_, cell)| !cell.is_blank())
     }
 
-    /// The further owners that this row names in columns of their own. None if a person typed the
-    /// owners.
+    /// The co-owners listed in separate columns. Empty if the owners were entered manually.
     pub(super) fn co_owners(&self) -> Vec<Role> {
         let is_named = |role: &Role| {
             let name = width::tight(&self.own_cell(Field::Name, *role).text);
@@ -60,8 +59,7 @@ impl<'a> Cells<'a> {
         self.layout.co_owners().filter(|_| !self.is_typed(Field::Name)).filter(is_named).collect()
     }
 
-    /// The cell of a field. Names, numbers and shares of co-owners follow the first owner's, as if
-    /// all stood in one cell.
+    /// Returns a field's cell, with any co-owners' names, ID numbers or shares appended.
     pub(super) fn cell(&self, field: Field) -> Cell {
         if let Some((_, text)) = self.fixes.iter().rev().find(|(fixed, _)| *fixed == field) {
             return Cell::text(*text);
@@ -69,7 +67,8 @@ impl<'a> Cells<'a> {
 
         let mut cell = self.own_cell(field, Role::Whole);
         if matches!(field, Field::Name | Field::IdNumber | Field::Share) {
-            // A missing number keeps its place, so that the others stay with their owners.
+            // Use a placeholder for a missing number, so that the rest still line up with their
+            // owners.
             let text = |cell: Cell| {
                 if field == Field::IdNumber && numbers(&cell).is_empty() {
                     "无".into()
@@ -91,7 +90,7 @@ impl<'a> Cells<'a> {
     pub(super) fn own_cell(&self, field: Field, role: Role) -> Cell {
         let mut cells = self.with_role(field, role).map(|(_, cell)| cell);
         let first = cells.next().cloned().unwrap_or_default();
-        // A column for cards and one for companies; whoever has both numbers is asked about.
+        // Personal and company IDs may have separate columns. A row with both needs review.
         match cells.next().filter(|_| field == Field::IdNumber) {
             Some(second) if second.text != first.text => {
                 Cell::text(format!("{}、{}", first.text, second.text))
@@ -105,8 +104,8 @@ impl<'a> Cells<'a> {
         self.layout.marks.get(&self.line.number).copied()
     }
 
-    /// All remarks. Those from other columns than 备注 have their heading, without which `是` says
-    /// nothing.
+    /// Joins all remarks. Values from columns other than 备注 include their heading, since a bare `是`
+    /// would be meaningless.
     pub(super) fn remarks(&self) -> String {
         let headed = [Role::Standing, Role::Relation]
             .into_iter()
@@ -119,7 +118,7 @@ impl<'a> Cells<'a> {
         all.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("；")
     }
 
-    /// Whether a person gave the text of a field.
+    /// Whether the field was overridden manually.
     pub(super) fn is_typed(&self, field: Field) -> bool {
         self.fixes.iter().any(|(fixed, _)| *fixed == field)
     }
@@ -142,7 +141,7 @@ impl<'a> Cells<'a> {
     }
 }
 
-/// The numbers of a cell: divided by marks, and by spaces if every part is as long as a number.
+/// Splits a cell into ID numbers at punctuation, and at spaces if every part is long enough.
 pub(super) fn numbers(cell: &Cell) -> Vec<String> {
     if !cell.is_empty() && cell.text.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
         return split_joined_ids(cell.text.clone());
@@ -171,10 +170,10 @@ fn split_joined_ids(number: String) -> Vec<String> {
     }
 }
 
-/// A cell of a row, whole.
+/// An unmasked cell of a row.
 #[derive(Clone, PartialEq, Eq)]
 pub struct RowCell {
-    /// As the spreadsheet program names the column.
+    /// The spreadsheet column letter.
     pub letter: String,
     /// The column's heading as written.
     pub heading: String,
@@ -184,7 +183,7 @@ pub struct RowCell {
     pub text: String,
 }
 
-/// All cells of a line with content.
+/// Returns a line's non-empty cells, unmasked.
 pub(super) fn whole(layout: &Layout, line: &Line) -> Vec<RowCell> {
     let cells =
         layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.text.trim().is_empty());
@@ -197,9 +196,10 @@ pub(super) fn whole(layout: &Layout, line: &Line) -> Vec<RowCell> {
     cells.collect()
 }
 
-/// A text of [`Waiting`](super::Waiting) or [`Correction`](super::Correction) for somebody who does
-/// not need to know whom it is about: names are cut to the first character and remarks are left
-/// out. Organisations and words that are not a name (`空置`) stay.
+/// Masks text from a [`Waiting`](super::Waiting) or [`Correction`](super::Correction).
+///
+/// Names are reduced to their first character and remarks are hidden. Organisation names and
+/// placeholders such as `空置` are unchanged.
 pub fn discreet(column: Option<Field>, text: &str) -> String {
     match column {
         Some(Field::Name | Field::Representative | Field::Guardian) if !owner::is_word(text) => {
@@ -215,8 +215,8 @@ pub fn discreet(column: Option<Field>, text: &str) -> String {
     }
 }
 
-/// A person's name masked, an organisation's whole. What stands behind an organisation's name is
-/// left out, because it may name a person.
+/// Masks a person's name but not an organisation's. Text after an organisation's name is dropped,
+/// because it may name a person.
 pub fn discreet_name(name: &str) -> String {
     let first = name.split_whitespace().next().unwrap_or_default();
     let bare = first
@@ -226,8 +226,7 @@ pub fn discreet_name(name: &str) -> String {
     if owner::is_organisation(bare) { bare.to_owned() } else { masked_name(name, None) }
 }
 
-/// A text for display: numbers of cards and phones are masked, in whatever column they were
-/// written.
+/// Masks ID and phone numbers for display, even if they are in the wrong column.
 pub(super) fn shown(column: Option<Field>, text: &str) -> String {
     let text: String = text.chars().take(200).collect();
     match column {

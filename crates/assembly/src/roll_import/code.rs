@@ -1,51 +1,51 @@
-//! Codes: why a row waits for a person's decision, and which corrections were made without one.
-//! They are part of the JSON of `yepiao roll check`.
+//! Codes for rows that need review and for automatic corrections. They appear in the JSON output of
+//! `yepiao roll check`.
 
 use serde::{Deserialize, Serialize};
 
 use super::field::Field;
 
-/// Most other rows that a row is compared with or refers to: a file may give thousands of rows one
-/// room or one number.
+/// The maximum number of rows that one row is compared with or refers to, since thousands may share
+/// a room or ID number.
 pub(super) const OTHERS: usize = 20;
 
 /// Why a row needs a person's decision.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RowCode {
-    /// The identity number lost digits in a spreadsheet (15 are kept), or was written with stars.
+    /// The ID number was rounded to 15 digits by a spreadsheet, or contains asterisks.
     IdLostDigits,
-    /// The identity number has no known form, or its check digit does not fit.
+    /// The ID number has an unknown format or a wrong check digit.
     IdCheckDigit,
     /// No identity number, or the file hides the numbers on purpose.
     IdMissing,
-    /// No area, or no number in its place.
+    /// The area is missing or not a number.
     AreaMissing,
     /// An area of zero or less.
     AreaNotPositive,
-    /// An area that hardly any unit of this use has.
+    /// The area is implausible for this type of unit.
     AreaImplausible,
-    /// Several rows of one unit that are not plainly its co-owners.
+    /// The unit has several rows that are not clearly co-owners.
     UnitTwice,
-    /// No room, or a place that no flat has, such as the code of a record.
+    /// The room is missing, or is not a plausible address (a record code, for example).
     UnitMissing,
-    /// A word instead of a name. With the column [`Field::Remark`]: the file says that the row is
-    /// no longer true (已注销).
+    /// The name is a placeholder. If the column is [`Field::Remark`], the file marks the row as
+    /// outdated (已注销).
     OwnerPlaceholder,
     /// No name.
     OwnerMissing,
-    /// The row says that the owner has died: who inherits?
+    /// The owner is marked as deceased, so the heir must be identified.
     OwnerDeceased,
     /// Younger than 18 (民法典 17, 27) and no guardian named.
     MinorWithoutGuardian,
-    /// Names and numbers do not fit together, or one number stands with two names.
+    /// Names cannot be matched to ID numbers, or one number appears under two names.
     TwoOwnersUnclear,
-    /// A column, or a word in a column of fixed words, that is not understood.
+    /// A column, or a value in a column with fixed choices, was not recognised.
     ColumnUnknown,
 }
 
 impl RowCode {
-    /// All, in the order of decisions.
+    /// All codes, in the order in which they should be resolved.
     pub const ALL: [Self; 14] = [
         Self::IdLostDigits,
         Self::IdCheckDigit,
@@ -90,23 +90,23 @@ impl RowCode {
 pub enum Repair {
     /// Spaces, full-width or invisible characters.
     Spacing,
-    /// Another way of writing a building, stair or room: `3号楼`.
+    /// A building, stairwell or room such as `3号楼` was normalised.
     Place,
     /// An address in one cell, divided into its parts.
     AddressDivided,
-    /// Leading zeros that the other rooms of the building have.
+    /// Leading zeros were restored to match the building's other rooms.
     LeadingZeros,
-    /// An empty cell under the building or stair of the row above.
+    /// An empty building or stairwell was copied from the row above.
     FilledDown,
-    /// An empty cell, known from another row of the same unit.
+    /// An empty cell was filled from another row of the same unit.
     FromSameUnit,
-    /// Unit, commas or further decimals of an area.
+    /// An area's unit, commas or extra decimals were normalised.
     AreaWritten,
-    /// No or an unknown basis of the area; taken by whether there is a certificate.
+    /// A missing or unknown area basis was inferred from whether there is a certificate.
     BasisAssumed,
-    /// No use; taken by the name of the place.
+    /// A missing use was inferred from the address.
     UseAssumed,
-    /// Another way of writing an identity number: `x`, spaces, 15 digits.
+    /// An ID number with a lowercase `x`, spaces or 15 digits was normalised.
     IdWritten,
     /// Several owners in one cell.
     OwnersDivided,
@@ -116,35 +116,34 @@ pub enum Repair {
     PhonesDivided,
     /// A text that is not a phone number is left out.
     PhoneUnreadable,
-    /// A word for the developer in a unit marked as the developer's.
+    /// A placeholder name in a developer-held unit was read as the developer.
     OwnerPlaceholder,
-    /// The same row once more.
+    /// The row duplicates another.
     RowRepeated,
 }
 
 /// A row of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RowPosition {
-    /// Which of the recognised tables, from 0.
+    /// The zero-based index of the table.
     #[serde(default)]
     pub table: usize,
-    /// Line as the spreadsheet program counts it, from 1.
+    /// The spreadsheet row number, starting at 1.
     pub line: u32,
 }
 
 /// A row that needs a decision.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Waiting {
-    /// The row; for an unknown column the line of the headings.
+    /// The row's position, or the heading row's for an unknown column.
     pub at: RowPosition,
-    /// Why.
+    /// The reason for review.
     pub code: RowCode,
-    /// In which column, if in one.
+    /// The affected column, if any.
     pub column: Option<Field>,
-    /// The text of the cell, with numbers of cards and phones masked; for an unknown column its
-    /// heading and letter.
+    /// The cell's text with ID and phone numbers masked, or an unknown column's heading and letter.
     pub found: String,
-    /// Lines of other rows that it is about, in the same sheet or not; at most 20.
+    /// Up to 20 related rows, from any sheet.
     pub others: Vec<RowPosition>,
 }
 
@@ -155,10 +154,10 @@ pub struct Correction {
     pub at: RowPosition,
     /// The column.
     pub column: Field,
-    /// The text in the file, with numbers of cards and phones masked.
+    /// The original text, with ID and phone numbers masked.
     pub from: String,
     /// The corrected text.
     pub to: String,
-    /// Why.
+    /// The kind of correction.
     pub code: Repair,
 }

@@ -1,5 +1,5 @@
-//! Tells a second list of the same flats (a copied sheet, the ledger of fees) from a sheet for a
-//! further building.
+//! Distinguishes duplicate lists of the same flats, such as a fee ledger, from sheets for other
+//! buildings.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -19,15 +19,15 @@ use super::value::place;
 pub(super) struct Copies {
     /// For each copy, the table that has most of its rows.
     originals: BTreeMap<usize, usize>,
-    /// Rows of copies that say nothing new. Other rows stay, and wait if they contradict the
-    /// original.
+    /// Duplicate rows that add no information. Other rows remain, and need review if they
+    /// contradict the original.
     repeated: BTreeSet<RowPosition>,
 }
 
-/// Part, building, stair, room and owner.
+/// Zone, building, stairwell, room and owner.
 type Key<'d> = [&'d str; 5];
 
-/// The owners of a row; one `None` for a row without any.
+/// Yields one entry per owner, or a single entry with `None` if the row has no owners.
 fn entries(draft: &Draft) -> impl Iterator<Item = (Key<'_>, Option<&Owner>)> {
     let owners = draft.owners.iter().map(Some).chain(draft.owners.is_empty().then_some(None));
     let unit = &draft.address;
@@ -111,7 +111,7 @@ impl Copies {
 
             for draft in rows {
                 for (key @ [_, building, stair, room, name], owner) in entries(draft) {
-                    // A second list often leaves out the part or the building.
+                    // A duplicate list often omits the zone or building.
                     for key in [key, ["", building, stair, room, name], ["", "", stair, room, name]]
                     {
                         known.entry(key).or_insert((draft, owner));
@@ -126,8 +126,8 @@ impl Copies {
         self.originals.get(&table).copied().unwrap_or(table)
     }
 
-    /// Takes the repeated rows out. If several other sheets remain, rows without a building get
-    /// their sheet's name for it.
+    /// Removes duplicate rows. If several sheets remain, the sheet name fills in any missing
+    /// building.
     pub(super) fn apply(&self, layouts: &[Layout], reading: &mut Reading) {
         let sheet = |table: usize| layouts.get(table).map_or("", |layout| layout.sheet.as_str());
         for (copy, original) in &self.originals {
@@ -175,8 +175,8 @@ impl Copies {
     }
 }
 
-/// A flat and its cellar have one number and one owner, and so do a developer's flats on the sheets
-/// `1` and `2`.
+/// Whether two rows with the same number and owner could be one unit. They might instead be a flat
+/// and its cellar, or a developer's flats on sheets `1` and `2`.
 fn may_be_one_unit(layouts: &[Layout], first: &Draft, later: &Draft) -> bool {
     let building = |draft: &Draft| {
         let sheet = &layouts.get(draft.at.table)?.sheet;

@@ -33,16 +33,16 @@ pub enum Action {
         /// The new text; it is checked like that of the file.
         text: String,
     },
-    /// The row is no part of the roll.
+    /// Exclude the row from the roll.
     LeaveOut,
     /// The row is right and stays unchanged.
     Confirm {
-        /// The doubt that the person overrides.
+        /// The warning to override.
         code: RowCode,
     },
 }
 
-/// The text of a fix may be a number of an identity card.
+/// Omits the corrected text, which may be an ID number.
 impl fmt::Debug for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

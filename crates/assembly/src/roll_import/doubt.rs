@@ -10,11 +10,11 @@ use super::draft::Owner;
 use super::field::Field;
 use super::preview::Preview;
 
-/// A question that shares its [`RowCode`] with others, because that list is released and closed.
+/// A more specific reason within a [`RowCode`], which is released and cannot get new variants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Topic {
-    /// The file says that the row is no longer true.
+    /// The file marks the row as outdated.
     Outdated,
     /// The row's address does not look like a flat's.
     OddPlace,
@@ -24,27 +24,26 @@ pub enum Topic {
     NumberTwice,
 }
 
-/// What reading a row has found out about its doubts.
+/// Details of the problems found while parsing a row.
 #[derive(Clone, PartialEq, Eq, Default)]
 #[cfg_attr(not(feature = "service"), allow(dead_code, reason = "only the service asks questions"))]
 pub(super) struct Doubts {
     /// Codes that can be confirmed in other rows, but not in this one.
     pub(super) firm: Vec<RowCode>,
-    /// The only ID number of several owners.
+    /// The ID number, if the row has only one for several owners.
     pub(super) lone_number: Option<String>,
-    /// An ID number that another name has too.
+    /// An ID number that also appears under another name.
     pub(super) disputed_number: Option<String>,
-    /// Another way to read the cell of the names.
+    /// An alternative parse of the name cell.
     pub(super) other_names: Vec<String>,
-    /// The rows of the unit could be its co-owners', if they gave one area.
+    /// Whether the unit's rows would count as co-owners if their areas matched.
     pub(super) only_areas_differ: bool,
     pub(super) has_odd_place: bool,
-    /// The cells of names and ID numbers, masked as in [`Waiting::found`], if the row waits by
-    /// itself.
+    /// The name and ID cells, masked as in [`Waiting::found`], if the row itself needs review.
     pub(super) written: Option<[String; 2]>,
 }
 
-/// A row that waits or is held.
+/// A row that needs review or is blocked by one that does.
 #[derive(Clone, PartialEq, Eq)]
 #[cfg_attr(not(feature = "service"), allow(dead_code, reason = "only the service asks questions"))]
 pub(super) struct OpenRow {
@@ -72,7 +71,7 @@ impl Preview {
         self.layouts.get(at.table)?.open_rows.get(&at.line)
     }
 
-    /// The question behind a reason, if its code does not tell.
+    /// The specific reason for review, if the code covers several.
     #[doc(hidden)]
     pub fn topic(&self, wait: &Waiting) -> Option<Topic> {
         let doubts = &self.open_row(wait.at)?.doubts;

@@ -1,28 +1,28 @@
-//! What is known about an estate before a file is read.
+//! Existing knowledge about a community that affects how a file is parsed.
 
 use super::field::Field;
 use super::value::width::tight;
 
-/// The word that stands for all ID numbers that a file hides on purpose.
+/// The placeholder for any deliberately masked ID number.
 pub const HIDDEN_NUMBER: &str = "****";
 
-/// What people said about earlier files, and what the stored roll shows.
+/// Context from earlier imports and the stored roll.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Estate {
     /// The meanings of words. If a word appears twice, the later entry wins.
     pub words: Vec<WordMeaning>,
-    /// Whether the roll names its buildings by parts. A file about one part then does so too.
+    /// Whether the roll's building names include zones. If so, a single-zone file gets them too.
     pub has_parts: bool,
 }
 
-/// What a word in a column means: `110` as a use is `住宅`.
+/// A user-defined meaning for a cell value, such as `住宅` for the use code `110`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WordMeaning {
     /// [`Field::Use`] or [`Field::Developer`]; [`Field::IdNumber`] to accept [`HIDDEN_NUMBER`].
     pub column: Field,
     /// The word in the file.
     pub word: String,
-    /// The text that is read instead.
+    /// The replacement text.
     pub meaning: String,
 }
 

@@ -6,46 +6,46 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Field {
-    /// 楼栋.
+    /// The building (楼栋).
     Building,
-    /// 单元.
+    /// The stairwell (单元).
     Stair,
-    /// 房号.
+    /// The flat number (房号).
     Room,
-    /// 坐落: building, stair and room in one cell.
+    /// The building, stairwell and room in one cell (坐落).
     Address,
-    /// 用途.
+    /// The unit's use (用途).
     Use,
-    /// 专有面积.
+    /// The exclusively owned area (专有面积).
     Area,
-    /// 面积依据.
+    /// The source of the area figure (面积依据).
     AreaBasis,
-    /// 权证号.
+    /// The title certificate number (权证号).
     Certificate,
-    /// 权利人姓名.
+    /// The owner's name (权利人姓名).
     Name,
-    /// 证件类型.
+    /// The type of ID document (证件类型).
     IdKind,
-    /// 证件号码.
+    /// The ID number (证件号码).
     IdNumber,
-    /// 手机号.
+    /// The mobile number (手机号).
     Phone,
-    /// 份额.
+    /// The ownership share (份额).
     Share,
-    /// 建设单位持有.
+    /// Whether the developer holds the unit (建设单位持有).
     Developer,
-    /// 表决代表.
+    /// The voting representative (表决代表).
     Representative,
-    /// 监护人.
+    /// The owner's guardian (监护人).
     Guardian,
-    /// 备注.
+    /// Remarks (备注).
     Remark,
     /// Not needed for a roll.
     Ignored,
 }
 
 impl Field {
-    /// All that the template has, in its order.
+    /// The template's columns, in order.
     pub const TEMPLATE: [Self; 16] = [
         Self::Building,
         Self::Stair,
@@ -119,12 +119,12 @@ impl Field {
         all.find(|field| field.key() == text || field.title() == text)
     }
 
-    /// Whether two columns may hold it.
+    /// Whether the field may have several columns.
     pub(super) const fn may_repeat(self) -> bool {
         matches!(self, Self::IdNumber | Self::Phone | Self::Remark | Self::Ignored)
     }
 
-    /// Whether its cells are never to be shown whole.
+    /// Whether the field must be masked for display.
     pub(super) const fn is_secret(self) -> bool {
         matches!(self, Self::IdNumber | Self::Phone)
     }

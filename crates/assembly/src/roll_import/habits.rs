@@ -6,16 +6,16 @@ use super::layout::{Layout, Role};
 use super::sheet::Line;
 use super::value::{area, identity};
 
-/// The habits of a table's writer.
+/// The formatting conventions of a table.
 pub(super) struct Habits {
     pub(super) hides_numbers: bool,
-    /// `89,56`.
+    /// Whether areas use a decimal comma, as in `89,56`.
     pub(super) decimal_comma: bool,
     /// The building is written only in the first row of its block.
     pub(super) building_once: bool,
-    /// So does the stair.
+    /// The stairwell is written only in the first row of its block.
     pub(super) stair_once: bool,
-    /// So does the part of the estate.
+    /// The phase or zone is written only in the first row of its block.
     pub(super) part_once: bool,
 }
 

@@ -9,7 +9,7 @@ use super::value::area::{Area, area};
 use super::value::width::tight;
 use super::value::{owner, place, surname};
 
-/// Words of sums.
+/// Keywords that mark a totals row.
 const SUMS: [&str; 17] = [
     "总面积",
     "其中:",
@@ -30,7 +30,7 @@ const SUMS: [&str; 17] = [
     "total",
 ];
 
-/// Words with which a line below a table begins.
+/// Prefixes that mark a table's footer.
 const NOTES: [&str; 16] = [
     "制表",
     "审核",
@@ -54,14 +54,14 @@ const NOTES: [&str; 16] = [
 const EXAMPLES: [&str; 11] =
     ["如", "示范", "示例", "样例", "范例", "举例", "例如", "例子", "填写示例", "填表示例", "例"];
 
-/// What a line below the headings is.
+/// The kind of a line below the header.
 #[derive(PartialEq, Eq)]
 pub(super) enum LineKind {
     Row,
-    /// It says where the rows below it are.
+    /// A section title that gives the location of the following rows.
     Title(Section),
     Example,
-    /// A sum, a note, the headings once more, or nothing.
+    /// A total, note, repeated header or blank line.
     Other,
 }
 
@@ -75,7 +75,7 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
     let has_facts = own(Field::Area).any(|cell| area(&cell.text) != Area::Missing)
         || own(Field::IdNumber).any(is_id_number);
 
-    // Explanations at the side of a table have examples too, but no heading.
+    // Skip columns without a heading, because side notes can also contain examples.
     let headed = layout
         .columns
         .iter()
@@ -136,8 +136,8 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
     if is_row(layout, line) { LineKind::Row } else { LineKind::Other }
 }
 
-/// `示例`, `例:1`, `张三(示例)`, `此行为示例`; not `示例房地产公司`, and not a remark that gives an
-/// example of something.
+/// Matches example markers such as `示例`, `例:1` and `张三(示例)`, but not `示例房地产公司` or a remark that
+/// merely cites an example.
 fn marks_example(text: &str, is_remark: bool) -> bool {
     if !text.contains(['例', '如', '范']) {
         return text.eq_ignore_ascii_case("example");
@@ -154,7 +154,7 @@ fn marks_example(text: &str, is_remark: bool) -> bool {
         .any(|words| text.contains(words))
 }
 
-/// A label, a sentence, a date, or a template's hint.
+/// Whether a cell is a label, sentence, date or template hint.
 fn is_prose(cell: &Cell) -> bool {
     let text = tight(&cell.text);
     cell.kind == Kind::Date
@@ -208,13 +208,12 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
         .chain(layout.of(Field::Address))
         .filter_map(|column| line.cell(column));
     let mut names = layout.of(Field::Name).filter_map(|column| line.cell(column));
-    // `合计 | 1200.5 | 12户` has something in both columns, too.
+    // A totals row such as `合计 | 1200.5 | 12户` can also fill the room and name columns.
     let identified = places
         .any(|cell| !cell.merged && !cell.is_blank() && !is_sum(&tight(&cell.text).to_lowercase()))
         && names.any(|cell| !cell.merged && cell.text.trim().starts_with(char::is_alphabetic));
 
-    // A number under the areas and nothing else, not even a cell merged with the line above: their
-    // sum.
+    // A row with only an area, and no merged cells, is a total.
     let bare = cells.len() == 1
         && own(Field::Area)
         && !line.cells.iter().any(|cell| cell.merged && !cell.is_blank());
@@ -225,21 +224,22 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
     !is_sum && !is_note && !bare && !is_heading(layout, line)
 }
 
-/// `小计`, `3号楼合计`, `合计：780户`; not a name or a room that has such a word somewhere.
+/// Matches totals such as `小计`, `3号楼合计` and `合计：780户`, but not a keyword in the middle of a name or
+/// room.
 fn is_sum(text: &str) -> bool {
     (SUMS.iter().any(|word| text.starts_with(word) || text.ends_with(word))
         && text.chars().count() <= 30)
         || text.strip_prefix('共').is_some_and(is_count)
 }
 
-/// `8户`.
+/// Whether the text is a number of homes, such as `8户`.
 fn is_count(text: &str) -> bool {
     text.strip_suffix(['户', '套']).is_some_and(|number| number.parse::<u32>().is_ok())
 }
 
-/// The headings once more: three cells, or the only two, are headings of their own column.
+/// Whether a line repeats the header. Three cells must match, or both if there are only two.
 fn is_heading(layout: &Layout, line: &Line) -> bool {
-    // Most rows have an area, and words need not be looked up for them.
+    // Skip the keyword lookup for rows with an area, which is most of them.
     let measured =
         |cell: &Cell| cell.text.trim_start().starts_with(|first: char| first.is_ascii_digit());
     if layout.of(Field::Area).filter_map(|column| line.cell(column)).any(measured) {

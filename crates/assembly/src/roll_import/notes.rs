@@ -12,13 +12,13 @@ const MAX_LISTED: usize = 20;
 /// An assumption about a file.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Note {
-    /// The kind of note, for programs.
+    /// The machine-readable kind of note.
     pub code: &'static str,
     /// Whether the roll may be wrong or incomplete unless somebody checks this.
     pub check: bool,
-    /// In Chinese.
+    /// The message in Chinese.
     pub zh: String,
-    /// In English.
+    /// The message in English.
     pub en: String,
 }
 
@@ -30,7 +30,7 @@ fn listed(names: &[String]) -> Text<String> {
     [quoted.concat(), quoted.join(", ")]
 }
 
-/// A text file has no sheets.
+/// Describes a sheet by name, or as "the file" for a text file.
 fn sheet(name: &str) -> Text<String> {
     if name.is_empty() {
         ["文件".into(), "the file".into()]

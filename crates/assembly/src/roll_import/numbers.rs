@@ -8,8 +8,7 @@ use super::code::{OTHERS, RowCode, RowPosition};
 use super::draft::Draft;
 use super::field::Field;
 
-/// If one number has two names, all of its rows wait for a decision: one is wrong, and the file
-/// does not say which.
+/// Flags every row of an ID number that appears under two names, since either name could be wrong.
 pub(super) fn compare(drafts: &mut [Draft]) {
     let mut names: BTreeMap<String, BTreeSet<(String, IdentityKind)>> = BTreeMap::new();
     let mut rows: BTreeMap<String, BTreeSet<RowPosition>> = BTreeMap::new();

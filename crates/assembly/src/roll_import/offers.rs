@@ -19,34 +19,34 @@ use super::preview::{Preview, Row};
 
 /// The maximum number of rows shown in one question.
 const MAX_SHOWN: usize = 6;
-/// Keeps the place of an owner without a number, so that the other numbers stay with their owners.
+/// A placeholder for a missing ID number, so that the rest still line up with their owners.
 const NO_NUMBER: &str = "无";
-/// The name of an owner whom nobody knows yet.
+/// The placeholder name for an unknown owner.
 const UNKNOWN_OWNER: &str = "待查";
 
-/// What an answer says.
+/// The kind of a suggested answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OfferKind {
     /// The row is right as it is.
     Confirm,
-    /// Its owners are taken without ID numbers.
+    /// Accept the owners without ID numbers.
     NoNumber,
-    /// The ID number is this person's; the others are taken without one.
+    /// Assign the ID number to this person, and accept the others without one.
     NumberOf,
-    /// The rows with this ID number are one person's, of this name.
+    /// Use this name for all rows with this ID number.
     SamePerson,
     /// The cell names these owners.
     Names,
-    /// The flat stays, and its owner is not known yet.
+    /// Keep the flat and mark its owner as unknown.
     OwnerUnknown,
-    /// The cell means this word.
+    /// Replace the cell's value with this word.
     Word,
-    /// The flat is this row's; its other rows are left out.
+    /// Keep this row and exclude the flat's other rows.
     KeepRow,
     /// The rows are co-owners.
     Together,
-    /// The row is left out, and its flat stays by another row.
+    /// Exclude this row. Another row keeps the flat on the roll.
     DropRow,
     /// The row is left out.
     LeaveOut,
@@ -55,19 +55,19 @@ pub enum OfferKind {
 /// An answer that needs no typing.
 #[doc(hidden)]
 pub struct Offer {
-    /// The same for the same answer to another question. It holds nothing personal.
+    /// An identifier shared by equivalent answers to other questions. It contains no personal data.
     pub id: String,
     pub kind: OfferKind,
-    /// Whom it is about.
+    /// The people that the answer refers to.
     pub names: Vec<String>,
-    /// Which of the row's owners or of the question's rows it is about, from 0.
+    /// The zero-based index of the owner or row that the answer refers to.
     pub position: Option<usize>,
     pub word: Option<&'static str>,
     /// The area that the unit gets, in 0.01 m².
     pub area: Option<u64>,
-    /// Whether a remark says the same in so many words.
+    /// Whether a remark in the file explicitly supports this answer.
     pub matches_remark: bool,
-    /// What is recorded as the reason.
+    /// The reason to record with the decision.
     pub reason: &'static str,
     pub decisions: Vec<Decision>,
     /// Whether it can be applied to similar questions in bulk.
@@ -96,15 +96,15 @@ impl Offer {
 /// One question about a row, a flat or an ID number.
 #[doc(hidden)]
 pub struct Question {
-    /// The row that names the question.
+    /// The row that identifies the question.
     pub at: RowPosition,
-    /// The rows to look at.
+    /// The rows to display.
     pub rows: Vec<RowPosition>,
     pub offers: Vec<Offer>,
 }
 
 impl Question {
-    /// The same answer to the other questions, as many as `room` decisions allow.
+    /// Finds the equivalent answer to other questions, up to a total of `room` decisions.
     pub fn list_alike<'q>(
         &self,
         offer: &Offer,
@@ -146,7 +146,7 @@ const fn leave_out(at: RowPosition) -> Decision {
     Decision { at, action: Action::LeaveOut }
 }
 
-/// Gives each owner of a row this number, or none.
+/// Sets or clears the ID number of each owner in a row.
 fn set_numbers<'n>(
     at: RowPosition,
     numbers: impl Iterator<Item = Option<&'n str>>,
@@ -186,7 +186,7 @@ fn offer_leaving_out(at: RowPosition) -> Offer {
 }
 
 impl Preview {
-    /// Whether confirming a reason settles it in this row.
+    /// Whether confirming the row would resolve this problem.
     #[doc(hidden)]
     pub fn may_confirm(&self, at: RowPosition, code: RowCode) -> bool {
         code.may_be_confirmed()
@@ -226,8 +226,7 @@ impl Preview {
         Some(ShownRow { unit, names, id_numbers, area: row.area, remarks })
     }
 
-    /// The questions of a cause, in the order of the file. None for columns that are not
-    /// understood.
+    /// Lists a cause's questions in file order. Unrecognised columns have none.
     #[doc(hidden)]
     pub fn list_questions(&self, cause: &Cause) -> Vec<Question> {
         match (cause.code, self.topic_of_cause(cause)) {
@@ -268,8 +267,8 @@ impl Preview {
         units
     }
 
-    /// A typed name counts as the new owner, so it would also answer whether the old one has sold
-    /// or died.
+    /// A manually entered name counts as a new owner, so renaming would silently dismiss a pending
+    /// question about a sale or death.
     fn may_rename(&self, at: RowPosition) -> bool {
         !self.list_reasons(at).any(|wait| wait.is_outdated() || wait.code == RowCode::OwnerDeceased)
     }
@@ -367,8 +366,7 @@ impl Preview {
         let units = self.group_by_unit(current);
         let ask = |at: RowPosition| {
             let others = units.get(&self.find_row(at)?.unit).map(Vec::as_slice).unwrap_or_default();
-            // A flat without another row still counts in the totals, so leaving it out is not the
-            // first thing to offer.
+            // The flat should still count in the totals, so excluding its only row is offered last.
             let mut offers = vec![match others {
                 [] => offer_unknown_owner(at),
                 _ => Offer {
@@ -402,7 +400,8 @@ impl Preview {
         let has_one_owner = rows.iter().all(|(_, row)| list_names(row) == list_names(first));
 
         let mut offers = Vec::new();
-        // With many rows the columns are misread, and one click must not leave them all out.
+        // Many rows for one unit suggest misread columns, so do not offer to exclude them in one
+        // click.
         for (position, (kept, row)) in
             rows.iter().enumerate().filter(|_| rows.len() <= MAX_SHOWN).rev()
         {
@@ -417,7 +416,7 @@ impl Preview {
                 (false, false) => "不是现在的业主",
             };
 
-            // Beside a third row, the new owner may have a co-owner.
+            // If there is a third row, it could be the new owner's co-owner.
             let repeats = matches_remark && rows.len() == 2;
             let position = Some(position);
             let offer = Offer::new(id, OfferKind::KeepRow, decisions);
@@ -499,7 +498,7 @@ impl Preview {
         rows: &[(RowPosition, &OpenRow)],
     ) -> Question {
         let has_number = |owner: &Owner| number_of(owner) == Some(number);
-        // A developer may have hundreds of rows: one for each name is shown.
+        // Show one row per name, because a developer may have hundreds.
         let mut people: Vec<(&str, RowPosition)> = Vec::new();
         for (own, row) in rows {
             for owner in row.owners.iter().filter(|owner| has_number(owner)) {

@@ -1,5 +1,5 @@
-//! Makes a roll from cells as a preview, before anything is stored: every row is in, corrected (and
-//! shown), or waiting.
+//! Builds a preview of the roll before anything is stored. Each row is accepted, corrected or
+//! flagged for review.
 //!
 //! Pure and deterministic: the same file, mapping, decisions, rule and day give the same preview.
 //! This file compares rows about one unit or one number with each other; [`super::draft`] reads
@@ -33,33 +33,33 @@ pub struct ImportedHolder {
     pub at: RowPosition,
     /// The row for the roll.
     pub row: HolderRow,
-    /// 手机号, digits only; not part of the roll.
+    /// Phone numbers, digits only. They are not part of the roll.
     pub phones: Vec<String>,
 }
 
-/// A row that is not in the roll, as far as it can be read.
+/// The readable parts of a row that has not been accepted.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Row {
     /// The row.
     pub at: RowPosition,
-    /// Which unit it is about; parts that are not known are empty.
+    /// The unit's address, with unknown parts left empty.
     pub unit: UnitAddress,
-    /// Whose; as many as are known.
+    /// The owners' names, where known.
     pub names: Vec<String>,
 }
 
 /// The result of importing a file, before it is stored.
 pub struct Preview {
-    /// The tables that were read and their columns: to be shown, and corrected by a [`Mapping`].
+    /// The detected tables and columns, which a [`Mapping`] can override.
     pub layouts: Vec<Layout>,
     /// The right holders of all accepted rows.
     pub taken: Vec<ImportedHolder>,
-    /// Rows that wait, with every reason; sorted.
+    /// The rows that need review, sorted, with one entry per reason.
     pub waiting: Vec<Waiting>,
     /// The readable parts of the rows of [`Self::waiting`] and [`Self::held`]; sorted.
     pub rows: Vec<Row>,
-    /// Rows without a fault that are held back because another row of their unit waits: a flat must
-    /// not become one co-owner's because the other's number is missing. Sorted.
+    /// Valid rows that are held back because another row of their unit needs review, sorted. This
+    /// prevents importing a flat with only some of its owners.
     pub held: Vec<RowPosition>,
     /// Automatic corrections; sorted.
     pub corrected: Vec<Correction>,
@@ -67,16 +67,16 @@ pub struct Preview {
     pub skipped: Vec<RowPosition>,
     /// Rows that a person left out.
     pub left_out: Vec<RowPosition>,
-    /// Positions of decisions that had no effect: no such row, or nothing to confirm.
+    /// The indices of decisions that matched no row or had nothing to confirm.
     pub unused: Vec<usize>,
-    /// Columns that no sheet has and whose content was taken for granted: use by place, basis by
+    /// Fields that no sheet has. The use is inferred from the address, and the area basis from the
     /// certificate.
     pub assumed: Vec<Field>,
     /// The roll built from the accepted rows.
     pub roll: Result<Roll, Vec<RollFault>>,
 }
 
-/// Reads a book as a roll. `today` decides who is a minor (the place's local date).
+/// Parses a workbook as a roll. `today` is the local date, used to identify minors.
 pub fn preview(
     book: &Book,
     mapping: &Mapping,
@@ -87,7 +87,7 @@ pub fn preview(
     preview_for_estate(book, mapping, decisions, counting, today, &Estate::default())
 }
 
-/// Like [`preview()`], with what is known about the estate.
+/// Like [`preview()`], with context from the community's earlier imports.
 pub fn preview_for_estate(
     book: &Book,
     mapping: &Mapping,
@@ -192,7 +192,7 @@ pub fn preview_for_estate(
 }
 
 impl Preview {
-    /// What was assumed about the file and what was left out; first what somebody should check.
+    /// Notes on assumptions and skipped content, with warnings first.
     pub fn notes(&self) -> Vec<&Note> {
         let mut seen = BTreeSet::new();
         let mut notes: Vec<&Note> = self
@@ -205,15 +205,14 @@ impl Preview {
         notes
     }
 
-    /// The cells of a row of the book that this preview was made from. `None` if there is no such
-    /// line below the headings.
+    /// Returns a row's cells from this preview's workbook, or `None` if there is no such row.
     pub fn cells(&self, book: &Book, at: RowPosition) -> Option<Vec<RowCell>> {
         let layout = self.layouts.get(at.table)?;
         let line = layout.lines(book).iter().find(|line| line.number == at.line)?;
         Some(whole(layout, line))
     }
 
-    /// The unit of a row, also of one that was left out. `None` if there is no such row.
+    /// Returns a row's unit, even if the row was excluded, or `None` if there is no such row.
     pub fn unit(&self, book: &Book, at: RowPosition) -> Option<UnitAddress> {
         if let Some(taken) = self.taken.iter().find(|taken| taken.at == at) {
             return Some(taken.row.address.clone());
@@ -241,8 +240,8 @@ impl Preview {
     }
 }
 
-/// Fills in use and basis of the area, which a roll needs: use by the place's name, basis by
-/// whether there is a certificate. Shown as a correction if the file has such a column.
+/// Infers a missing use from the address, and a missing area basis from the certificate. Each is
+/// reported as a correction if the file has that column.
 fn fill_defaults(draft: &mut Draft, layouts: &[Layout]) {
     let has = |field| layouts.get(draft.at.table).is_some_and(|layout| layout.has(field));
     let use_column = has(Field::Use);
@@ -291,7 +290,7 @@ fn unknown_columns(layouts: &[Layout], decided: &DecisionsByRow<'_>) -> Vec<Wait
 }
 
 fn holders(draft: &Draft) -> Vec<ImportedHolder> {
-    // Both were assumed before, where the row does not say them.
+    // `fill_defaults` has already set both values.
     let purpose = draft.purpose.unwrap_or(UnitUse::Residential);
     let basis = draft.basis.unwrap_or(AreaBasis::Contract);
     let owners = draft.owners.iter();

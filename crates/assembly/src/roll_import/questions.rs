@@ -1,9 +1,8 @@
-//! Asks the people who have the data (developer, property company) about the rows that wait: a
-//! workbook goes out, they fill in what is missing, and it comes back.
+//! Exports rows that need review as a workbook for the developer or property company to complete,
+//! and reads their answers back.
 //!
-//! Each line names its row by a code, so lines may be sorted or deleted on the way. The code
-//! contains a part of the file's digest: answers to another file are not taken for answers to this
-//! one.
+//! Each line has a row code, so the recipient can sort or delete lines. The code includes part of
+//! the file's digest, so answers for a different file are rejected.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,36 +18,36 @@ use super::preview::{Preview, Row};
 use super::sheet::{Book, Kind, Line};
 use super::value::width::{plain, tight};
 
-/// Heading of the codes.
+/// The heading of the row code column.
 const CODE: &str = "编号";
-/// Heading of the verdicts.
+/// The heading of the verdict column.
 const VERDICT: &str = "或者选一个答复";
 /// The heading prefix of a column to fill in.
-const FILL: &str = "请填：";
+const FILL_IN_PREFIX: &str = "请填：";
 /// The row is right as it is.
-const RIGHT: &str = "没有错";
-/// The row does not belong into the roll.
-const WRONG: &str = "这一行要删除";
-/// Characters of the file's digest in a code.
+const CONFIRM_VERDICT: &str = "没有错";
+/// The row should be removed from the roll.
+const REMOVE_VERDICT: &str = "这一行要删除";
+/// The number of digest characters in a row code.
 const DIGEST_PREFIX_CHARS: usize = 6;
 /// The number of lines searched for headings.
 const HEADING_SEARCH_LINES: usize = 20;
 
-/// What the people who have the data say about a row.
+/// The data provider's answer for one row.
 #[derive(Clone, PartialEq, Eq)]
 pub struct RowAnswer {
     /// The row.
     pub at: RowPosition,
     /// New texts by column.
     pub texts: Vec<(Field, String)>,
-    /// Whether the row is right as it is (`true`) or has to go (`false`).
+    /// Whether the row is correct (`true`) or should be removed (`false`).
     pub verdict: Option<bool>,
 }
 
 /// Why a workbook holds no answers to an import.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum AnswersFault {
-    /// It is no such workbook.
+    /// The file is not a question workbook.
     NoQuestions,
     /// It answers questions about another file.
     OtherFile,
@@ -56,7 +55,7 @@ pub enum AnswersFault {
     Empty,
 }
 
-/// The columns that answer a reason.
+/// The columns to fill in for a given problem.
 const fn asked(code: RowCode, column: Option<Field>) -> &'static [Field] {
     match code {
         RowCode::IdLostDigits | RowCode::IdCheckDigit | RowCode::IdMissing => &[Field::IdNumber],
@@ -75,7 +74,7 @@ const fn asked(code: RowCode, column: Option<Field>) -> &'static [Field] {
     }
 }
 
-/// The question, as it is put to a stranger.
+/// The question, worded for someone who does not use Yepiao.
 fn question(wait: &Waiting) -> &'static str {
     match wait.code {
         RowCode::OwnerPlaceholder if wait.is_outdated() => {
@@ -100,7 +99,7 @@ fn question(wait: &Waiting) -> &'static str {
 
 /// The code of a row in the workbook: `R1-17-3fa91c`. Begins with a letter, so that no spreadsheet
 /// takes it for a date.
-fn code_of(at: RowPosition, file: &str) -> String {
+fn format_row_code(at: RowPosition, file: &str) -> String {
     format!(
         "R{}-{}-{}",
         at.table.saturating_add(1),
@@ -109,8 +108,8 @@ fn code_of(at: RowPosition, file: &str) -> String {
     )
 }
 
-/// Row and mark of a code.
-fn row_of(code: &str) -> Option<(RowPosition, String)> {
+/// Parses a row code into the row's position and the digest prefix.
+fn parse_row_code(code: &str) -> Option<(RowPosition, String)> {
     let code = tight(code).to_lowercase();
     let mut parts = code.strip_prefix('r')?.split('-');
     let table = parts.next()?.parse::<usize>().ok()?;
@@ -120,8 +119,8 @@ fn row_of(code: &str) -> Option<(RowPosition, String)> {
         .then_some((RowPosition { table: table.checked_sub(1)?, line }, mark.to_owned()))
 }
 
-/// A workbook that asks about rows. `file`: hexadecimal digest of the imported file. `wanted`: the
-/// rows; those that do not wait are left out.
+/// Builds a question workbook for the `wanted` rows that need review. `file` is the imported file's
+/// hex digest.
 pub fn questions(
     preview: &Preview,
     file: &str,
@@ -132,7 +131,7 @@ pub fn questions(
         reasons.entry(wait.at).or_default().push(wait);
     }
 
-    // Columns that nobody understood are the importer's question.
+    // Skip unrecognised columns, which the importing user must resolve.
     let rows = preview.rows.iter().filter_map(|row| Some((row, reasons.get(&row.at)?)));
     let rows: Vec<(&Row, &Vec<&Waiting>)> = rows.collect();
     let all: BTreeSet<Field> = rows.iter().flat_map(|(_, reasons)| fields(reasons)).collect();
@@ -184,7 +183,7 @@ fn write(
     ];
     let titles = known.map(|(title, width)| (title.to_owned(), width)).into_iter();
     let titles = titles
-        .chain(all.iter().map(|field| (format!("{FILL}{}", field.title()), 24)))
+        .chain(all.iter().map(|field| (format!("{FILL_IN_PREFIX}{}", field.title()), 24)))
         .chain([(VERDICT.to_owned(), 18)]);
     for (column, (title, width)) in (0_u16..).zip(titles) {
         sheet.write_string_with_format(1, column, title, &heading)?;
@@ -204,7 +203,7 @@ fn write(
         let names = row.names.join("、");
         let unit = &row.unit;
         let cells = [
-            &code_of(row.at, file),
+            &format_row_code(row.at, file),
             &unit.building,
             &unit.stair,
             &unit.room,
@@ -237,14 +236,13 @@ fn write(
         verdict,
         last,
         verdict,
-        &DataValidation::new().allow_list_strings(&[RIGHT, WRONG])?,
+        &DataValidation::new().allow_list_strings(&[CONFIRM_VERDICT, REMOVE_VERDICT])?,
     )?;
     sheet.set_freeze_panes(2, 1)?;
     Ok(())
 }
 
-/// Reads the answers in a workbook that [`questions`] made, or in a text that a spreadsheet program
-/// made of it.
+/// Reads the answers from a [`questions`] workbook, or from a text export of one.
 pub fn answers(book: &Book, file: &str) -> Result<Vec<RowAnswer>, AnswersFault> {
     let mut all = Vec::new();
     let mut asked = false;
@@ -262,7 +260,7 @@ pub fn answers(book: &Book, file: &str) -> Result<Vec<RowAnswer>, AnswersFault> 
             let code = headings
                 .code
                 .and_then(|column| line.cell(column))
-                .and_then(|cell| row_of(&cell.text));
+                .and_then(|cell| parse_row_code(&cell.text));
             let Some((at, mark)) = code else { continue };
             asked = true;
             if file.get(..DIGEST_PREFIX_CHARS) == Some(mark.as_str()) {
@@ -292,7 +290,8 @@ impl Headings {
     fn of(line: &Line) -> Self {
         let titles: Vec<String> = line.cells.iter().map(|cell| tight(&cell.text)).collect();
         let at = |title: &str| titles.iter().position(|own| *own == tight(title));
-        let field = |title: &String| Field::named(title.strip_prefix(tight(FILL).as_str())?);
+        let field =
+            |title: &String| Field::named(title.strip_prefix(tight(FILL_IN_PREFIX).as_str())?);
         let texts = titles
             .iter()
             .enumerate()
@@ -309,8 +308,8 @@ impl Headings {
         let texts = self.texts.iter().filter_map(|(column, field)| Some((*field, text(*column)?)));
         let texts: Vec<(Field, String)> = texts.filter(|(_, text)| !text.is_empty()).collect();
         let verdict = self.verdict.and_then(text).and_then(|verdict| match tight(&verdict) {
-            verdict if verdict == tight(RIGHT) => Some(true),
-            verdict if verdict == tight(WRONG) => Some(false),
+            verdict if verdict == tight(CONFIRM_VERDICT) => Some(true),
+            verdict if verdict == tight(REMOVE_VERDICT) => Some(false),
             _ => None,
         });
         (!texts.is_empty() || verdict.is_some()).then_some(RowAnswer { at, texts, verdict })
@@ -367,7 +366,7 @@ mod tests {
             line.cells.resize(10, Cell::default());
         }
         lines[2].cells[8] = Cell::text(" 990104194702218134 ");
-        lines[3].cells[9] = Cell::text(WRONG);
+        lines[3].cells[9] = Cell::text(REMOVE_VERDICT);
         lines.swap(2, 3);
 
         let answered = answers(&book, FILE).unwrap_or_default();

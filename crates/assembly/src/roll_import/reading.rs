@@ -1,5 +1,4 @@
-//! Reads the lines of all tables as rows, each with the title above it and people's decisions about
-//! it.
+//! Parses the rows of all tables, applying section titles and reviewers' decisions.
 
 use std::collections::BTreeSet;
 
@@ -19,10 +18,10 @@ use super::notes::Note;
 use super::sheet::{Book, Line};
 use super::value::{identity, owner};
 
-/// Most example rows of a template. With more, somebody copied the mark along with the row.
+/// The maximum number of example rows. Any more suggest that the marker was copied into real rows.
 const MAX_EXAMPLE_ROWS: usize = 4;
 
-/// What a row says of its owner rather than of the flat.
+/// The fields that describe the owner rather than the flat.
 const OWNERS_FIELDS: [Field; 7] = [
     Field::IdKind,
     Field::IdNumber,
@@ -33,11 +32,11 @@ const OWNERS_FIELDS: [Field; 7] = [
     Field::Guardian,
 ];
 
-/// The rows of a file, each read by itself.
+/// A file's individually parsed rows.
 #[derive(Default)]
 pub(super) struct Reading {
     pub(super) drafts: Vec<Draft>,
-    /// Lines with content that are no rows of the roll.
+    /// Non-empty lines that are not part of the roll.
     pub(super) skipped: Vec<RowPosition>,
     pub(super) left_out: Vec<RowPosition>,
     pub(super) notes: BTreeSet<Note>,
@@ -61,8 +60,8 @@ impl Reading {
 
         let mut reading = read(decided);
         if layouts.len() > 1 {
-            // Copies are found in the file as it came: a row that somebody corrects must not come
-            // back from its copy.
+            // Detect duplicates before applying decisions, or a corrected row's old version would
+            // be imported from its duplicate.
             let undecided = DecisionsByRow::new(&[]);
             let original = (!decided.is_empty()).then(|| read(&undecided));
             Copies::find(layouts, &original.as_ref().unwrap_or(&reading).drafts)
@@ -139,8 +138,8 @@ impl Reading {
                         && title.building != before.building;
                     section.follow(title);
                     if ends_use {
-                        // Only a table of shops or garages that is divided into buildings from its
-                        // start keeps its use.
+                        // A table of shops or garages keeps its use only if it is grouped by
+                        // building from the start.
                         section.purpose = layout.section.purpose.filter(|_| begins_divided);
                     }
                     has_rows = false;
@@ -171,7 +170,8 @@ impl Reading {
                 && cells.is_typed(Field::Name)
                 && !is_kept
             {
-                // The seller's phone must not get the buyer's codes.
+                // Clear the seller's details, so that the buyer's codes are not sent to the
+                // seller's phone.
                 for field in OWNERS_FIELDS {
                     if !cells.is_typed(field) {
                         cells.replace(field, "");

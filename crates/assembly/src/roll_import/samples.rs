@@ -12,15 +12,14 @@ use super::preview::Preview;
 use super::sheet::{Book, Line};
 use super::typed::is_organisation;
 
-/// Texts shown of each column.
+/// The number of samples shown per column.
 const SAMPLES: usize = 3;
 /// A value repeated in this many cells is a category, such as a use, and not a name.
-const SHARED: usize = 10;
+const MIN_CATEGORY_CELLS: usize = 10;
 
 impl Preview {
-    /// Up to three different texts of each column, by sheet and column. Names, ID numbers and phone
-    /// numbers are masked; in a column that is not understood, so is every text that may be a
-    /// person's name.
+    /// Up to three distinct values per column, grouped by table. Names, ID numbers and phone
+    /// numbers are masked, as is anything in an unrecognised column that could be a name.
     pub fn samples(&self, book: &Book) -> Vec<Vec<Vec<String>>> {
         let of_layout = |layout: &Layout| {
             let rows: Vec<&Line> = layout
@@ -62,7 +61,7 @@ fn of_column(rows: &[&Line], index: usize, column: &Column) -> Vec<String> {
     }
     let may_be_name = |text: &str| {
         text.chars().any(char::is_alphabetic)
-            && counts.get(text).is_some_and(|count| *count < SHARED)
+            && counts.get(text).is_some_and(|count| *count < MIN_CATEGORY_CELLS)
     };
 
     let mut samples = Vec::new();

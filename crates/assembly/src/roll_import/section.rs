@@ -1,5 +1,4 @@
-//! What a title or a sheet's name says about the rows below it: `二期`, `3号楼2单元业主名册`,
-//! `地下车位登记`.
+//! Derives row defaults from a title or sheet name, such as `二期`, `3号楼2单元业主名册` or `地下车位登记`.
 
 use yepiao_election::roll::UnitUse;
 
@@ -7,7 +6,7 @@ use super::sheet::Line;
 use super::value::width::tight;
 use super::value::{part, place, word};
 
-/// The place and use of rows that do not say them. Parts that are not known are empty.
+/// The default location and use for a section's rows. Unknown parts are empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Section {
     pub(super) part: String,
@@ -21,7 +20,7 @@ impl Section {
         Self::of_title(name).unwrap_or_default()
     }
 
-    /// `None` if the line is no title, or says nothing about place and use.
+    /// Parses a title line. Returns `None` unless it is a title that gives a location or use.
     pub(super) fn of_line(line: &Line) -> Option<Self> {
         let own: Vec<&str> = line
             .cells
@@ -68,10 +67,10 @@ impl Section {
         let (stair, rest) =
             split_stair(rest, !building.is_empty()).unwrap_or((String::new(), rest));
         // `3栋501` is a flat, and `1-6号楼` and `1栋、2栋` are several buildings.
-        let goes_on =
+        let address_continues =
             rest.trim_start_matches('-').trim_end_matches(['室', '号']).parse::<u32>().is_ok()
                 || place::building_in(rest).is_some();
-        if goes_on
+        if address_continues
             || (!building.is_empty()
                 && front.ends_with(['-', '~', '、', '至', '到', '共'])
                 && !part::is_part(front.trim_end_matches('-')))
@@ -88,8 +87,8 @@ impl Section {
         (section != Self::default()).then_some(section)
     }
 
-    /// Goes on below the next title. A new part ends the building, a new building ends the stair
-    /// and the use.
+    /// Updates the section from the next title. A new zone resets the building, and a new building
+    /// resets the stairwell and use.
     pub(super) fn follow(&mut self, title: Self) {
         if !title.part.is_empty() && title.part != self.part {
             *self = Self {
@@ -109,8 +108,8 @@ impl Section {
     }
 }
 
-/// The stair that a title names, and the text behind it: `2单元`, `东单元`; behind a building also
-/// `2门` and `A座`.
+/// Splits a title into its stairwell and the remaining text. Accepts `2单元` and `东单元`, and after a
+/// building also `2门` and `A座`.
 fn split_stair(text: &str, has_building: bool) -> Option<(String, &str)> {
     let short = text.split_once(['门', '座']).filter(|(front, _)| {
         has_building && !front.is_empty() && front.chars().all(place::is_numeral)

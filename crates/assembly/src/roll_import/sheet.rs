@@ -32,9 +32,9 @@ pub enum Kind {
     /// A text, or nothing.
     #[default]
     Text,
-    /// A number of a spreadsheet: 15 digits are certain, the rest is lost.
+    /// A spreadsheet number, which is accurate to 15 digits.
     Number,
-    /// A date: what the writer typed (`3-2`) is lost.
+    /// A date. The original input, such as `3-2`, is lost.
     Date,
 }
 
@@ -45,16 +45,16 @@ pub struct Cell {
     pub kind: Kind,
     /// The content is in an earlier line, in a cell merged with this one.
     pub(crate) merged: bool,
-    /// The cell goes on in further lines.
+    /// Whether the cell is merged with cells below it.
     pub(crate) spans: bool,
 }
 
 impl Cell {
     pub fn text(text: impl Into<String>) -> Self {
-        Self { text: bounded(text.into()), ..Self::default() }
+        Self { text: truncate_cell(text.into()), ..Self::default() }
     }
 
-    /// Whether a reader sees nothing in it.
+    /// Whether the cell is empty or only whitespace.
     pub(super) fn is_blank(&self) -> bool {
         self.text.trim().is_empty()
     }
@@ -65,7 +65,7 @@ impl Cell {
 }
 
 /// Cuts a text to [`MAX_CELL`] bytes.
-fn bounded(mut text: String) -> String {
+fn truncate_cell(mut text: String) -> String {
     if text.len() > MAX_CELL {
         text.truncate(text.floor_char_boundary(MAX_CELL));
         text.shrink_to_fit();
@@ -73,8 +73,7 @@ fn bounded(mut text: String) -> String {
     text
 }
 
-/// Omits the text: cells hold names, numbers of identity cards and phones, which must not appear in
-/// a log.
+/// Omits the text, to keep names, ID numbers and phone numbers out of logs.
 impl fmt::Debug for Cell {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:?}({} bytes)", self.kind, self.text.len())
@@ -84,7 +83,7 @@ impl fmt::Debug for Cell {
 /// A line of a sheet that has content.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Line {
-    /// As the spreadsheet program counts them, from 1.
+    /// The spreadsheet row number, starting at 1.
     pub number: u32,
     pub cells: Vec<Cell>,
 }
@@ -109,7 +108,7 @@ impl Sheet {
     }
 }
 
-/// What a sheet has beside its lines, so that the preview can name it.
+/// Content that was not read, for reporting in the preview.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Unread {
     /// The whole sheet is hidden.
@@ -118,9 +117,10 @@ pub(crate) struct Unread {
     pub(crate) formulas: usize,
 }
 
-/// The sheets of a file. Sheets hidden in the spreadsheet program have no lines, because nobody who
-/// looked at the file saw them. Hidden lines and columns are read, because a filter that was left
-/// on must not take the vote from anybody.
+/// The sheets of a file.
+///
+/// Hidden sheets have no lines, because users do not see them. Hidden rows and columns are read, so
+/// that a forgotten filter cannot disenfranchise anyone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Book {
     #[doc(hidden)]
@@ -130,22 +130,22 @@ pub struct Book {
 /// A limit on the size of a file. Rolls are far smaller.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum Bound {
-    /// Bytes of the file.
+    /// The file size.
     #[error("more than 16 MiB")]
     File,
-    /// Bytes of the workbook's parts.
+    /// The uncompressed size.
     #[error("more than 256 MiB unpacked")]
     Unpacked,
-    /// Parts of the workbook, or tables in its sheets.
+    /// The number of archive parts or tables.
     #[error("more than 2000 parts or 256 tables")]
     Parts,
-    /// Sheets.
+    /// The number of sheets.
     #[error("more than 64 sheets")]
     Sheets,
-    /// Lines of a sheet.
+    /// The number of lines in a sheet.
     #[error("more than 100000 lines")]
     Lines,
-    /// Cells of all sheets.
+    /// The total number of cells.
     #[error("more than 2000000 cells")]
     Cells,
 }
@@ -153,7 +153,7 @@ pub enum Bound {
 /// Why a file cannot be read as a roll.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ImportRefusal {
-    /// No bytes at all.
+    /// The file is empty.
     #[error("the file is empty")]
     Empty,
     /// An encrypted workbook.
@@ -161,7 +161,7 @@ pub enum ImportRefusal {
         "the workbook is protected by a password; open it, remove the password and save it again"
     )]
     Password,
-    /// A format older than Excel 97, or an `.xls` whose wrapping cannot be read.
+    /// The format predates Excel 97, or the `.xls` container is unreadable.
     #[error("an .xls that is damaged or older than Excel 97; open it and save it as .xlsx")]
     OldWorkbook,
     /// Another spreadsheet format, or a web page without a simple table.
@@ -174,13 +174,13 @@ pub enum ImportRefusal {
         "no table can be read from this file; if the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx"
     )]
     Unknown,
-    /// Larger than a roll can be.
+    /// The file exceeds a size limit.
     #[error("too large for a roll: {0}")]
     TooLarge(Bound),
     /// A workbook that is damaged.
     #[error("the workbook is damaged; open it and save it again")]
     Damaged,
-    /// No line names the columns, and their content does not tell either.
+    /// The columns could not be identified from headings or content.
     #[error("no line with column names found (at least room, area and owner)")]
     NoColumns,
 }

@@ -1,6 +1,5 @@
-//! Stores the cells of a file while people decide about its rows, as bytes that the caller
-//! encrypts. Faster to read than the file, and without data that no roll needs (formats, pictures,
-//! hidden sheets, the author).
+//! Serialises a file's cells for the caller to encrypt and store during review. This format is
+//! faster to read than the original, and omits formatting, pictures, hidden sheets and the author.
 
 use std::borrow::Cow;
 
@@ -21,7 +20,7 @@ struct StoredSheet<'b>(
 #[derive(Serialize, Deserialize)]
 struct StoredLine<'b>(u32, #[serde(borrow)] Vec<StoredCell<'b>>);
 
-/// Most cells are nothing but a text.
+/// A stored cell. Most are plain text and use the compact form.
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 enum StoredCell<'b> {

@@ -1,8 +1,6 @@
-//! Makes the empty roll to download: the columns, a sheet that explains them, and lists for cells
-//! with fixed words.
+//! Builds the blank roll template, with drop-down lists and a sheet of instructions.
 //!
-//! Cells for numbers of cards, phones and rooms are texts from the start, so that no digit and no
-//! zero is lost.
+//! ID, phone and room cells are formatted as text to preserve all digits and leading zeros.
 
 use rust_xlsxwriter::{
     DataValidation, DocProperties, ExcelDateTime, Format, Workbook, Worksheet, XlsxError,
@@ -10,10 +8,10 @@ use rust_xlsxwriter::{
 
 use super::field::Field;
 
-/// Lines prepared as text.
+/// The number of rows prepared for input.
 const LINES: u32 = 6_000;
 
-/// The bytes of a `.xlsx`; always the same.
+/// Builds the template as an `.xlsx` file. The output is deterministic.
 pub fn template() -> Result<Vec<u8>, XlsxError> {
     let mut workbook = Workbook::new();
     // A fixed creation time keeps the output deterministic.

@@ -12,8 +12,7 @@ pub use crate::spelling::address::{
 };
 pub use crate::spelling::phone::mobile;
 
-/// A name as a roll stores it: without the spaces and signs that differ from one keyboard to the
-/// next.
+/// Normalises the spacing and punctuation of a name to match the roll.
 pub fn name(typed: &str) -> String {
     match owners(typed) {
         Owners::Named(names) | Owners::Deceased(names) => names.join("、"),
@@ -22,14 +21,14 @@ pub fn name(typed: &str) -> String {
     }
 }
 
-/// Whether a name of the roll is an organisation's, whatever number stands beside it.
+/// Whether a name is an organisation's, regardless of its ID number.
 pub fn is_organisation(name: &str) -> bool {
     owner::is_organisation(name)
 }
 
 /// Parses an ID number. Returns `None` if its format or check digit is wrong.
 pub fn number(typed: &str) -> Option<Identity> {
-    // A form has no column for the kind of document; eight digits are a permit of Taiwan 台胞证.
+    // Forms do not ask for the document type, so treat eight digits as a Taiwan permit (台胞证).
     let written = identity::written(typed);
     let is_permit = written.len() == 8 && written.bytes().all(|byte| byte.is_ascii_digit());
     match identity::identity(typed, false, is_permit.then_some(identity::Document::Other), false) {
@@ -38,7 +37,7 @@ pub fn number(typed: &str) -> Option<Identity> {
     }
 }
 
-/// A text with half-width digits and signs.
+/// Converts digits and punctuation to half-width.
 pub fn half_width(typed: &str) -> String {
     width::plain(typed)
 }
@@ -77,7 +76,7 @@ mod tests {
             ["2期3#", "4", "3", "一期4栋"].map(|typed| on(typed, &parts)),
             ["二期3栋", "二期4栋", "3", "一期4栋"]
         );
-        // As rolls of one part are stored.
+        // A single-zone roll stores buildings without the zone.
         assert_eq!([on("香樟苑5号", &["5"]), on("1期3栋", &["一期3号楼"])], ["5", "一期3号楼"]);
         assert_eq!(on("二期5栋", &["5", "二期3栋"]), "二期5栋");
     }

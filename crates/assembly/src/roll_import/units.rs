@@ -15,8 +15,7 @@ use super::value::area::{Area, area};
 use super::value::date;
 use super::value::relation::Relation;
 
-/// Brings the rooms and the developer's units into one form, and completes the rows of a unit from
-/// each other.
+/// Normalises rooms and developer-held units, and fills gaps from other rows of the same unit.
 pub(super) fn compare(reading: &mut Reading) {
     flag_date_serials(&mut reading.drafts);
     restore_leading_zeros(&mut reading.drafts);
@@ -28,8 +27,8 @@ pub(super) fn compare(reading: &mut Reading) {
     flag_area_outliers(&mut reading.drafts);
 }
 
-/// People on one certificate own the unit together, unless a remark speaks of a sale. Returns the
-/// number of their rows.
+/// Marks people who share a certificate as co-owners, unless a remark mentions a sale. Returns the
+/// number of rows marked.
 fn mark_shared_certificates(drafts: &mut [Draft]) -> usize {
     let mut count = 0_usize;
     for mut rows in group_multi_row_units(drafts) {
@@ -37,7 +36,7 @@ fn mark_shared_certificates(drafts: &mut [Draft]) -> usize {
             drafts.get(*row).is_some_and(|draft| draft.relation != Some(Relation::Other))
         });
 
-        // Words such as 办理中 are no number of a certificate.
+        // Text such as 办理中 (pending) is not a certificate number.
         let certificate =
             only(drafts, &rows, |draft| Some(draft.certificate.clone())).unwrap_or_default();
         let is_one_owner = only(drafts, &rows, |draft| Some(draft.owners.clone())).is_some();
@@ -59,8 +58,8 @@ fn mark_shared_certificates(drafts: &mut [Draft]) -> usize {
     count
 }
 
-/// Leaves out relatives and tenants. Where the file names no owner beside them, the unit waits for
-/// one and does not vanish.
+/// Skips relatives and tenants. A unit with no listed owner is flagged for review instead of
+/// dropped.
 fn skip_non_owners(reading: &mut Reading) {
     let is_other = |draft: &Draft| draft.relation == Some(Relation::Other);
     if !reading.drafts.iter().any(is_other) {
@@ -84,8 +83,7 @@ const MIN_HOMES_FOR_MEDIAN: usize = 20;
 /// An area this many times above or below the median is an outlier.
 const OUTLIER_FACTOR: u64 = 5;
 
-/// A home of 895.6 m² among flats of 90 has a wrong decimal point, although a villa may be as
-/// large.
+/// Flags likely decimal errors, such as 895.6 m² among flats of 90 m². Villas are exempt.
 fn flag_area_outliers(drafts: &mut [Draft]) {
     let is_home = |draft: &Draft| draft.likely_use() == UnitUse::Residential && !draft.villa;
     let mut areas: Vec<u64> =
@@ -114,12 +112,12 @@ fn flag_area_outliers(drafts: &mut [Draft]) {
     }
 }
 
-/// `46083` among rooms of three or four digits is 2 March 2026, and was `3-2`.
+/// Flags rooms that became date serials. For example, `3-2` turns into `46083` (2 March 2026).
 fn flag_date_serials(drafts: &mut [Draft]) {
     let is_day = |draft: &&mut Draft| date::is_day_number(&draft.address.room);
     let (days, others): (Vec<&mut Draft>, Vec<&mut Draft>) =
         drafts.iter_mut().filter(|draft| !draft.address.room.is_empty()).partition(is_day);
-    // Where rooms have five digits, these may be rooms.
+    // These may be real rooms if five-digit numbers are in use.
     if days.len() >= others.len() || others.iter().any(|draft| draft.address.room.len() >= 5) {
         return;
     }
@@ -130,7 +128,7 @@ fn flag_date_serials(drafts: &mut [Draft]) {
     }
 }
 
-/// `101` beside `0202` in one building is `0101`: a spreadsheet took the zero away.
+/// Restores zeros that a spreadsheet removed. In a building with `0202`, `101` becomes `0101`.
 fn restore_leading_zeros(drafts: &mut [Draft]) {
     let digits = |room: &str| !room.is_empty() && room.bytes().all(|byte| byte.is_ascii_digit());
     let mut widths: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
@@ -142,7 +140,7 @@ fn restore_leading_zeros(drafts: &mut [Draft]) {
     }
 
     for draft in drafts.iter_mut().filter(|draft| digits(&draft.address.room)) {
-        // Several widths say nothing about the others.
+        // If the widths vary, the correct one is unknown.
         let Some(widths) = widths.get(&draft.address.building).filter(|widths| widths.len() == 1)
         else {
             continue;
@@ -156,7 +154,7 @@ fn restore_leading_zeros(drafts: &mut [Draft]) {
     }
 }
 
-/// `开发商` in a unit marked unsold is the developer, if the roll knows exactly one.
+/// Replaces `开发商` on unsold units with the developer's name, if the roll has exactly one developer.
 fn resolve_developer(drafts: &mut [Draft]) {
     let mut known: BTreeMap<Identity, String> = BTreeMap::new();
     for draft in drafts
@@ -188,7 +186,7 @@ fn resolve_developer(drafts: &mut [Draft]) {
     }
 }
 
-/// Positions of the rows of each unit, of units with several rows only.
+/// Groups row indices by unit, omitting units with only one row.
 fn group_multi_row_units(drafts: &[Draft]) -> Vec<Vec<usize>> {
     let mut units: BTreeMap<[&str; 3], Vec<usize>> = BTreeMap::new();
     for (position, draft) in
@@ -200,7 +198,7 @@ fn group_multi_row_units(drafts: &[Draft]) -> Vec<Vec<usize>> {
     units.into_values().filter(|rows| rows.len() > 1).collect()
 }
 
-/// The one value that rows give; `None` if they give none or several.
+/// The value that the rows agree on, or `None` if it is missing or they conflict.
 fn only<T: PartialEq + Clone>(
     drafts: &[Draft],
     rows: &[usize],
@@ -211,7 +209,7 @@ fn only<T: PartialEq + Clone>(
     values.all(|value| value == first).then_some(first)
 }
 
-/// The better basis first (建筑物区分所有权司法解释 8).
+/// Ranks area bases by legal precedence (建筑物区分所有权司法解释 8).
 const fn rank(basis: AreaBasis) -> u8 {
     match basis {
         AreaBasis::Register => 0,
@@ -220,7 +218,7 @@ const fn rank(basis: AreaBasis) -> u8 {
     }
 }
 
-/// Fills what one row of a unit leaves empty and another says.
+/// Fills a row's missing values from other rows of the same unit.
 fn fill_from_same_unit(drafts: &mut [Draft]) {
     for rows in group_multi_row_units(drafts) {
         let area = only(drafts, &rows, |draft| draft.area);
@@ -262,11 +260,11 @@ fn fill_from_same_unit(drafts: &mut [Draft]) {
     }
 }
 
-/// Drops repeated rows, makes rows wait that are not plainly co-owners, and finds the rows that are
-/// held because another row of their unit waits.
+/// Drops duplicate rows and flags those that are not clearly co-owners. Also finds the rows held
+/// back by a flagged row of the same unit.
 pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowPosition>) {
     let mut repeated = Vec::new();
-    let mut gone: BTreeSet<RowPosition> = BTreeSet::new();
+    let mut duplicates: BTreeSet<RowPosition> = BTreeSet::new();
     for rows in group_multi_row_units(drafts) {
         let mut kept: Vec<usize> = Vec::new();
         for row in rows {
@@ -275,10 +273,10 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
                 .iter()
                 .take(OTHERS)
                 .filter_map(|kept| drafts.get(*kept))
-                .find(|first| repeats(first, draft));
+                .find(|first| is_duplicate(first, draft));
             match first {
                 Some(first) => {
-                    gone.insert(draft.at);
+                    duplicates.insert(draft.at);
                     repeated.push(Correction {
                         at: draft.at,
                         column: Field::Room,
@@ -291,7 +289,7 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
             }
         }
 
-        // A former owner is asked about first, and holds the others back until then.
+        // Outdated rows are reviewed first, and hold back the unit's other rows until then.
         kept.retain(|row| drafts.get(*row).is_some_and(|draft| !draft.is_outdated()));
         if kept.len() > 1 && !are_co_owners(drafts, &kept) {
             flag_duplicate_unit(drafts, &kept);
@@ -299,7 +297,7 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
     }
 
     flag_incomplete_shares(drafts);
-    drafts.retain(|draft| !gone.contains(&draft.at));
+    drafts.retain(|draft| !duplicates.contains(&draft.at));
 
     let mut held = BTreeSet::new();
     for rows in group_multi_row_units(drafts) {
@@ -312,7 +310,7 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
     (repeated, held)
 }
 
-/// Somebody owns half of a unit, and nobody the other half: a co-owner is missing.
+/// Flags units whose shares total less than 100%, which suggests a missing co-owner.
 fn flag_incomplete_shares(drafts: &mut [Draft]) {
     let mut shares: BTreeMap<[String; 3], Option<u64>> = BTreeMap::new();
     let key = |draft: &Draft| {
@@ -340,8 +338,8 @@ fn flag_incomplete_shares(drafts: &mut [Draft]) {
     }
 }
 
-/// Whether a row says nothing that another does not say. Phones may differ.
-fn repeats(first: &Draft, later: &Draft) -> bool {
+/// Whether a row duplicates an earlier one, ignoring phone numbers.
+fn is_duplicate(first: &Draft, later: &Draft) -> bool {
     let owners = |draft: &Draft| {
         let names = draft
             .owners
@@ -362,9 +360,9 @@ fn repeats(first: &Draft, later: &Draft) -> bool {
         && first.representative == later.representative
 }
 
-/// Whether rows of one unit are plainly its co-owners: they agree about the unit, name different
-/// people, and the roll says that these own it together (shares that make a whole, a representative
-/// among them, one merged cell, or the word).
+/// Whether a unit's rows are clearly co-owners. They must agree on the unit, name different people
+/// and show joint ownership through complete shares, a representative, a merged cell or the word
+/// 共有.
 fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
     let of = |drafts: &[Draft], of: &dyn Fn(&Draft) -> String| {
         rows.iter().filter_map(|row| drafts.get(*row)).map(of).collect::<BTreeSet<String>>().len()
@@ -414,32 +412,32 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
     });
     let later = units.iter().skip(1).all(|draft| draft.co_owned);
     let is_declared = units.iter().any(|draft| draft.co_owned && !draft.owners.is_empty());
-    // 共有 in the buyers' row does not make the seller one of them.
+    // 共有 in the buyers' row does not make the seller a co-owner.
     let has_one_history =
         units.iter().map(|draft| tells_change(&draft.remarks)).collect::<BTreeSet<bool>>().len()
             == 1;
     represented
-        || (has_one_history && (later || (is_declared && shares_allow(&units))))
-        || shares_make_a_whole(&units)
+        || (has_one_history && (later || (is_declared && shares_are_consistent(&units))))
+        || shares_are_complete(&units)
 }
 
-/// The word 共有 says it, unless shares contradict.
-fn shares_allow(units: &[&Draft]) -> bool {
+/// Whether the shares are consistent with a declared co-ownership (共有).
+fn shares_are_consistent(units: &[&Draft]) -> bool {
     let owners = units.iter().flat_map(|draft| &draft.owners);
     let shares: Vec<&String> = owners.filter_map(|owner| owner.share.as_ref()).collect();
     shares.is_empty()
-        || shares_make_a_whole(units)
+        || shares_are_complete(units)
         || shares.iter().all(|share| per_ten_thousand(share).is_none())
 }
 
-/// Every owner has a share, and together they are one.
-fn shares_make_a_whole(units: &[&Draft]) -> bool {
+/// Whether every owner has a share and the shares total 100%.
+fn shares_are_complete(units: &[&Draft]) -> bool {
     let mut sum = 0_u64;
     for owner in units.iter().flat_map(|draft| &draft.owners) {
         let Some(part) = owner.share.as_deref().and_then(per_ten_thousand) else { return false };
         sum = sum.saturating_add(part);
     }
-    // A third is not exact.
+    // Allow for rounding, as with thirds.
     (9_900..=10_100).contains(&sum)
 }
 

@@ -17,7 +17,8 @@ fn in_named_building(typed: &str) -> Option<[String; 3]> {
     is_name.then(|| [place::building(name), String::new(), place::room(room)])
 }
 
-/// `3号楼`, `二单元`, `501室` → 3, 2, 501. An address typed whole into the room is divided.
+/// Normalises an address, so `3号楼`, `二单元`, `501室` becomes 3, 2, 501. A full address in the room
+/// field is split.
 pub fn address(typed: &UnitAddress) -> UnitAddress {
     let UnitAddress { building, stair, room } = typed;
     if building.trim().is_empty()
@@ -34,9 +35,8 @@ pub fn address(typed: &UnitAddress) -> UnitAddress {
     }
 }
 
-/// Like [`address`], but the building keeps its part of the estate (`2期3号楼` → `二期3栋`), and a
-/// villa needs no room. Whether the roll names its buildings by parts is for [`building_on_roll`]
-/// to say.
+/// Like [`address`], but keeps the zone (`2期3号楼` → `二期3栋`) and allows villas without a room.
+/// [`building_on_roll`] then matches the roll's naming.
 pub fn full_address(typed: &UnitAddress) -> UnitAddress {
     let mut own = typed.clone();
     let is_whole = own.building.trim().is_empty() && own.stair.trim().is_empty();
@@ -64,7 +64,7 @@ pub fn full_address(typed: &UnitAddress) -> UnitAddress {
 pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
     let [building, stair, room] =
         [&typed.building, &typed.stair, &typed.room].map(|text| fold(text).to_uppercase());
-    // A room below the ground would lose its sign.
+    // Respelling would drop a basement room's minus sign.
     let plainest = (!room.trim_start().starts_with('-')).then(|| respell(typed));
     let written = if is_divided_by_blank(typed) {
         Vec::new()
@@ -111,8 +111,8 @@ fn list_written_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
     [full].into_iter().chain(villa).chain(others).collect()
 }
 
-/// A file's address is divided only where that is certain, so a roll may have `北桥路7` or `2-501`
-/// as a room.
+/// Lists alternative splits. Import splits only unambiguous addresses, so a roll may have `北桥路7` or
+/// `2-501` as a room.
 fn other_addresses(typed: &UnitAddress, full: &UnitAddress) -> Vec<UnitAddress> {
     let unit = |building: &str, stair: &str, room: &str| UnitAddress {
         building: building.into(),
@@ -148,7 +148,7 @@ fn other_addresses(typed: &UnitAddress, full: &UnitAddress) -> Vec<UnitAddress> 
     all
 }
 
-/// All addresses that are written as this text.
+/// Every way to split the text into building, stairwell and room.
 fn divisions(text: &str) -> Vec<UnitAddress> {
     let pieces: Vec<&str> = text.splitn(5, '-').collect();
     let join = |from: usize, to: usize| pieces.get(from..to).unwrap_or_default().join("-");
@@ -161,8 +161,8 @@ fn divisions(text: &str) -> Vec<UnitAddress> {
     .collect()
 }
 
-/// The addresses under which a roll of one building may have a typed unit. Its owners need not name
-/// that building, and may name one where the roll names none.
+/// The possible addresses of a unit in a single-building roll. Either the input or the roll may
+/// omit the building.
 #[cfg(feature = "service")]
 pub fn addresses_in_only_building(typed: &UnitAddress, building: &str) -> Vec<UnitAddress> {
     let all = exact_addresses(typed)
@@ -171,7 +171,7 @@ pub fn addresses_in_only_building(typed: &UnitAddress, building: &str) -> Vec<Un
     all.map(|own| UnitAddress { building: building.to_owned(), ..own }).collect()
 }
 
-/// Like [`building`], with its part of the estate.
+/// Like [`building`], but keeps the phase or zone.
 pub fn full_building(typed: &str) -> String {
     part::split(typed).map_or_else(
         || building(typed),
@@ -179,14 +179,15 @@ pub fn full_building(typed: &str) -> String {
     )
 }
 
-/// The part of the estate in a building's name.
+/// Extracts the phase or zone from a building's name.
 pub fn part_of(building: &str) -> Option<String> {
     part::split(building).map(|(part, _)| part)
 }
 
-/// The name that a roll has for a [`full_building`]. A roll of one part knows `香樟苑5栋` as `5`,
-/// and one of several parts finds `5` if only one part has such a building. Returns `typed` itself
-/// if no building is certainly meant.
+/// Finds the roll's name for a [`full_building`], or returns `typed` if there is no clear match.
+///
+/// A single-zone roll stores `香樟苑5栋` as `5`. In a multi-zone roll, `5` matches if only one zone has
+/// that building.
 pub fn building_on_roll(typed: &str, known: &[String]) -> String {
     if known.iter().any(|own| own == typed) {
         return typed.to_owned();
@@ -211,8 +212,8 @@ pub fn building_on_roll(typed: &str, known: &[String]) -> String {
     }
 }
 
-/// Whether somebody who searches for a [`full_building`] may mean this one. A part that only one of
-/// them names does not matter.
+/// Whether a [`full_building`] query matches this building. The zone is ignored if only one of them
+/// has it.
 pub fn may_mean_building(asked: &str, own: &str) -> bool {
     asked == own
         || (!(asked.is_ascii() && own.is_ascii())
@@ -220,8 +221,8 @@ pub fn may_mean_building(asked: &str, own: &str) -> bool {
                 || building_on_roll(asked, &[own.to_owned()]) == own))
 }
 
-/// What somebody may mean by a part of an address; parts that were not typed are empty. `501` can
-/// be a room or a building, `3-2` the second stair of building 3 or a room there.
+/// Lists the interpretations of a partial address, leaving omitted parts empty. `501` can be a room
+/// or a building, and `3-2` a stairwell or a room in building 3.
 pub fn partial_addresses(typed: &str) -> Vec<UnitAddress> {
     let mut all =
         if pieces::is_divided_by_blank(typed) { Vec::new() } else { list_written_parts(typed) };
@@ -230,7 +231,7 @@ pub fn partial_addresses(typed: &str) -> Vec<UnitAddress> {
     }
 
     let plainest = pieces::write(&pieces::read(typed));
-    // `2-501` may leave out the building as well as the stair.
+    // `2-501` may omit either the building or the stairwell.
     let in_stair = plainest
         .split_once('-')
         .and_then(|(stair, room)| place::stair_and_room(&format!("{stair}单元{room}")));

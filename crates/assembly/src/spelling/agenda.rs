@@ -1,10 +1,10 @@
-//! Takes the number off a pasted item of a list, because the notice numbers its items itself.
+//! Strips the numbering from pasted list items, because notices add their own.
 
 use super::fold::fold_character;
 use super::numeral;
 
 /// A number followed by one of these is part of the item's text.
-const COUNTED: [&str; 12] =
+const MEASURE_WORDS: [&str; 12] =
     ["号", "栋", "幢", "座", "#", "单元", "期", "楼", "层", "区", "月", "季度"];
 const BULLETS: [char; 7] = ['•', '·', '●', '■', '◆', '▪', '*'];
 
@@ -16,7 +16,7 @@ fn is_numeral(character: char) -> bool {
     numeral::is_common(character)
 }
 
-/// The text behind a number of one or two digits or of Chinese numerals, and whether it was digits.
+/// Strips a short leading number. Returns the rest and whether the number used Arabic digits.
 fn strip_number(text: &str) -> Option<(&str, bool)> {
     let is_digits = text.starts_with(is_digit);
     let rest = text.trim_start_matches(if is_digits { is_digit } else { is_numeral });
@@ -29,12 +29,11 @@ fn strip_sign<'t>(text: &'t str, signs: &str) -> Option<&'t str> {
         .strip_prefix(|sign| fold_character(sign).is_some_and(|sign| signs.contains(sign)))
 }
 
-fn is_counted(text: &str) -> bool {
-    COUNTED.iter().any(|word| text.trim_start().starts_with(word))
+fn starts_with_measure_word(text: &str) -> bool {
+    MEASURE_WORDS.iter().any(|word| text.trim_start().starts_with(word))
 }
 
-/// Whether the text behind a number and its dot goes on with that number, as in `8.2号楼`, `1.5 米`
-/// and `三、四号楼`.
+/// Whether the number continues after its separator, as in `8.2号楼`, `1.5 米` and `三、四号楼`.
 fn continues_number(rest: &str, is_digits: bool) -> bool {
     if is_digits {
         let is_year = rest.split_once('年').is_some_and(|(year, _)| {
@@ -44,19 +43,21 @@ fn continues_number(rest: &str, is_digits: bool) -> bool {
     }
 
     let behind = rest.trim_start_matches(|next| is_numeral(next) || next == '、');
-    rest.starts_with(is_numeral) && is_counted(behind)
+    rest.starts_with(is_numeral) && starts_with_measure_word(behind)
 }
 
 fn strip_one(item: &str) -> Option<&str> {
     if let Some(rest) = item.strip_prefix(|first| {
         matches!(first, '①'..='⒛' | '❶'..='❿' | '㈠'..='㈩') || BULLETS.contains(&first)
     }) {
-        return Some(strip_sign(rest, ".、").unwrap_or(rest)).filter(|rest| !is_counted(rest));
+        return Some(strip_sign(rest, ".、").unwrap_or(rest))
+            .filter(|rest| !starts_with_measure_word(rest));
     }
 
     if let Some(inside) = strip_sign(item, "([【") {
         let rest = strip_sign(strip_number(inside.trim_start())?.0, ")]】")?;
-        return Some(strip_sign(rest, ".、").unwrap_or(rest)).filter(|rest| !is_counted(rest));
+        return Some(strip_sign(rest, ".、").unwrap_or(rest))
+            .filter(|rest| !starts_with_measure_word(rest));
     }
 
     if let Some(numbered) = ["议题", "议程", "第"].iter().find_map(|word| item.strip_prefix(word))
@@ -71,7 +72,7 @@ fn strip_one(item: &str) -> Option<&str> {
         .or_else(|| strip_sign(rest, ".、,:").filter(|rest| !continues_number(rest, is_digits)))
 }
 
-/// `（三）停车` → `停车`. An item that is nothing but a number stays.
+/// Strips numbering, so `（三）停车` becomes `停车`. An item that is only a number is unchanged.
 pub fn strip_numbering(mut item: &str) -> &str {
     while let Some(rest) = strip_one(item).map(str::trim_start).filter(|rest| !rest.is_empty()) {
         item = rest;

@@ -1,5 +1,5 @@
-//! Recognises dates that a spreadsheet made of `3-2` and `1/2`. The typed text is lost, but month
-//! and day still show it.
+//! Recognises values such as `3-2` and `1/2` that a spreadsheet converted to dates. The month and
+//! day reveal the original input.
 
 use super::width::tight;
 
@@ -7,7 +7,7 @@ use super::width::tight;
 const MONTHS: [&str; 12] =
     ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
 
-/// Month and day of `3月2日`, `2026/3/2`, `2026-03-02`, `2-Mar`, `Mar-02`. `None`: no date.
+/// Parses the month and day from `3月2日`, `2026/3/2`, `2026-03-02`, `2-Mar` or `Mar-02`.
 pub(crate) fn month_and_day(text: &str) -> Option<(u32, u32)> {
     let text = tight(text).to_uppercase();
     let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
@@ -35,8 +35,8 @@ pub(crate) fn month_and_day(text: &str) -> Option<(u32, u32)> {
     }
 }
 
-/// Whether this could be a spreadsheet's date serial, which is no room number unless other rooms
-/// are as long. Covers 2020 to 2035, because `3-2` becomes a date in the year it was typed.
+/// Whether this could be a spreadsheet date serial. Covers 2020 to 2035, because `3-2` becomes a
+/// date in the year it was typed.
 pub(crate) fn is_day_number(text: &str) -> bool {
     text.len() == 5 && text.parse::<u32>().is_ok_and(|number| (43_831..=49_674).contains(&number))
 }

@@ -1,4 +1,4 @@
-//! Tells whether two typed addresses are one flat, where no roll says how it is spelt.
+//! Compares manually entered addresses when there is no roll to look them up in.
 
 use std::collections::HashSet;
 
@@ -8,10 +8,10 @@ use super::fold::fold;
 use super::pieces::{self, Kind};
 use super::{address, name};
 
-/// A remark with one of these names another unit than the flat: `501（车位）`.
+/// Remarks that identify a separate unit, as in `501（车位）`.
 const OTHER_UNITS: [&str; 9] = ["车位", "车库", "铺", "储", "阁楼", "地下", "门市", "附", "夹层"];
 
-/// `501（自住）` and `501室 自住` → the room alone.
+/// Removes the remark from a room such as `501（自住）` or `501室 自住`.
 fn strip_remark(room: &str) -> String {
     let room = fold(room);
     let is_remark = |text: &str| {
@@ -39,13 +39,13 @@ fn list_values(unit: &UnitAddress) -> Vec<String> {
     pieces::read_address(&unit).iter().map(|piece| piece.value().to_owned()).collect()
 }
 
-/// `3-2-501` for each spelling of that flat.
+/// A comparison key, such as `3-2-501`, shared by all spellings of a flat.
 pub fn to_key(unit: &UnitAddress) -> String {
     list_values(unit).join("-")
 }
 
-/// The form in which a typed address is stored if no roll corrects it. It has the key of what was
-/// typed: `3 2 501` does not become room 32501.
+/// Normalises an address for storage when there is no roll. Its key is preserved, so `3 2 501` does
+/// not become room 32501.
 pub fn read_declared(typed: &UnitAddress) -> UnitAddress {
     let readings = [address::full_address(typed), address::full_address(&address::respell(typed))];
     readings
@@ -60,13 +60,13 @@ pub struct CountedFlats {
     flats: HashSet<String>,
     /// Each name with the digits and letters of its whole address.
     whole: HashSet<(String, String)>,
-    /// Each name with those of its address when a part is left out.
+    /// Each name paired with its address, with one part omitted.
     shortened: HashSet<(String, String)>,
 }
 
 impl CountedFlats {
-    /// Returns whether the flat is new. `3栋501` and `3栋2单元501` can be two flats, but not under
-    /// one name.
+    /// Adds a flat and returns whether it is new. `3栋501` and `3栋2单元501` count as one if they have
+    /// the same owner.
     pub fn insert(&mut self, unit: &UnitAddress, owner: &str) -> bool {
         let values = list_values(unit);
         let owner = name::to_first_key(owner);

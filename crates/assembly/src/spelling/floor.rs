@@ -8,15 +8,15 @@ use yepiao_election::roll::UnitAddress;
 use super::fold::fold;
 use super::pieces::{self, Kind, Piece, Role};
 
-/// A number above this is no floor of a block of flats.
+/// The highest plausible floor.
 const MAX_FLOOR: u16 = 99;
-/// A floor of one stair seldom has more doors.
+/// The usual maximum number of flats per floor in a stairwell.
 const USUAL_DOORS: u16 = 8;
-/// Fewer rooms do not show how a stair is numbered.
+/// The number of rooms needed to infer a stairwell's numbering.
 const MIN_ROOMS_FOR_PATTERN: usize = 6;
 
 enum Numbering {
-    /// `501`, `5A`, `5楼东`, `1-501`, `10501`.
+    /// An unambiguous floor, as in `501`, `5A`, `5楼东`, `1-501` or `10501`.
     Plain(u16),
     /// `1203`, which in some stairs is room 203 of stair 1.
     FourDigits(u16),
@@ -26,7 +26,7 @@ enum Numbering {
 
 fn read_numbering(room: &str) -> Option<Numbering> {
     let room = fold(room);
-    // These are below the ground, or have a letter that may be anything.
+    // Skip basements and rooms with an ambiguous leading letter.
     if room
         .trim_start()
         .starts_with(|first: char| first.is_ascii_lowercase() || "-负地".contains(first))
@@ -47,7 +47,7 @@ fn read_numbering(room: &str) -> Option<Numbering> {
         return match (floor.len(), room.value().len()) {
             (_, 4) => floor.parse().ok().map(Numbering::FourDigits),
             (1 | 2, _) => floor.parse().ok().map(Numbering::Plain),
-            // The stair, two digits of the floor, and two of the door.
+            // One digit for the stairwell, two for the floor and two for the door.
             (3, 5) => floor.get(1..)?.parse().ok().map(Numbering::Plain),
             _ => None,
         };
@@ -61,7 +61,7 @@ fn read_numbering(room: &str) -> Option<Numbering> {
     }
 }
 
-/// The floors of the rooms of one stair.
+/// Infers the floor of each room in a stairwell.
 fn read_stair(rooms: &[Option<Numbering>]) -> Vec<Option<u16>> {
     let mut hundreds = Vec::new();
     let mut highest_first = 0;
@@ -77,7 +77,7 @@ fn read_stair(rooms: &[Option<Numbering>]) -> Vec<Option<u16>> {
         }
     }
 
-    // No stair has the floors 21 to 26 and none below them.
+    // If the floors appear to run from 21 to 26, the first digit must be the stairwell.
     let begins_with_stair = hundreds.len() == rooms.iter().flatten().count()
         && hundreds.len() >= MIN_ROOMS_FOR_PATTERN
         && hundreds.iter().all(|floor| floor.rem_euclid(10) > 0)
@@ -97,8 +97,7 @@ fn read_stair(rooms: &[Option<Numbering>]) -> Vec<Option<u16>> {
         .collect()
 }
 
-/// The floor of each of these flats that is above the ground and plainly numbered. The ground floor
-/// is 1.
+/// Finds the floor of each above-ground flat with an unambiguous number. The ground floor is 1.
 pub fn find_floors<'u>(
     units: impl IntoIterator<Item = &'u UnitAddress>,
 ) -> HashMap<UnitAddress, u16> {

@@ -2,7 +2,7 @@
 
 use super::{numeral, script, width};
 
-/// The first code of each run of ten digits that are drawn in another way, with its value.
+/// Ranges of styled digits, each with the value of its first character.
 const STYLED_DIGITS: [(char, char, u32); 5] =
     [('①', '⑨', 1), ('❶', '❾', 1), ('Ⅰ', 'Ⅸ', 1), ('₀', '₉', 0), ('\u{1d7ce}', '\u{1d7ff}', 0)];
 
@@ -38,7 +38,7 @@ pub(super) fn list_folded(text: &str) -> Vec<(usize, char)> {
     let mut folded: Vec<(usize, char)> = Vec::with_capacity(text.len());
     for (at, character) in text.char_indices() {
         let Some(character) = fold_character(character) else { continue };
-        // Input by handwriting gives 一 for a dash: `3一1一601`.
+        // Handwriting input turns a dash into 一, as in `3一1一601`.
         if let [.., (_, before), (_, dash)] = folded.as_mut_slice()
             && *dash == '一'
             && before.is_ascii_digit()

@@ -1,5 +1,4 @@
-//! Finds a person's name, flat and phone number in a text, however they are written, and leaves the
-//! rest.
+//! Finds and redacts a person's name, flat and phone number in text, however they are spelt.
 
 use std::ops::Range;
 
@@ -49,13 +48,13 @@ const UNITS: [&str; 22] = [
     "元", "块", "万", "平", "㎡", "m", "米", "年", "月", "日", "天", "个", "人", "票", "次", "度",
     "条", "张", "份", "路", "%", "多",
 ];
-/// These only begin like one of [`UNITS`].
+/// Ordinary words that happen to start with one of [`UNITS`].
 const UNIT_LOOKALIKES: [&str; 12] = [
     "平时", "平常", "天花", "天天", "天台", "天然", "年年", "日常", "日夜", "多次", "多年", "万一",
 ];
 /// The maximum number of pieces in an address.
 const MAX_PIECES: usize = 8;
-/// A shorter contact would be found in unrelated words.
+/// The minimum length of a handle. Shorter ones would match unrelated words.
 const MIN_HANDLE_LEN: usize = 5;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,7 +67,7 @@ pub enum Detail {
     OtherNumber,
 }
 
-/// What is looked for. The default finds only [`Detail::OtherNumber`].
+/// The personal details to search for. The default finds only [`Detail::OtherNumber`].
 #[derive(Default)]
 pub struct Person {
     names: Vec<String>,
@@ -79,7 +78,7 @@ pub struct Person {
 }
 
 impl Person {
-    /// Adds one name or several. A word such as 业主 is no name.
+    /// Adds one or more names, ignoring generic words such as 业主.
     pub fn add_name(&mut self, typed: &str) {
         for part in fold(typed).split(['、', ',', ';', '/', '&', '(', ')']) {
             let words: Vec<&str> = part
@@ -99,7 +98,7 @@ impl Person {
                 names.extend(list_inner_names(&whole, &words).into_iter().map(str::to_owned));
             }
 
-            // A single character is in many words, and 3栋业主 is no name either.
+            // Ignore single characters, which match too many words, and descriptions such as 3栋业主.
             let is_place = |name: &str| {
                 pieces::split(name)
                     .first()
@@ -131,7 +130,7 @@ impl Person {
         self.numbers.extend(find_numbers(&fold(text), &[]).into_iter().map(|number| number.digits));
     }
 
-    /// Adds what somebody gave as the way to reach them.
+    /// Adds the person's contact details.
     pub fn add_contact(&mut self, typed: &str) {
         self.add_numbers(typed);
         let typed = fold(typed);
@@ -146,7 +145,7 @@ impl Person {
         self.handles.extend(words.map(name::to_key).filter(is_handle));
     }
 
-    /// The details in a folded text, with their bytes.
+    /// Finds details in normalised text, with their byte ranges.
     fn find_in_folded(&self, text: &str) -> Vec<(Detail, Range<usize>)> {
         let mut found = Vec::new();
         for (detail, keys) in [(Detail::Name, &self.names), (Detail::Contact, &self.handles)] {
@@ -174,9 +173,9 @@ impl Person {
         found
     }
 
-    /// The details in a text, with their bytes, in the order of the text. They can overlap.
+    /// Finds details and their byte ranges, in text order. Ranges may overlap.
     pub fn find_in(&self, text: &str) -> Vec<(Detail, Range<usize>)> {
-        // For each character of the folded text, its byte there and its byte in `text`.
+        // Map each character's offset in the normalised text to its offset in `text`.
         let mut folded = String::new();
         let mut offsets = Vec::new();
         for (at, character) in list_folded(text) {
@@ -200,7 +199,7 @@ impl Person {
         found
     }
 
-    /// The text with `***` in the place of each detail.
+    /// Replaces each detail with `***`.
     pub fn hide_in(&self, text: &str) -> String {
         let mut hidden = String::with_capacity(text.len());
         let mut done = 0;
@@ -216,8 +215,7 @@ impl Person {
     }
 }
 
-/// The names within what was typed as one: both halves of 阿依古丽·买买提, each of `李明 王芳` and
-/// `李明和王芳`, and that in `601室杜春生`.
+/// Extracts the individual names from input such as `阿依古丽·买买提`, `李明 王芳`, `李明和王芳` or `601室杜春生`.
 fn list_inner_names<'t>(whole: &'t str, words: &[&'t str]) -> Vec<&'t str> {
     let is_long = |word: &str| word.chars().count() > 1;
     let are_all_long = words.iter().all(|word| is_long(word));
@@ -240,7 +238,7 @@ fn list_inner_names<'t>(whole: &'t str, words: &[&'t str]) -> Vec<&'t str> {
     names
 }
 
-/// Where the characters of `key` follow each other, with at most blanks and dots between them.
+/// Finds occurrences of `key`, allowing spaces and dots between its characters.
 fn find_word(text: &str, key: &str) -> Vec<Range<usize>> {
     let is_between = |sign: char| !sign.is_alphanumeric() && !",。;:!?、\"“”".contains(sign);
     let is_letter = |sign: char| sign.is_ascii_alphabetic();
@@ -251,7 +249,7 @@ fn find_word(text: &str, key: &str) -> Vec<Range<usize>> {
                 .strip_prefix(character)
                 .or_else(|| rest.trim_start_matches(is_between).strip_prefix(character))?;
         }
-        // Li is not in `lift`.
+        // The name Li must not match inside `lift`.
         let is_in_word = (key.starts_with(is_letter) && front.ends_with(is_letter))
             || (key.ends_with(is_letter) && rest.starts_with(is_letter));
         (!is_in_word).then(|| start..text.len().saturating_sub(rest.len()))
@@ -267,7 +265,7 @@ fn gap<'t>(text: &'t str, left: &Piece, right: &Piece) -> &'t str {
     text.get(left.span.end..right.span.start).unwrap_or_default()
 }
 
-/// Whether `right` can go on with the address that `left` is in.
+/// Whether `left` and `right` could be consecutive parts of one address.
 fn is_linked(text: &str, left: &Piece, right: &Piece) -> bool {
     let signs = gap(text, left, right).trim();
     let is_whole = is_room_number(&left.text) && !matches!(left.role, Some(Role::Building));
@@ -277,7 +275,7 @@ fn is_linked(text: &str, left: &Piece, right: &Piece) -> bool {
         && (signs != "," || left.role.is_some())
 }
 
-/// Whether all pieces of `short` are in `long`, in order and in no other role.
+/// Whether `short` is a subsequence of `long` with no conflicting roles.
 fn is_within(short: &[Piece], long: &[Piece]) -> bool {
     let mut rest = long.iter();
     let is_same = |one: &Piece, other: &Piece| {
@@ -309,7 +307,7 @@ fn is_unrelated_number(
 
     let has_unit = UNITS.iter().any(|unit| behind.starts_with(unit))
         && !UNIT_LOOKALIKES.iter().any(|word| behind.starts_with(word));
-    // A whole address is followed by any word.
+    // A full address counts even if a unit of measure follows it.
     let is_quantity = (is_alone || room.value().len() < 3) && has_unit;
     let is_in_list = before.is_some_and(|other| is_listed(other, room, other))
         || after.is_some_and(|other| is_listed(room, other, other));
@@ -317,10 +315,9 @@ fn is_unrelated_number(
     has_more_digits || is_quantity || (is_alone && is_in_list)
 }
 
-/// Where the pieces of a text name this flat: by its room, with nothing in front that belongs to
-/// another flat.
+/// Finds mentions of this flat's room that are not preceded by a different building or stairwell.
 fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
-    // Words behind the last number are remarks: `601室(租户)`.
+    // Words after the last number are remarks, as in `601室(租户)`.
     let flat = flat.get(
         ..flat
             .iter()
@@ -336,8 +333,8 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
         let (last, earlier) = all.get(..=end)?.split_last()?;
         let mut chain = vec![last.clone()];
         for piece in earlier.iter().rev().take(MAX_PIECES) {
-            // Only a building's own name is part of the address, and other words may be glued to
-            // it.
+            // The only word allowed in the address is the building's name, which may be joined to
+            // earlier text.
             let own_word =
                 front.iter().find(|own| own.kind == Kind::Word && piece.text.ends_with(&own.text));
             if (piece.kind == Kind::Word && own_word.is_none())
@@ -359,7 +356,7 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
                 return None;
             }
             if is_within(named_front, front) || is_within(front, named_front) {
-                // `1` and `A` name a flat only with all that belongs in front of them.
+                // Short rooms such as `1` and `A` match only with their building and stairwell.
                 let is_enough = room.value().len() > 2
                     || (!front.is_empty() && named_front.len() >= front.len().min(2));
                 let after = all.get(end.saturating_add(1));
@@ -369,8 +366,7 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
                     .then_some(chain.first()?.span.start..last.span.end);
             }
 
-            // A number that only happens to stand in front, as the day in `10月18日 3 601`, is no
-            // part of it.
+            // Drop an unrelated leading number, such as the day in `10月18日 3 601`.
             let [first, second, ..] = chain.as_slice() else { return None };
             if matches!(first.role, Some(Role::Building | Role::Stair | Role::Part))
                 || (first.role.is_none() && gap(text, first, second) == "-" && chain.len() <= 3)

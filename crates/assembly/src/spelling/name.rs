@@ -1,5 +1,5 @@
-//! Compares names without regard to script, case, blanks and dots. It is meant for the few owners
-//! of one flat: in a whole estate, names that fold alike can be different people.
+//! Compares names, ignoring script, case, spaces and dots. Use this only among one flat's owners,
+//! since different people in a community can have matching names.
 
 use super::fold::fold_character;
 #[cfg(feature = "service")]
@@ -8,21 +8,21 @@ use super::width;
 /// No name contains one of these.
 #[cfg(feature = "service")]
 const SEPARATORS: [char; 8] = ['、', ',', ';', '/', '\\', '|', '&', '+'];
-/// These stand between names, but also in some.
+/// Conjunctions, which can separate names but also occur within them.
 #[cfg(feature = "service")]
 const CONJUNCTIONS: [char; 4] = ['和', '与', '及', '跟'];
-/// How many of the typed names are tried. Each is a guess at who owns a flat.
+/// The maximum number of names tried, which limits guessing at a flat's owner.
 #[cfg(feature = "service")]
 const MAX_TYPED_NAMES: usize = 4;
 
-/// The characters by which a name is compared. The stars of a masked name are among them.
+/// The characters used to compare names, including the asterisks of a masked name.
 pub(crate) fn list_characters(name: &str) -> impl Iterator<Item = char> {
     name.chars().filter_map(fold_character).filter(|character| {
         character.is_alphanumeric() || *character == '*' || is_private(*character)
     })
 }
 
-/// Old systems keep rare characters of names under private codes.
+/// Legacy systems store rare name characters as private-use code points.
 const fn is_private(character: char) -> bool {
     matches!(character, '\u{e000}'..='\u{f8ff}')
 }
@@ -37,8 +37,7 @@ pub fn is_same(one: &str, other: &str) -> bool {
     list_characters(one).next().is_some() && list_characters(one).eq(list_characters(other))
 }
 
-/// The position of the only name that is meant. One that is written exactly so wins over those that
-/// only fold alike.
+/// Returns the index of the only matching name. Exact matches take precedence over normalised ones.
 #[cfg(feature = "service")]
 pub fn find(typed: &str, names: &[String]) -> Option<usize> {
     let list = |is_meant: &dyn Fn(&str) -> bool| -> Vec<usize> {
@@ -79,8 +78,8 @@ pub fn find_several(typed: &str, names: &[String]) -> Vec<usize> {
     readings.into_iter().find(|found| !found.is_empty()).unwrap_or_default()
 }
 
-/// `鲁大为宋美琴`. All of it has to be names of the flat, because 王小 is also the beginning of
-/// 王小明.
+/// Splits concatenated names such as `鲁大为宋美琴`. The whole input must match, because 王小 is also a
+/// prefix of 王小明.
 #[cfg(feature = "service")]
 fn split_joined(key: &str, names: &[String]) -> Option<Vec<usize>> {
     let mut rest = key;

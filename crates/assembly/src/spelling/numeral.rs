@@ -1,10 +1,10 @@
 //! Chinese numerals.
 
 const COMMON: &str = "一二三四五六七八九十百";
-/// The numerals of cheques, in the order of [`COMMON`].
+/// Financial numerals, in the same order as [`COMMON`].
 const FORMAL: &str = "壹贰叁肆伍陆柒捌玖拾佰";
 
-/// 叁 → 三; any other character as it is.
+/// Converts a financial numeral such as 叁 to 三. Other characters are unchanged.
 pub(super) fn to_common(character: char) -> char {
     FORMAL
         .chars()
@@ -17,8 +17,7 @@ pub(super) fn is_common(character: char) -> bool {
     character == '零' || COMMON.contains(character)
 }
 
-/// The common numeral for a numeral of any kind, also for 幺, which is 1 in a number that is read
-/// out.
+/// Converts any Chinese numeral to its common form, including 幺, the spoken form of 1.
 pub(super) fn read_numeral(character: char) -> Option<char> {
     match character {
         '幺' => Some('一'),
@@ -28,7 +27,7 @@ pub(super) fn read_numeral(character: char) -> Option<char> {
     }
 }
 
-/// Like [`arabic`], for numerals of any kind, and for a floor with its door: `十二零一` → `1201`.
+/// Like [`arabic`], but accepts all numeral styles and room numbers such as `十二零一` (1201).
 pub(super) fn read_number(text: &str) -> Option<String> {
     let text: String = text.chars().map(read_numeral).collect::<Option<_>>()?;
     if let Some((thousands, rest)) = text.split_once('千') {

@@ -18,7 +18,7 @@ pub(crate) fn phones(text: &str) -> (Vec<String>, bool) {
             continue;
         }
 
-        // Numbers divided by names, dashes or nothing at all.
+        // Numbers may be separated by names or dashes, or run together.
         let runs: Vec<&str> = part
             .split(|character: char| !character.is_ascii_digit())
             .filter(|run| !run.is_empty())
@@ -49,8 +49,8 @@ pub(crate) fn is_phone(text: &str) -> bool {
     text.len() == 11 && text.starts_with('1') && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// A number of Hong Kong, Macao or Taiwan with its region's code, as it is dialled from the
-/// mainland: `0085291234567`.
+/// Normalises a Hong Kong, Macao or Taiwan number for dialling from the mainland, as in
+/// `0085291234567`.
 pub(super) fn regional(digits: &str) -> Option<String> {
     let digits = digits.strip_prefix("00").unwrap_or(digits);
     [("852", 8), ("853", 8), ("886", 9)].into_iter().find_map(|(region, length)| {
@@ -59,8 +59,8 @@ pub(super) fn regional(digits: &str) -> Option<String> {
     })
 }
 
-/// One mobile number of the mainland, or a number of Hong Kong, Macao or Taiwan with its region's
-/// code; digits only.
+/// Parses a single mainland mobile number, or a Hong Kong, Macao or Taiwan number with its calling
+/// code, into digits.
 pub fn mobile(typed: &str) -> Option<String> {
     let (numbers, understood) = phones(typed);
     let [number] = <[String; 1]>::try_from(numbers)

@@ -1,5 +1,5 @@
-//! Finds phone numbers in a text, with anything or nothing between their digits, and leaves dates,
-//! sums and lists of rooms alone. Numbers of ID cards and bank cards are found too.
+//! Finds phone, ID and bank card numbers in text, with any separators. Dates, amounts and lists of
+//! rooms are ignored.
 
 use std::ops::Range;
 
@@ -7,12 +7,13 @@ use super::fold::fold;
 use super::{numeral, phone};
 use crate::message::phone::takes_sms;
 
-/// A fixed line without its area code has at least so many digits.
+/// The minimum length of a landline number without its area code.
 const LOCAL_DIGITS: usize = 7;
 const MOBILE_DIGITS: usize = 11;
-/// No number that is looked for has more digits.
+/// The length of the longest number searched for.
 const MAX_DIGITS: usize = 19;
-/// Seven or eight digits are a phone only shortly after one of these.
+/// A seven- or eight-digit number counts as a phone number only if it closely follows one of these
+/// words.
 const CUES: [&str; 8] = ["电话", "座机", "固话", "致电", "联系", "拨", "打", "tel"];
 
 /// A run of digits.
@@ -58,7 +59,7 @@ fn is_date(text: &str, year: &Group, month: &Group, day: &Group) -> bool {
         )
 }
 
-/// `1,300,000.50`, `89.56`.
+/// Matches amounts such as `1,300,000.50` and `89.56`.
 fn is_amount(text: &str) -> bool {
     let (whole, decimals) = text.split_once('.').unwrap_or((text, ""));
     let is_grouped = |(first, rest): (&str, &str)| {
@@ -106,7 +107,7 @@ fn span_of(groups: &[Group]) -> Range<usize> {
         ..groups.last().map_or(0, |last| last.span.end)
 }
 
-/// `501`, `0501`, `1302`. The first group of a mobile number, 130 to 199, is none.
+/// Matches rooms such as `501`, `0501` and `1302`, but not mobile prefixes (130 to 199).
 pub(super) fn is_room_number(digits: &str) -> bool {
     let is_usual = |number: u32| {
         (1..=60).contains(&number.div_euclid(100)) && (1..=20).contains(&number.rem_euclid(100))
@@ -114,7 +115,7 @@ pub(super) fn is_room_number(digits: &str) -> bool {
     (3..=4).contains(&digits.len()) && digits.parse().is_ok_and(is_usual)
 }
 
-/// Whether several groups are likelier rooms, floors or sums than one number.
+/// Whether the groups look like a list of rooms, floors or amounts rather than one number.
 fn is_list(groups: &[Group], behind: &str) -> bool {
     let values: Option<Vec<u64>> = groups
         .iter()
@@ -185,7 +186,7 @@ fn is_number(groups: &[Group], digits: &str, front: &str, behind: &str) -> bool 
         && !is_list(groups, behind)
 }
 
-/// Whether two numbers are one, with or without the codes of country and area.
+/// Whether two numbers match, ignoring country and area codes.
 pub(super) fn is_same_number(one: &str, other: &str) -> bool {
     one.len().min(other.len()) >= LOCAL_DIGITS && (one.ends_with(other) || other.ends_with(one))
 }
@@ -220,7 +221,7 @@ fn take_number(text: &str, groups: &[Group], known: &[String]) -> Option<(usize,
     longest
 }
 
-/// The numbers in a folded text. The `known` ones are found even where they look like something
+/// Finds numbers in normalised text. The `known` numbers match even if they look like something
 /// else.
 pub(super) fn find_numbers(text: &str, known: &[String]) -> Vec<FoundNumber> {
     let is_linked = |left: &Group, right: &Group| {

@@ -1,4 +1,4 @@
-//! Divides an address into its numbers and words, whatever stands between them.
+//! Tokenises an address into numbers and words, ignoring separators.
 
 use std::ops::Range;
 
@@ -7,10 +7,10 @@ use yepiao_election::roll::UnitAddress;
 use super::fold::fold;
 use super::{numeral, place};
 
-/// What the word behind a number says about it.
+/// The meaning of a number, given by its suffix.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
-    /// A part of the estate.
+    /// A phase or zone of the community.
     Part,
     Building,
     Stair,
@@ -32,9 +32,9 @@ const MARKS: [(Role, &[&str]); 5] = [
     (Role::Floor, &["层", "楼"]),
     (Role::Room, &["号房", "号室", "房间", "室", "号", "房", "户"]),
 ];
-/// Characters that name a building, stair or door as a letter does.
+/// Characters used like letters to label a building, stairwell or door.
 const STEMS: &str = "甲乙丙丁戊东南西北中左右";
-/// What people write where there is nothing to say, or before a number.
+/// Placeholders for an empty field, and filler words before a number.
 const FILLERS: [&str; 6] = ["无", "没有", "第", "no", "的", "之"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,14 +46,14 @@ pub(super) enum Kind {
 
 #[derive(Debug, Clone)]
 pub(super) struct Piece {
-    /// Chinese numbers are in digits. Only a part of the estate keeps its mark, because 2期 and 2栋
-    /// can both come first.
+    /// The text, with Chinese numerals converted to digits. Only a zone keeps its suffix, to
+    /// distinguish 2期 from 2栋.
     pub(super) text: String,
     pub(super) kind: Kind,
     pub(super) role: Option<Role>,
     /// Whether it continues the piece before it, as `001` does in `B001`.
     pub(super) is_joined: bool,
-    /// The bytes of the folded text, with the mark.
+    /// The byte range in the normalised text, including the suffix.
     pub(super) span: Range<usize>,
 }
 
@@ -64,10 +64,10 @@ impl Piece {
     }
 }
 
-/// The role that a text begins with, and the rest of it.
+/// Strips a leading marker such as 栋, returning its role and the remaining text.
 fn strip_mark(text: &str) -> Option<(Role, &str)> {
     let text = text.trim_start_matches([' ', ')', ']', '】']);
-    // `15F03`. In `15F` the letter may be a door.
+    // F means floor in `15F03`, but may be a door in `15F`.
     if let Some(door) =
         text.strip_prefix('f').filter(|door| door.starts_with(|first: char| first.is_ascii_digit()))
     {
@@ -82,7 +82,7 @@ fn is_numeral(character: char) -> bool {
     numeral::read_numeral(character).is_some()
 }
 
-/// The kind of the piece that a text begins with, and the text behind it.
+/// Returns the kind of the first piece and the remaining text.
 fn take_piece(text: &str) -> Option<(Kind, &str)> {
     let first = text.chars().next()?;
     let behind = text.strip_prefix(first)?;
@@ -105,7 +105,7 @@ fn is_in_word(character: char) -> bool {
     character.is_alphanumeric() && !character.is_ascii() && !is_numeral(character)
 }
 
-/// The pieces of a folded text, as they stand.
+/// Splits normalised text into raw pieces.
 pub(super) fn split(folded: &str) -> Vec<Piece> {
     let offset = |rest: &str| folded.len().saturating_sub(rest.len());
     let mut pieces: Vec<Piece> = Vec::new();
@@ -135,8 +135,7 @@ pub(super) fn split(folded: &str) -> Vec<Piece> {
     }
 }
 
-/// The pieces of one address: without fillers, with the floor as part of the room, and with the
-/// roles that their order implies.
+/// Removes fillers, merges the floor into the room and infers roles from position.
 pub(super) fn tidy(mut pieces: Vec<Piece>) -> Vec<Piece> {
     pieces.retain(|piece| {
         piece.is_joined || !(piece.value().is_empty() || FILLERS.contains(&piece.value()))
@@ -172,7 +171,7 @@ fn repeats_floor(room: &Piece, floor: &Piece) -> bool {
     room.value().strip_prefix(floor.value()).is_some_and(|door| door.len() == 2)
 }
 
-/// `5楼501` and `5楼1号` → `501`. In `3楼2单元501` it is the building.
+/// Merges `5楼501` and `5楼1号` into `501`. In `3楼2单元501`, `3楼` is the building.
 fn merge_floor(pieces: &mut Vec<Piece>) {
     let Some((room, front)) = pieces.split_last_mut() else { return };
     let Some(position) = front.iter().rposition(|piece| piece.role == Some(Role::Floor)) else {
@@ -197,8 +196,8 @@ fn merge_floor(pieces: &mut Vec<Piece>) {
     }
 }
 
-/// Like [`split`], without the street and the estate's name in front.
-fn split_without_estate(text: &str) -> Vec<Piece> {
+/// Like [`split`], but skips any leading street and community name.
+fn split_without_community(text: &str) -> Vec<Piece> {
     let text = fold(text);
     let rests = place::ESTATE
         .iter()
@@ -210,13 +209,13 @@ fn split_without_estate(text: &str) -> Vec<Piece> {
 
 /// The pieces of an address in one text.
 pub(super) fn read(text: &str) -> Vec<Piece> {
-    tidy(split_without_estate(text))
+    tidy(split_without_community(text))
 }
 
 /// The pieces of an address, however it is spread over the three fields.
 pub(super) fn read_address(UnitAddress { building, stair, room }: &UnitAddress) -> Vec<Piece> {
     let [mut building, mut stair, room] =
-        [building, stair, room].map(|text| split_without_estate(text));
+        [building, stair, room].map(|text| split_without_community(text));
     if let [only] = building.as_mut_slice()
         && only.role == Some(Role::Floor)
     {
@@ -270,8 +269,8 @@ pub(super) fn write(pieces: &[Piece]) -> String {
     text.to_uppercase()
 }
 
-/// Whether a blank stands between two numbers, as in `1 101`. Without the blank that would be
-/// another room. `5 0 1` is one number.
+/// Whether a space separates two numbers, as in `1 101`, so that removing it would change the room.
+/// `5 0 1` counts as one number.
 pub(super) fn is_divided_by_blank(text: &str) -> bool {
     let text = fold(text);
     let is_digit = |character: char| character.is_ascii_digit() || is_numeral(character);

@@ -1,5 +1,4 @@
-//! Reads building, stair and room 楼栋, 单元, 房号 and brings them into one form: `3号楼`, `3#` and
-//! `三栋` are the same building.
+//! Normalises buildings, stairwells and rooms, so that `3号楼`, `3#` and `三栋` are the same building.
 
 use super::date;
 use super::numeral::{self, arabic};
@@ -28,20 +27,20 @@ const BUILDING: [&str; 20] = [
     "号",
     "#",
 ];
-/// The same for a stair.
+/// Suffixes of a stairwell number.
 const STAIR: [&str; 10] =
     ["号单元", "#单元", "单元门", "单元", "号门", "门栋", "门", "梯", "单", "#"];
-/// The same for a room.
+/// Suffixes of a room number.
 const ROOM: [&str; 5] = ["号房", "室", "号", "房", "户"];
 
-/// Ends of names of estates: what stands behind one is the building. Not 期 or 区, which tell
-/// buildings of one number apart.
+/// Suffixes of community names, which precede the building. 期 and 区 are excluded because they
+/// distinguish buildings with the same number.
 pub(super) const ESTATE: [&str; 7] = ["小区", "花园", "家园", "新村", "社区", "公馆", "苑"];
 
 /// The room of a unit that is a whole building.
 pub(crate) const WHOLE_BUILDING: &str = "整栋";
 
-/// Words for a shop, with which its room may begin or end.
+/// Words for a shop that may precede or follow its number.
 const SHOP: [&str; 6] = ["门市", "商铺", "店铺", "店面", "底商", "网点"];
 
 /// Whether a text names a house that is one unit.
@@ -78,7 +77,7 @@ pub(crate) fn building(text: &str) -> String {
         .filter_map(|end| text.rsplit_once(end))
         .map(|(_, rest)| rest)
         .min_by_key(|rest| rest.len());
-    // `湖光小区3栋`, but not an estate that is called 3苑.
+    // Strip the community from `湖光小区3栋`, but leave a name such as 3苑 intact.
     match own.map(|own| (own, normalise(own, &BUILDING))) {
         Some((own, number)) if own != number && is_number(&number) => number,
         _ => normalise(&text, &BUILDING),
@@ -139,7 +138,7 @@ pub(crate) fn room(text: &str) -> String {
         return String::new();
     }
 
-    // `101.0` was a number in a program that wrote it out; `三〇一` is one in words.
+    // Exporters may write `101.0`, and people may spell out `三〇一`.
     let bare = strip_zero_decimals(bare).unwrap_or(bare);
     let words = bare.chars().count() >= 3
         && bare.chars().all(|character| "零一二三四五六七八九".contains(character));
@@ -151,14 +150,14 @@ pub(crate) fn is_numeral(character: char) -> bool {
     character.is_ascii_alphanumeric() || "零一二三四五六七八九十百".contains(character)
 }
 
-/// Divides a text before the number that it ends with: `湖光小区3` → `湖光小区`, `3`.
+/// Splits off a trailing number, so `湖光小区3` gives `湖光小区` and `3`.
 pub(crate) fn split_number(text: &str) -> (&str, &str) {
     let front = text.trim_end_matches(is_numeral);
     (front, text.strip_prefix(front).unwrap_or_default())
 }
 
-/// The building that a title names, with the text before and behind it: `3号楼`, `楼栋:3`. `3楼` is
-/// a floor.
+/// Finds a building such as `3号楼` or `楼栋:3` in a title, with the text before and after it. `3楼` is
+/// a floor and does not match.
 pub(crate) fn building_in(text: &str) -> Option<(&str, String, &str)> {
     let marks = ["号楼", "号栋", "号幢", "#", "栋", "幢", "座"]
         .into_iter()
@@ -177,7 +176,7 @@ pub(crate) fn building_in(text: &str) -> Option<(&str, String, &str)> {
     Some((front, building(number), rest))
 }
 
-/// Whether a text names floor and door, as no stair does: `708`, `12A`.
+/// Whether the text is a flat number such as `708` or `12A`, rather than a stairwell.
 pub(crate) fn is_flat_number(text: &str) -> bool {
     let text = room(&stair(text));
     text.is_ascii() && (text.len() >= 3 || matches!(text.as_bytes(), [b'0'..=b'9', b'A'..=b'Z']))
@@ -239,7 +238,7 @@ fn simplify_number(text: &str) -> String {
     }
 }
 
-/// Digits, letters and what divides them, or a Chinese number, or one of the ten stems.
+/// Whether the text is an alphanumeric label, a Chinese number, a heavenly stem or a compass point.
 fn is_number(text: &str) -> bool {
     let latin = text.chars().all(|character| character.is_ascii_alphanumeric() || character == '-');
     let stem = text.chars().count() == 1
@@ -247,8 +246,8 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && (latin || stem || arabic(text).is_some())
 }
 
-/// An address in one cell: `3号楼2单元501室`, `3-2-501`, `湖光小区3栋501`. `None` if its parts are
-/// not certain.
+/// Splits an address such as `3号楼2单元501室`, `3-2-501` or `湖光小区3栋501`. Returns `None` if it is
+/// ambiguous.
 pub(crate) fn address(text: &str) -> Option<[String; 3]> {
     if is_plain_number(text) {
         return None;
@@ -273,12 +272,12 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
     let (front, rest) =
         ["号楼", "栋", "幢", "座", "#"].iter().find_map(|mark| text.split_once(mark))?;
     let rest = rest.trim_start_matches(['楼', '-']);
-    // Only the number before the mark: the name of the estate may stand in front of it.
+    // Take only the number, because the community's name may precede it.
     let number = Some(split_number(front).1).filter(|number| !number.is_empty())?;
     let (stair_text, room_text) =
         ["单元", "门", "-"].iter().find_map(|mark| rest.split_once(mark)).unwrap_or(("", rest));
 
-    // In `5楼506` the floor says nothing that the room does not say; in `5楼6号` it does.
+    // The floor is redundant in `5楼506`, but needed in `5楼6号`.
     let floor = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let behind = ['楼', '层']
         .into_iter()
@@ -312,7 +311,7 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
     is_shop(shop).then(|| [name, stair(stair_text), room(shop)])
 }
 
-/// `门市1`, `1号商铺`.
+/// Matches shop numbers such as `门市1` and `1号商铺`.
 fn is_shop(text: &str) -> bool {
     let mut numbers =
         SHOP.iter().filter_map(|word| text.strip_prefix(word).or_else(|| text.strip_suffix(word)));

@@ -1,5 +1,5 @@
-//! Gives the traditional, simplified and regional forms of a Chinese character one form, by the
-//! tables of OpenCC.
+//! Unifies traditional, simplified and regional variants of Chinese characters, using OpenCC's
+//! tables.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
@@ -46,8 +46,8 @@ fn follow_links(links: &HashMap<char, char>, mut character: char) -> char {
     character
 }
 
-/// 陳 → 陈. Forms that share a simplified one become equal too (鍾, 鐘, 锺), so the result is for
-/// comparing, not for showing.
+/// Simplifies a character (陳 → 陈). Distinct characters can merge (鍾, 鐘, 锺), so use the result only
+/// for comparison.
 pub(super) fn simplify(character: char) -> char {
     if character.is_ascii() { character } else { follow_links(&LINKS, character) }
 }

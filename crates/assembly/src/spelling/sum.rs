@@ -4,20 +4,20 @@
 use super::fold::fold;
 use super::numeral;
 
-/// The largest sum that the service takes, in fen.
+/// The maximum amount accepted, in fen.
 const MAX_FEN: u64 = 1_000_000_000_000;
 /// In a clause with one of these words, a sum is not the whole cost.
 const PARTIAL: [&str; 17] = [
     "每", "补", "维保", "保养", "单价", "押金", "定金", "首付", "首期", "其中", "另", "电费",
     "年费", "均", "一户", "/", "奖",
 ];
-/// Behind a number, these show that it counts something else than money.
-const COUNTED: [char; 8] = ['平', '㎡', 'm', '人', '户', '次', '度', '米'];
+/// Units that mark a number as something other than money.
+const NON_MONEY_UNITS: [char; 8] = ['平', '㎡', 'm', '人', '户', '次', '度', '米'];
 /// Between two numbers, these make a range or a calculation.
 const LINKS: [char; 9] = ['-', '~', '至', '到', '或', '+', '×', '*', '加'];
 
-/// Reads `12,000.50` or `1.2万`, folded and without a currency. Returns fen.
-/// `src/web/src/desk/items/amount.ts` reads the same.
+/// Parses a normalised amount such as `12,000.50` or `1.2万` into fen. Must match
+/// `src/web/src/desk/items/amount.ts`.
 fn read_figure(text: &str) -> Option<u64> {
     let (figure, places) = [("万", 6), ("w", 6), ("亿", 10), ("", 2)]
         .into_iter()
@@ -62,7 +62,7 @@ fn list_clauses(text: &str) -> Vec<String> {
     clauses
 }
 
-/// Each sum in a clause, or `None` in the place of one that is in doubt.
+/// Lists a clause's amounts, with `None` for each ambiguous one.
 fn list_sums(clause: &str) -> Vec<Option<u64>> {
     let mut sums = Vec::new();
     let mut rest = clause;
@@ -75,15 +75,15 @@ fn list_sums(clause: &str) -> Vec<Option<u64>> {
             || behind.starts_with("块钱")
             || (has_digit && behind.starts_with('块'))
             || front.ends_with(['¥', '￥']);
-        // 万一 and 千万 are words.
+        // 万一 and 千万 are ordinary words, not amounts.
         let has_unit =
             figure.contains(['万', '亿', 'w']) && !figure.starts_with(['万', '亿', '千']);
-        // Longer numbers, and those behind a dash, are phones.
+        // Longer numbers, and numbers after a dash, are phone numbers.
         let is_large = (5..=7).contains(&figure.bytes().filter(u8::is_ascii_digit).count())
             && !front.ends_with('-')
             && figure.split('.').count() < 3;
 
-        if has_currency || ((has_unit || is_large) && !behind.starts_with(COUNTED)) {
+        if has_currency || ((has_unit || is_large) && !behind.starts_with(NON_MONEY_UNITS)) {
             let is_in_doubt = !(has_currency || has_unit)
                 || front.ends_with(LINKS)
                 || behind.starts_with(LINKS)
@@ -98,7 +98,7 @@ fn list_sums(clause: &str) -> Vec<Option<u64>> {
     sums
 }
 
-/// The sum of a text in fen, if it names exactly one, in digits, and as a whole cost.
+/// Returns the total cost in fen, if the text gives exactly one in digits.
 pub fn find_only_sum(text: &str) -> Option<u64> {
     let mut sums = list_clauses(text).into_iter().flat_map(|clause| list_sums(&clause));
     let first = sums.next()?;

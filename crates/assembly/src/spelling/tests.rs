@@ -105,7 +105,7 @@ fn different_spellings_of_a_flat_count_once() {
 }
 
 #[test]
-fn floors_are_read_where_the_numbering_is_plain() {
+fn infers_floors_only_from_unambiguous_room_numbers() {
     let read = |rooms: &[&str]| {
         let units: Vec<UnitAddress> = rooms.iter().map(|room| unit("3", "1", room)).collect();
         let floors = floor::find_floors(&units);
@@ -367,7 +367,7 @@ fn write_number(number: u32, style: usize) -> String {
     }
 }
 
-fn list_estate() -> Vec<UnitAddress> {
+fn list_flats() -> Vec<UnitAddress> {
     let rooms = ["101", "102", "201", "1101", "1102", "1201"];
     let stairs =
         ["1", "2", "11"].into_iter().flat_map(|building| ["1", "2"].map(|stair| (building, stair)));
@@ -377,7 +377,7 @@ fn list_estate() -> Vec<UnitAddress> {
 proptest! {
     #[test]
     fn each_spelling_finds_its_flat_and_no_other(
-        flat in select(list_estate()),
+        flat in select(list_flats()),
         styles in proptest::array::uniform3(0..5_usize),
         estate in select(vec!["", "湖光小区", "湖光路88号湖光花园"]),
         building_mark in select(vec![
@@ -407,7 +407,7 @@ proptest! {
         let text = format!("{estate}{building}{stair}{room}");
         let typed = if is_one_field { unit("", "", &text) } else { unit(&building, &stair, &room) };
 
-        let on_roll = list_estate();
+        let on_roll = list_flats();
         let found: Vec<UnitAddress> = address::exact_addresses(&typed).into_iter().filter(
             |address| on_roll.contains(address)
         ).collect();

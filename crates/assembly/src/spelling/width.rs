@@ -4,8 +4,8 @@ use yepiao_election::text::is_hidden;
 
 use crate::pasted::standard_character;
 
-/// The text as a reader sees it: full-width ASCII made half-width, invisible characters removed,
-/// every run of spaces and line breaks one space, none at the ends.
+/// Converts full-width ASCII to half-width, removes invisible characters, and collapses and trims
+/// whitespace.
 pub(crate) fn plain(text: &str) -> String {
     // Most cells are empty, or a number.
     if text.bytes().all(|byte| byte.is_ascii_graphic()) {
@@ -27,7 +27,7 @@ pub(crate) fn tight(text: &str) -> String {
     if plain.contains(' ') { plain.replace(' ', "") } else { plain }
 }
 
-/// Half-width and standard; a plain space for all spaces; nothing for what cannot be seen.
+/// Converts a character to its standard half-width form. Returns `None` if it is invisible.
 pub(super) fn narrow(character: char) -> Option<char> {
     match character {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(character).saturating_sub(0xfee0)),

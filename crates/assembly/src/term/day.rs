@@ -11,7 +11,7 @@ pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<
     String::deserialize(deserializer)?.parse().map_err(de::Error::custom)
 }
 
-/// The same for a date that may be missing.
+/// Stores an optional date in the same format.
 pub(crate) mod optional {
     use jiff::civil::Date;
     use serde::{Deserialize, Deserializer, Serialize as _, Serializer, de};

@@ -11,7 +11,7 @@ pub struct TermDuty {
     pub duty: Duty,
     /// The day from which its period is counted.
     pub since: Date,
-    /// The id of its event, if the term cannot show whether the duty is done.
+    /// The triggering event's id, if completion cannot be inferred from the term.
     pub event: Option<String>,
     /// The name of the member concerned.
     pub member: Option<String>,
@@ -29,7 +29,7 @@ impl Term {
         law.due(Duty::BeginRenewal, self.ends_on).is_some_and(|due| due <= today)
     }
 
-    /// The open duties: first those of the term as it stands, then those of each event.
+    /// Lists outstanding duties for the term's current state, then those for each event.
     pub fn list_duties(&self, law: &Law, today: Date) -> Vec<TermDuty> {
         let mut open = Vec::new();
         if !self.has_ended(today) {
@@ -58,7 +58,7 @@ impl Term {
         of_term.chain(self.events.iter().flat_map(|event| self.list_event_duties(event))).collect()
     }
 
-    /// The first day on which the term has begun and the service knows of it.
+    /// The later of the term's start date and the day it was recorded.
     pub fn known_since(&self) -> Date {
         self.recorded_on.unwrap_or(self.starts_on).max(self.starts_on)
     }
@@ -68,7 +68,7 @@ impl Term {
         self.find_directors_departure().is_some()
     }
 
-    /// A member who leaves keeps the office that they had.
+    /// Finds when a director last left. Departed members retain their `office` value.
     fn find_directors_departure(&self) -> Option<Date> {
         self.members
             .iter()
@@ -86,7 +86,7 @@ impl Term {
         self.handed_over_on.is_none() && (self.poll.is_some() || !is_entered_late)
     }
 
-    /// An alternate who leaves frees no seat.
+    /// Whether the event vacates a seat. An alternate's departure does not.
     fn ends_seat(&self, event: &Event) -> bool {
         event.kind.is_departure()
             && self.find_member(&event.member).is_some_and(|member| member.seated_on.is_some())

@@ -3,7 +3,8 @@
 const NUMERALS: [(&str, u8); 5] =
     [("一1１", 1), ("二两2２", 2), ("三3３", 3), ("四4４", 4), ("五5５", 5)];
 
-/// The years in words such as 每届任期三年. `None` if the text names none, or different ones.
+/// Parses the years from a phrase such as 每届任期三年. Returns `None` if there is none or several
+/// conflict.
 pub fn read_years(text: &str) -> Option<u8> {
     let mut named = text.split("任期").skip(1).filter_map(|rest| {
         let mut letters =

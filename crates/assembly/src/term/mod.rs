@@ -21,15 +21,15 @@ use crate::term::ownership::Holding;
 use crate::term::proposal::{Proposal, Side, Typist};
 use crate::term::recall::RecallDraft;
 
-/// A member's office. The committee chooses its offices itself.
+/// A member's position. The committee elects its own officers.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Office {
-    /// 主任.
+    /// The director (主任).
     Director,
-    /// 副主任.
+    /// A deputy director (副主任).
     Deputy,
-    /// 委员.
+    /// An ordinary member (委员).
     #[default]
     Member,
 }
@@ -48,12 +48,12 @@ impl Office {
 #[serde(rename_all = "snake_case")]
 pub enum Standing {
     Sitting,
-    /// 候补委员.
+    /// An alternate member (候补委员).
     Alternate,
     Left,
 }
 
-/// Where somebody stood on a ballot.
+/// A reference to a member's entry on a ballot.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Candidacy {
     pub poll: String,
@@ -63,14 +63,14 @@ pub struct Candidacy {
     pub photo: Option<String>,
 }
 
-/// A member or an alternate, also after leaving.
+/// A current or former member or alternate.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
     pub id: String,
-    /// Namesakes are told apart as on the ballot.
+    /// The name, with namesakes distinguished as on the ballot.
     pub name: String,
     pub office: Office,
-    /// `None` for an alternate.
+    /// When the member took their seat, or `None` for an alternate.
     #[serde(with = "day::optional")]
     pub seated_on: Option<Date>,
     /// The first day without the seat.
@@ -80,12 +80,12 @@ pub struct Member {
     /// `None` if the member was not found on the roll, or if a later committee exists.
     pub holding: Option<Holding>,
     pub account: Option<String>,
-    /// The id of the invitation that waits for this member.
+    /// The id of the member's pending invitation.
     pub invitation: Option<String>,
     /// Whether a chair made that invitation.
     pub is_invited_by_chair: bool,
-    /// The accounts that gave up this member's name while the seat had no account. A recall still
-    /// binds them.
+    /// Accounts that were renamed from this member's name while the seat had no linked account.
+    /// Recall restrictions still apply to them.
     #[serde(default)]
     pub former_namesakes: Vec<String>,
 }
@@ -104,8 +104,8 @@ impl Member {
         format!("是否罢免{}的业主委员会委员职务", self.name)
     }
 
-    /// Whether `renamed` could be this member with the name corrected. Otherwise somebody else
-    /// would get the seat.
+    /// Whether `renamed` is plausibly a correction of this member's name, rather than a different
+    /// person.
     pub fn may_be_same_person(&self, renamed: &Self) -> bool {
         match (&self.holding, &renamed.holding) {
             (Some(old), Some(new)) => {
@@ -116,8 +116,7 @@ impl Member {
         }
     }
 
-    /// Whether the roll has changed so that a person has to say whether this member is still an
-    /// owner.
+    /// Whether a roll change requires someone to confirm that this member is still an owner.
     pub fn is_in_doubt(&self) -> bool {
         self.left_on.is_none() && self.holding.as_ref().is_some_and(|holding| holding.is_in_doubt)
     }
@@ -131,7 +130,7 @@ pub enum EventKind {
     SoldFlat,
     /// Death, or loss of legal capacity.
     Incapacity,
-    /// 罢免.
+    /// The owners recalled the member (罢免).
     Recalled,
     /// 递补: an alternate takes a vacant seat.
     SteppedIn,
@@ -145,7 +144,7 @@ impl EventKind {
     }
 }
 
-/// A change of the members.
+/// A change in membership.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Event {
     pub id: String,
@@ -163,7 +162,7 @@ pub struct Event {
     pub posted_on: Option<Date>,
 }
 
-/// Seats that wait for a re-vote or a lot.
+/// Seats awaiting a re-vote or a drawing of lots.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct TiedSeats {
     pub poll: String,
@@ -192,12 +191,12 @@ pub struct HandOver {
 /// Why a change is impossible.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TermFault {
-    /// The person is not on the committee, or not in the standing that the change needs.
+    /// The person is not on the committee, or has the wrong status for this change.
     NotSitting,
     NoVacancy,
     /// Another alternate ranks higher.
     NotNext,
-    /// The day is outside the term, or before the member's or the vacancy's beginning.
+    /// The date is outside the term, or before the member was seated or the seat became vacant.
     Day,
     /// A poll decided the event, or a later event depends on it.
     EventStands,
@@ -213,32 +212,33 @@ pub struct Term {
     pub seats: u16,
     /// Alternates are in rank order.
     pub members: Vec<Member>,
-    /// In the order in which they were recorded.
+    /// The membership changes, in the order recorded.
     pub events: Vec<Event>,
     /// The election. `None` if the committee was elected elsewhere.
     pub poll: Option<String>,
     pub tied_seats: Option<TiedSeats>,
-    /// The day on which the service learnt of the term. Its roles cannot be handed over before.
+    /// When the term was recorded. Roles cannot be handed over before this day.
     #[serde(with = "day::optional")]
     pub recorded_on: Option<Date>,
     #[serde(with = "day::optional")]
     pub handed_over_on: Option<Date>,
-    /// Oldest first. Older versions did not store them.
+    /// The hand-overs, oldest first. Earlier versions did not store them.
     #[serde(default)]
     pub hand_overs: Vec<HandOver>,
     pub caretaker: Option<Caretaker>,
     /// The id of the newest notice that lists the members.
     pub notice: Option<String>,
-    /// The accounts of all caretakers, also those of earlier terms.
+    /// All caretaker accounts, including those from earlier terms.
     #[serde(default)]
     pub caretakers: Vec<String>,
-    /// The side that typed the term in. `None` if a poll began it, or an older version stored it.
+    /// The side that entered the term manually. `None` if it came from a poll or an earlier
+    /// version.
     #[serde(default)]
     pub entered_by: Option<Side>,
     #[serde(default)]
     pub typist: Option<Typist>,
-    /// Whether the committee gave itself this term, more time or a member, and no supervisor has
-    /// confirmed that.
+    /// Whether the committee entered this term, extended it or added a member without a
+    /// supervisor's confirmation.
     #[serde(default)]
     pub is_unconfirmed: bool,
     #[serde(default)]
@@ -251,8 +251,7 @@ pub struct Term {
     undone_seats: Vec<Member>,
 }
 
-/// The last day of a term of so many years: the same day of the month, or the month's last (民法典
-/// 202).
+/// The last day of a term lasting `years`, clamped to the end of a shorter month (民法典 202).
 pub fn add_years(starts_on: Date, years: u8) -> Option<Date> {
     starts_on.checked_add(Span::new().try_years(years).ok()?).ok()
 }
@@ -294,12 +293,12 @@ impl Term {
         self.members.iter_mut().find(|member| member.id == id)
     }
 
-    /// Who holds a seat now.
+    /// The current members.
     pub fn sitting(&self) -> impl Iterator<Item = &Member> {
         self.members.iter().filter(|member| member.standing() == Standing::Sitting)
     }
 
-    /// Who held a seat on a day. A day before the term counts as its first.
+    /// The members on a given day. Dates before the term are treated as its first day.
     fn sitting_on(&self, day: Date) -> Vec<&Member> {
         let day = day.max(self.starts_on);
         let sits = |member: &&Member| {
@@ -309,8 +308,8 @@ impl Term {
         self.members.iter().filter(sits).collect()
     }
 
-    /// Who counts at a meeting on a day. A change counts only from the day on which it was posted,
-    /// so that nobody can make a meeting quorate afterwards.
+    /// The members who count at a meeting on this day. Changes apply only once posted, so that
+    /// nobody can create a quorum retroactively.
     pub fn deciding_on(&self, day: Date) -> Vec<&Member> {
         let has_happened = |member: &Member, on: Option<Date>, is_departure: bool| {
             let mut events = self.events.iter().filter(|event| event.member == member.id);
@@ -360,8 +359,8 @@ impl Term {
         self.sitting().find(|member| member.account.as_deref() == Some(account))
     }
 
-    /// Whether a supervisor brought this account in as chair. It stops being a caretaker's if it
-    /// becomes the director's.
+    /// Whether a supervisor appointed this account as chair, and it has not since become the
+    /// director's.
     pub fn is_caretaker(&self, account: &str) -> bool {
         let newest = self.caretaker.iter().filter_map(|caretaker| caretaker.account.as_ref());
         self.caretakers.iter().chain(newest).any(|caretaker| caretaker == account)
@@ -438,7 +437,7 @@ impl Term {
         if most_sitting < usize::from(self.seats) { Ok(()) } else { Err(TermFault::Day) }
     }
 
-    /// Takes back an event that was recorded by mistake, and returns it.
+    /// Undoes an event that was recorded by mistake, and returns it.
     pub fn withdraw(&mut self, id: &str) -> Result<Event, TermFault> {
         let event = self
             .events
@@ -474,7 +473,7 @@ impl Term {
         Ok(event)
     }
 
-    /// Gives the offices to these members. Everybody else is a plain member.
+    /// Assigns the director and deputies. Everyone else becomes an ordinary member.
     pub fn set_offices(
         &mut self,
         director: Option<&str>,
@@ -497,7 +496,7 @@ impl Term {
         Ok(())
     }
 
-    /// Moves the first and the last day. Those who sat from the beginning still do.
+    /// Changes the term's dates, and moves the original members' start dates to match.
     pub fn set_dates(&mut self, starts_on: Date, ends_on: Date) -> Result<(), TermFault> {
         if self.events.iter().any(|event| !(starts_on..=ends_on).contains(&event.day)) {
             return Err(TermFault::Day);

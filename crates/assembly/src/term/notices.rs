@@ -1,5 +1,5 @@
-//! The texts that tell the owners of a committee and its changes. Each is a title and one paragraph
-//! a line.
+//! Notices about the committee and its membership changes. Each has a title and one paragraph per
+//! line.
 
 use jiff::civil::Date;
 
@@ -49,7 +49,7 @@ fn describe_change(name: &str, event: &Event) -> String {
     let change = match event.kind {
         EventKind::Resigned => "辞职，资格终止",
         EventKind::SoldFlat => "不再是本小区业主，资格终止",
-        // Illness and death are nobody else's business.
+        // The wording is deliberately vague, because illness and death are private.
         EventKind::Incapacity => "因故不能继续履职，资格终止",
         EventKind::Recalled => "经业主大会表决罢免，资格终止",
         EventKind::SteppedIn => "按候补顺序递补为委员",
@@ -75,7 +75,7 @@ pub fn describe_event(
     };
 
     let change = describe_change(name, event);
-    // The notice of a meeting in between names the members as they were.
+    // Meetings held before a backdated change was posted still list the previous members.
     let is_backdated = event.day < today && event.poll.is_none();
     let meetings = if is_backdated {
         "公告当天以前的业主委员会会议，仍按原来的委员计算。"
@@ -141,7 +141,7 @@ pub fn describe_proposal(term: &Term, change: &Change) -> String {
     }
 }
 
-/// The notice that takes an event back.
+/// Writes the notice that retracts an event.
 pub fn describe_withdrawal(term: &Term, name: &str, event: &Event) -> (String, String) {
     let text = format!(
         "此前公告的“{}”有误，现予撤销。现任成员如下。\n{}",

@@ -9,7 +9,7 @@ use yepiao_election::roll::UnitAddress;
 
 use crate::roll_import::typed;
 
-/// A right holder as the roll has them.
+/// An owner as listed on the roll.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Holder {
     pub name: String,
@@ -25,14 +25,14 @@ pub struct OwnedUnit {
     pub holders: Vec<Holder>,
 }
 
-/// The flat by which a member was last known to be an owner.
+/// The flat that a member was last known to own.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Holding {
     pub unit: UnitAddress,
     pub holder: Holder,
     /// The names of the flat's other right holders.
     co_owners: Vec<String>,
-    /// Whether the newest roll leaves open if the member still owns a flat.
+    /// Whether the latest roll makes it unclear that the member still owns a flat.
     pub is_in_doubt: bool,
 }
 
@@ -51,7 +51,7 @@ impl Holder {
         self.identity.is_some() && self.identity == other.identity
     }
 
-    /// Whether the two could be one person, on another flat.
+    /// Whether two entries on different flats could be the same person.
     pub fn resembles(&self, other: &Self) -> bool {
         self.has_identity_of(other)
             || (self.name == other.name && (self.identity.is_none() || other.identity.is_none()))
@@ -101,7 +101,7 @@ impl OwnedUnit {
     }
 }
 
-/// The holding of the only person of this name among `units`, a flat if they have one.
+/// Finds a holding by name, if only one person matches. Flats are preferred over other units.
 pub fn find_only_holding(units: &[OwnedUnit], name: &str) -> Option<Holding> {
     let mut found: Vec<(bool, Holding)> =
         units.iter().filter_map(|unit| Some((unit.is_flat, unit.find_holding(name)?))).collect();
@@ -114,19 +114,20 @@ pub fn find_only_holding(units: &[OwnedUnit], name: &str) -> Option<Holding> {
 }
 
 impl Holding {
-    /// This holding as `unit` has it now, if the member's ID number or name is still there.
+    /// Refreshes the holding from `unit`, if it still lists the member's ID number or name.
     pub fn renew(&self, unit: &OwnedUnit) -> Option<Self> {
         let by_identity = unit.holders.iter().find(|holder| holder.has_identity_of(&self.holder));
         let mut holding = by_identity
             .map(|holder| unit.to_holding(holder))
             .or_else(|| unit.find_holding(&self.holder.name))?;
-        // A file without ID numbers must not make the member's other flats unrecognisable later.
+        // Keep the old ID digest if the new file has none, so that the member's other flats can
+        // still be matched.
         holding.holder.identity = holding.holder.identity.or_else(|| self.holder.identity.clone());
         Some(holding)
     }
 
-    /// Compares this holding with a new roll: with its own unit, if that still exists, and with the
-    /// units of `others` that have somebody who [resembles](Holder::resembles) the member.
+    /// Checks this holding against a new roll. `own` is its unit, if that still exists, and
+    /// `others` are units with an owner who [resembles](Holder::resembles) the member.
     pub fn compare(&self, own: Option<&OwnedUnit>, others: &[OwnedUnit]) -> Ownership {
         let has_identity = |unit: &&OwnedUnit| {
             unit.is_flat && unit.holders.iter().any(|holder| holder.has_identity_of(&self.holder))
@@ -139,7 +140,7 @@ impl Holding {
             return Ownership::Kept(holding);
         }
 
-        // A flat that vanished was not sold: the addresses have changed, or the file is incomplete.
+        // A missing flat suggests changed addresses or an incomplete file, not a sale.
         let Some(own) = own else { return Ownership::Unclear };
         let mut newcomers =
             own.holders.iter().filter(|holder| !self.co_owners.contains(&holder.name));

@@ -39,7 +39,7 @@ pub struct Details {
     pub member: String,
     pub name: String,
     pub holding: Option<Holding>,
-    /// The account that gets the seat, if it is another than before.
+    /// The account to link to the seat, if it is changing.
     pub account: Option<String>,
 }
 
@@ -53,9 +53,9 @@ pub enum Change {
     Event(Event),
     /// The winner of a by-election that was held elsewhere, and the event that seats them.
     NewMember(Box<Member>, Event),
-    /// Takes back the event with this id.
+    /// Undoes the event with this id.
     Undo(String),
-    /// Changes nothing. It lets a supervisor who comes later confirm what took effect without one.
+    /// A no-op that lets a newly appointed supervisor confirm changes made without one.
     InForce,
 }
 
@@ -79,7 +79,7 @@ impl Change {
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Proposal {
     pub id: String,
-    /// The account that typed it.
+    /// The proposer's account.
     pub by: String,
     #[serde(with = "day")]
     pub on: Date,
@@ -92,7 +92,7 @@ impl Proposal {
         matches!(self.change, Change::InForce)
     }
 
-    /// The last day on which it can be confirmed. `None` for what is in force already.
+    /// The deadline for confirmation, or `None` if the change is already in force.
     pub fn last_day(&self) -> Option<Date> {
         (!self.is_in_force()).then(|| self.on.saturating_add(PROPOSAL_DAYS.days()))
     }
@@ -102,15 +102,15 @@ impl Proposal {
     }
 }
 
-/// Who typed a term's dates last. They can correct them on that day, even if the term has ended by
-/// their mistake.
+/// The person who last entered a term's dates. They may correct them the same day, even if their
+/// mistake ended the term.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Typist {
     pub account: String,
     #[serde(with = "day")]
     pub on: Date,
-    /// The latest end that a correction can set without a second party. `None` if the whole term
-    /// needed none. A correction must not achieve more than the entry could have.
+    /// The latest end date that a correction may set without a second approver, or `None` if the
+    /// term needed no approval. This stops corrections from bypassing approval.
     #[serde(with = "day::optional")]
     pub latest_end: Option<Date>,
 }

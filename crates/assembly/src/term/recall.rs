@@ -1,7 +1,7 @@
-//! How long the draft of a recall (罢免) binds the member whom it names.
+//! How long a draft recall (罢免) restricts the member it names.
 //!
-//! It has to bind for a while, so that a caretaker can be brought in to publish it. But any member
-//! can write one, and the owners do not see it, so it must not bind for good.
+//! The restriction must last long enough to appoint a caretaker who can publish the draft. It must
+//! also expire, because any member can write a draft and owners cannot see it.
 
 use jiff::ToSpan as _;
 use jiff::civil::Date;
@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::term::{Term, day};
 
-/// The number of days for which a draft binds.
+/// The number of days for which a draft restricts the member.
 const DRAFT_BINDS_DAYS: i64 = 30;
 
 /// One member's recall in one draft.
@@ -20,7 +20,7 @@ pub(crate) struct RecallDraft {
     member: String,
     /// The account that wrote it.
     by: String,
-    /// The first day on which it binds.
+    /// The first day of the restriction.
     #[serde(with = "day")]
     since: Date,
 }
@@ -30,8 +30,8 @@ impl Term {
         self.recall_drafts.iter().find(|draft| draft.poll == poll && draft.member == member)
     }
 
-    /// Notes that a draft names a member, and returns whether that is new. The author's further
-    /// drafts against the same member within a year share the days of the first.
+    /// Records that a draft names a member, and returns whether it is new. Further drafts by the
+    /// same author within a year do not restart the period.
     pub fn note_recall_draft(&mut self, poll: &str, member: &str, by: &str, today: Date) -> bool {
         if self.find_recall_draft(poll, member).is_some() {
             return false;
@@ -53,8 +53,8 @@ impl Term {
         true
     }
 
-    /// Whether a draft binds a member today. A draft that was never noted counts from `created_on`,
-    /// the day on which its poll was created.
+    /// Whether a draft restricts a member today. An unrecorded draft counts from `created_on`, its
+    /// poll's creation date.
     pub fn is_bound_by_draft(
         &self,
         (poll, created_on): (&str, Date),

@@ -6,7 +6,7 @@ fn opens(by: Actor, at: i64, notice_since: Option<i64>) -> Act {
     Act { by, ..chair(at, Action::Open { opening: Some(opening()), notice_since }) }
 }
 
-/// With a reason for one period.
+/// Builds evidence that waives one period.
 fn waiver_for(period: LegalPeriod) -> PeriodEvidence {
     PeriodEvidence {
         reasons: [(period, "街道同意".to_owned())].into(),
@@ -25,7 +25,7 @@ fn automatic_opening_requires_a_timely_notice_and_enough_voting_days() {
         assert_eq!(refusal.code(), "period_runs", "{late}");
     }
 
-    // After a service was down, owners vote as soon as it is back, as long as five days are left.
+    // After an outage, voting opens at once if at least five days remain.
     let in_time = |late| {
         announced.apply(&opens(Actor::Schedule, day(OPENS) + late, Some(day("04-02"))), &rules())
     };
@@ -57,7 +57,7 @@ fn the_chair_can_excuse_a_late_notice_before_voting_opens() {
     let excuse =
         |since| announced.excuse_notice((chair, day("04-10")), since, "照片晚交", &rules());
 
-    // Nothing is missing: there is nothing to excuse.
+    // The notice was on time, so there is nothing to waive.
     assert_eq!(excuse(Some(day("04-02"))), Err(CourseRefusal::TooEarly));
 
     for since in [None, Some(day("04-06"))] {
@@ -88,7 +88,8 @@ fn the_chair_can_excuse_a_late_notice_before_voting_opens() {
 
 #[test]
 fn one_reason_waives_only_one_period() {
-    // Candidates of 23 March on the 24th, and the voting a week later: both periods are short.
+    // Announcing a day after publishing the candidates, with a week's notice, shortens both
+    // periods.
     let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates"))
     else {
         panic!()

@@ -26,8 +26,8 @@ fn outlook_lists_all_obstacles_at_once() {
 
 #[test]
 fn outlook_proposes_the_earliest_dates_for_an_announcement() {
-    // Candidates were published on 23 March, so to the end of 30 March; then fifteen days of
-    // notice, then five of voting.
+    // The candidates are on display from 23 to 30 March, followed by fifteen days of notice and
+    // five of voting.
     let mut action = announce(Some("candidates"));
     let Action::Announce { opens, closes, .. } = &mut action else { panic!() };
     *opens = day("03-24");

@@ -17,8 +17,8 @@ fn stage(plan: &[Stage], phase: Phase) -> Stage {
     *plan.iter().find(|stage| stage.phase == phase).unwrap()
 }
 
-/// Takes every step at 8:00 of its planned day or when the voting ends, with each notice at its
-/// last board at 23:00, `late` days after its step.
+/// Performs each step at 8:00 on its planned day, or when voting ends. Each notice is fully posted
+/// at 23:00, `late` days after its step.
 fn follow(
     set: &RuleSet,
     history: &History,
@@ -170,7 +170,7 @@ fn planned_voting_ends_before_the_preparatory_groups_deadline() {
         };
         let fitting =
             date("2026-01-01").series(jiff::Span::new().days(1)).take(600).filter(fits).count();
-        // Sixty days cannot hold all periods and long holidays too. Then there is a warning.
+        // Sixty days may be too few when they include a long holiday, which raises a warning.
         let least = if set.rules().prep_limit_days.value.count < 90 { 540 } else { 600 };
         assert!(fitting >= least, "{}: {fitting}", set.rules().id);
     }
@@ -183,7 +183,8 @@ fn the_plan_moves_with_a_late_step_and_with_a_late_notice() {
         stage(&Planner::new(set.rules()).plan(history).unwrap(), Phase::Nominating).from
     };
     let mut history = History::new(date("2026-02-27"), Some(date("2026-02-27")), true);
-    // The roll on Monday 2 March, at all boards on the 4th, seven days.
+    // The roll is published on Monday 2 March, fully posted on the 4th and displayed for seven
+    // days.
     assert_eq!(nominating(&history), date("2026-03-12"));
     history.today = date("2026-03-03");
     assert_eq!(nominating(&history), date("2026-03-13"));

@@ -7,10 +7,10 @@
 //! printf '%s' 'yepiao/draw/v1|SEED|ENTRANT' | sha256sum
 //! ```
 //!
-//! and sorts the lines: the least digest is first. ENTRANT is the candidate as the ballot prints it
-//! (name, and the building where two have the same name). Why no shuffle: sorting digests needs no
-//! program of ours and no order to begin with. The same rule decides a tie where the rule set says
-//! `lot`. Vector: `tests/vectors/draw-v1.json`.
+//! and sorts the digests in ascending order. ENTRANT is the candidate's ballot label (the name,
+//! plus the building for namesakes). Unlike a shuffle, sorting digests needs neither our software
+//! nor an initial order. The same rule breaks ties if the rule set says `lot`. The test vector is
+//! `tests/vectors/draw-v1.json`.
 
 use yepiao_crypto::hash::Digest;
 use yepiao_election::text::{TextFault, check_line};
@@ -20,13 +20,13 @@ const MAX_SEED_CHARS: usize = 200;
 /// The maximum length of an entrant's label.
 const MAX_ENTRANT_CHARS: usize = 200;
 
-/// Why no lot can be drawn.
+/// An error in the input to a draw.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DrawFault {
-    /// The seed has characters that people cannot type again.
+    /// The seed cannot be retyped reliably.
     #[error("the seed {0}")]
     Seed(TextFault),
-    /// An entrant has characters that people cannot type again.
+    /// An entrant's label cannot be retyped reliably.
     #[error("entrant {index}: {fault}")]
     Entrant {
         /// The entrant's zero-based index.
@@ -37,9 +37,9 @@ pub enum DrawFault {
     /// Two entrants with the same text.
     #[error("entrant {index}: the same as entrant {first}")]
     Same {
-        /// The later one, from 0.
+        /// The zero-based index of the duplicate.
         index: usize,
-        /// The earlier one.
+        /// The index of the first occurrence.
         first: usize,
     },
 }

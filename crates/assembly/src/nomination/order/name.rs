@@ -1,7 +1,7 @@
 //! A name, split into surname 姓 and given name 名.
 
-/// Compound surnames 复姓 in use. A name of two characters is never taken for one: 欧阳 alone is a
-/// 欧 called 阳.
+/// Compound surnames (复姓). A two-character name never has one, so 欧阳 alone is read as the surname 欧
+/// and the given name 阳.
 const COMPOUND: [&str; 60] = [
     "万俟", "上官", "东方", "东郭", "东里", "乐正", "亓官", "令狐", "仲孙", "仲长", "公冶", "公孙",
     "公羊", "公良", "单于", "南宫", "南门", "司寇", "司徒", "司空", "司马", "叔孙", "呼延", "夏侯",

@@ -31,7 +31,7 @@ static COUNTS: &str = include_str!("counts.tsv");
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Strokes {
     count: usize,
-    /// Stroke by stroke in the letters of `sequences.tsv`, if known.
+    /// The stroke sequence in the notation of `sequences.tsv`, if known.
     sequence: Option<&'static str>,
 }
 
@@ -65,7 +65,7 @@ pub enum Doubt {
     UnknownCharacter(char),
     /// Only this character's stroke count is known, and another character has the same count.
     UnknownSequence(char),
-    /// Different characters of the same strokes.
+    /// Two different characters have the same strokes.
     SameStrokes(char),
     /// The same name.
     SameName,
@@ -165,7 +165,7 @@ pub fn agrees(groups: &[Group], order: &[usize]) -> bool {
     rest.is_empty()
 }
 
-/// Puts `names`, which are alike before `depth`, in order.
+/// Sorts `names`, whose parts before `depth` are equal.
 fn split(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<Group>) {
     let in_doubt = |doubt| {
         let mut members: Vec<usize> = names.iter().map(|(index, _)| *index).collect();
@@ -206,7 +206,7 @@ fn split(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<Group>) {
     }
 }
 
-/// As [`split`], where all have the same number of strokes at `depth`.
+/// Like [`split`], for names with the same stroke count at `depth`.
 fn split_sequences(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<Group>) {
     let mut by_key: BTreeMap<Key, Vec<(usize, Vec<Part>)>> = BTreeMap::new();
     let characters: Vec<char> = names
@@ -250,7 +250,7 @@ fn split_sequences(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<
     }
 }
 
-/// By number, then kinds of strokes, then forms.
+/// A sort key that compares stroke count, then stroke types, then stroke variants.
 #[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Key {
     number: usize,
@@ -258,7 +258,7 @@ struct Key {
     forms: Vec<u8>,
 }
 
-/// 横竖撇点折 in this order.
+/// Ranks a stroke by type: horizontal, vertical, left-falling, dot, turning (横竖撇点折).
 const fn kind(stroke: char) -> u8 {
     match stroke {
         '1' | 't' => 1,
@@ -269,7 +269,7 @@ const fn kind(stroke: char) -> u8 {
     }
 }
 
-/// The main form of a stroke before its side form.
+/// Ranks the main form of a stroke before its variant.
 const fn form(stroke: char) -> u8 {
     match stroke {
         't' | 'g' | 'n' => 1,

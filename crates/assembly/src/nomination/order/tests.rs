@@ -10,7 +10,7 @@ fn names(names: &[&str]) -> Vec<Name> {
     names.iter().map(|name| Name::new(name, compound_surname(name))).collect()
 }
 
-/// The names in order, those in doubt joined by `=`.
+/// Sorts the names and joins ties with `=`.
 fn ordered(list: &[&str]) -> Vec<String> {
     let groups = by_strokes(&names(list));
     let joined = |group: &Group| {
@@ -58,7 +58,7 @@ fn surnames_sort_by_stroke_count_then_stroke_type() {
 
 #[test]
 fn single_surnames_and_shorter_given_names_sort_first() {
-    // 欧 before 欧阳, whatever the given names; one character of a given name before two.
+    // 欧 always sorts before 欧阳, and shorter given names sort first.
     assert_eq!(
         ordered(&["欧阳丁", "欧赵赵", "欧小小", "欧魏", "欧阳一一"]),
         ["欧魏", "欧小小", "欧赵赵", "欧阳丁", "欧阳一一"]
@@ -68,7 +68,7 @@ fn single_surnames_and_shorter_given_names_sort_first() {
         (compound_surname("欧阳"), compound_surname("欧阳春"), compound_surname("欧春")),
         (1, 2, 1)
     );
-    // 东方红 may be a 东 called 方红.
+    // 东方红 can also be the surname 东 with the given name 方红.
     assert_eq!(Name::new("东方红", 1), Name { surname: vec!['东'], given: vec!['方', '红'] });
     assert_eq!(Name::new("阿卜杜拉·买买提", 1).given.len(), 6);
 }
@@ -78,7 +78,7 @@ fn names_that_cannot_be_ordered_are_grouped_with_a_reason() {
     let doubts = |list: &[&str]| {
         by_strokes(&names(list)).into_iter().map(|group| group.doubt).collect::<Vec<_>>()
     };
-    // 土 and 士 differ in their form alone, which the data do not tell.
+    // 土 and 士 differ only in shape, which the tables do not record.
     assert_eq!(ordered(&["丁一", "士一", "土一"]), ["丁一", "士一=土一"]);
     assert!(matches!(
         doubts(&["丁一", "土一", "士一"])[..],
@@ -88,7 +88,7 @@ fn names_that_cannot_be_ordered_are_grouped_with_a_reason() {
     assert_eq!(ordered(&["张伟", "王伟", "张伟"]), ["王伟", "张伟=张伟"]);
     assert_eq!(doubts(&["张伟", "王伟", "张伟"]), [None, Some(Doubt::SameName)]);
 
-    // A letter has no strokes: nobody can say where Anna stands.
+    // Latin letters have no strokes, so Anna cannot be ordered.
     assert_eq!(doubts(&["Anna", "王伟", "张伟"]), [Some(Doubt::UnknownCharacter('A'))]);
 
     // 德: the sources disagree on its strokes, but not on their number, 15.
@@ -149,7 +149,7 @@ fn draw_matches_the_sha256sum_vector() {
         order: Vec<String>,
     }
 
-    // Made by the command in the module's text, not by this program.
+    // The vector was generated independently, with the command in the `draw` module's docs.
     let vector: Vector =
         serde_json::from_str(include_str!("../../../../../tests/vectors/draw-v1.json")).unwrap();
 

@@ -27,53 +27,52 @@ pub(super) struct Owner {
     pub(super) phones: Vec<String>,
 }
 
-/// A row, as far as it can be read by itself.
+/// A parsed row, before it is compared with other rows.
 pub(super) struct Draft {
     pub(super) at: RowPosition,
     pub(super) address: UnitAddress,
-    /// The part of the estate; it goes into the building's name when all rows are read.
+    /// The phase or zone, which is added to the building name once all rows are parsed.
     pub(super) part: String,
     /// The floor as written, unless it is part of the room already.
     pub(super) level: String,
     /// The building comes from a title or a sheet's name.
     pub(super) titled: bool,
-    /// The row has no stair and no room written in it.
+    /// Whether both the stairwell and the room are blank.
     pub(super) roomless: bool,
     pub(super) villa: bool,
-    /// The use that the row names.
+    /// The use stated in the row.
     pub(super) purpose: Option<UnitUse>,
-    /// The use by the title above the row or by its place's name.
+    /// The use inferred from the section title or address.
     presumed: UnitUse,
-    /// The title above the row speaks of parking.
+    /// Whether the section title mentions parking.
     titled_parking: bool,
-    /// What the file says about the person, if it lists more people than owners.
+    /// The person's relation to the flat, if the file also lists non-owners.
     pub(super) relation: Option<Relation>,
     pub(super) area: Option<u64>,
     pub(super) basis: Option<AreaBasis>,
-    /// What the cell says, understood or not.
+    /// The raw text of the area basis cell.
     pub(super) basis_text: String,
     pub(super) certificate: String,
     pub(super) owners: Vec<Owner>,
     pub(super) developer: Option<DeveloperHolding>,
-    /// The name is a word for the developer.
+    /// Whether the name is a placeholder for the developer.
     pub(super) nicknamed: bool,
     pub(super) representative: Option<String>,
     pub(super) guardian: Option<String>,
-    /// The room is what a person typed, not what the file says.
+    /// Whether the room was entered manually.
     pub(super) room_typed: bool,
-    /// The row says that several own the unit: by its words, or because its place is merged with
-    /// the row above.
+    /// Whether the row's text or a merged address cell indicates co-ownership.
     pub(super) co_owned: bool,
-    /// A remark speaks of a sale, so another row of the unit may be its former owner.
+    /// Whether a remark mentions a sale, so that another row may list the former owner.
     pub(super) resold: bool,
     /// All remarks, to be shown beside a question.
     pub(super) remarks: String,
     pub(super) doubts: Doubts,
     pub(super) waits: Vec<Waiting>,
     pub(super) corrections: Vec<Correction>,
-    /// Confirmed by a person.
+    /// The warnings that a reviewer has accepted.
     pub(super) confirmed: Vec<RowCode>,
-    /// Codes that a confirmation was used for.
+    /// The accepted warnings that actually occurred.
     pub(super) used: Vec<RowCode>,
 }
 
@@ -139,7 +138,7 @@ fn relation_of(cells: &Cells<'_>) -> Option<Relation> {
         .with_role(Field::Remark, Role::Relation)
         .next()
         .filter(|_| !cells.is_typed(Field::Name))?;
-    // A wife who is marked as a co-owner is one.
+    // A relative who is marked as a co-owner counts as an owner.
     let shares = cells.all(Field::Remark).contains("共有")
         || cells.text(Field::Share).contains(|sign| matches!(sign, '1'..='9' | '共'));
     relation(heading, &cell.text).map(|said| if shares { Relation::Owner } else { said })
@@ -204,7 +203,7 @@ impl Draft {
         let found = if (cell.merged && !room.merged) || (cell.spans && !room.spans) {
             Area::Missing
         } else {
-            whole_area(cells, &cell.text)
+            total_area(cells, &cell.text)
         };
 
         match found {
@@ -217,10 +216,10 @@ impl Draft {
                     self.correct(Field::Area, &cell.text, &to, Repair::Spacing);
                 }
 
-                // Parking has no vote, so a title alone must not take it from something as large as
-                // a flat.
+                // Parking spaces have no vote, so review a flat-sized unit that only a title marks
+                // as parking.
                 let is_doubtful = self.titled_parking && self.purpose.is_none() && centi > 6_000;
-                if is_doubtful || !plausible(self.likely_use()).contains(&centi) {
+                if is_doubtful || !plausible_areas(self.likely_use()).contains(&centi) {
                     self.wait(RowCode::AreaImplausible, Some(Field::Area), &cell.text, Vec::new());
                 }
             }
@@ -244,7 +243,7 @@ impl Draft {
         let text = cells.text(Field::Developer);
         match word::developer(&text) {
             Ok(holding) => self.developer = holding,
-            // 已退房 is asked about as the end of the row.
+            // A status such as 已退房 is already flagged as an outdated row.
             Err(())
                 if matches!(
                     cells.mark(),
@@ -255,8 +254,8 @@ impl Draft {
     }
 }
 
-/// The area in a cell, with those of the columns that are added to it.
-fn whole_area(cells: &Cells<'_>, text: &str) -> Area {
+/// Parses an area and adds any supplementary area columns.
+fn total_area(cells: &Cells<'_>, text: &str) -> Area {
     let read = |text: &str| match cells.habits.decimal_comma && has_decimal_comma(text) {
         true => area(&text.replace('.', "").replace(',', ".")),
         false => area(text),
@@ -274,7 +273,7 @@ fn whole_area(cells: &Cells<'_>, text: &str) -> Area {
 }
 
 /// The usual range of areas for each use, in 0.01 m².
-const fn plausible(purpose: UnitUse) -> std::ops::RangeInclusive<u64> {
+const fn plausible_areas(purpose: UnitUse) -> std::ops::RangeInclusive<u64> {
     match purpose {
         UnitUse::Residential => 1_000..=100_000,
         UnitUse::Shop => 200..=10_000_000,

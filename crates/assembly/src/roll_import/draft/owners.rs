@@ -42,7 +42,7 @@ impl Draft {
                 self.wait(RowCode::OwnerMissing, Some(Field::Name), &cell.text, Vec::new());
                 return;
             }
-            // 万家 is a family, unless it has an identity card.
+            // 万家 means "the Wan family", but is a personal name if it comes with an ID number.
             Owners::Placeholder { .. }
                 if cell.text.trim().ends_with('家')
                     && surname::is_full_name(cell.text.trim())
@@ -167,7 +167,7 @@ impl Draft {
         }
 
         if self.owners.len() == 1 {
-            // The same card twice, old and new.
+            // The same ID number may be listed in both the old and new formats.
             parsed.dedup();
         }
         if parsed.len() != self.owners.len() {
@@ -182,11 +182,11 @@ impl Draft {
         for ((owner, number), written) in self.owners.iter_mut().zip(parsed).zip(numbers) {
             match number {
                 Number::Good { kind, number, born } => {
-                    // A name of a person with the number of a company: one of them is wrong, and
-                    // the name would be published.
+                    // A personal name with a company ID is an error, and would cause the name to be
+                    // published.
                     has_invalid_id |=
                         kind == IdentityKind::Organisation && owner.name.chars().count() <= 3;
-                    // The card of whoever signs for a company would make one owner of the two.
+                    // Using a representative's ID for a company would merge the two into one owner.
                     has_invalid_id |=
                         kind == IdentityKind::Person && owner::is_organisation(&owner.name);
                     has_minor |= born
@@ -264,7 +264,7 @@ impl Draft {
             _ if date.is_some() => {
                 date.map(|(part, whole)| format!("{part}/{whole}")).unwrap_or_default()
             }
-            // A percentage as a spreadsheet keeps it.
+            // Spreadsheets store percentages as fractions.
             (Kind::Number, Area::Known { centi, as_written: true }) if centi <= 100 => {
                 format!("{centi}%")
             }

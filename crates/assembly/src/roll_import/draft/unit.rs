@@ -15,7 +15,7 @@ use crate::roll_import::value::{date, part, place, width, word};
 /// The maximum length of a building, stairwell or room. Longer text is not an address.
 const MAX_PART_CHARS: usize = 40;
 
-/// Values of the row above, for a row without building or stair.
+/// The previous row's values, used to fill in a missing building or stairwell.
 #[derive(Default, Clone)]
 pub(in crate::roll_import) struct RowAbove {
     line: u32,
@@ -24,7 +24,7 @@ pub(in crate::roll_import) struct RowAbove {
     level: String,
     building: String,
     stair: String,
-    /// The last stair in the building, also across rows that are in none.
+    /// The building's most recent stairwell, carried past rows that have none.
     open_stair: String,
     likely_use: Option<UnitUse>,
     room: String,
@@ -145,7 +145,7 @@ impl Draft {
         }
     }
 
-    /// The part of the estate: in columns of its own, before the building, or in the title.
+    /// Reads the phase or zone from its own columns, the building's prefix or the section title.
     fn read_part(&mut self, cells: &Cells<'_>, above: &mut RowAbove, section: &Section) {
         let mut columns: Vec<String> = cells
             .with_role(Field::Building, Role::Part)
@@ -218,17 +218,17 @@ impl Draft {
         self.presumed = titled.unwrap_or_else(|| word::purpose_of_place(building, room));
     }
 
-    /// An address in one cell, or the whole address in the cell of the room.
+    /// Splits a full address found in the address or room cell.
     fn divide_address(&mut self, cells: &Cells<'_>) {
         let whole = cells.text(Field::Address);
-        // The column of rooms may only repeat the end of the address.
+        // The room column might just repeat the end of the address.
         let is_own = |[.., room]: [String; 3]| {
             room.trim_start_matches('0') == self.address.room.trim_start_matches('0')
         };
         let is_longer = self.address.building.is_empty()
             && place::address(&whole).or_else(|| read_flat(&whole)).is_some_and(is_own);
 
-        // Or the address may end before the room.
+        // The address might also omit the room.
         if self.address.building.is_empty()
             && !self.address.room.is_empty()
             && !cells.layout.has(Field::Building)
@@ -267,14 +267,14 @@ impl Draft {
             place::address(&text).or_else(|| place::address(&part::split(&text)?.1))
         else {
             if field == Field::Address && !width::tight(&text).is_empty() {
-                // Not divided, but still one unit's name.
+                // The address cannot be split, but still identifies a unit.
                 self.address.room = place::room(&text);
             }
             return;
         };
 
         let fits = |own: &str, found: &str| own.is_empty() || own == found;
-        // `2-501` in the room of building 3 is stair and room, not another building.
+        // In building 3, the room `2-501` means stairwell 2, not building 2.
         let whole = field == Field::Address
             || !stair.is_empty()
             || text.contains(['栋', '幢', '楼', '座', '#']);
@@ -311,8 +311,8 @@ impl Draft {
         }
 
         let has_room = !self.address.room.is_empty();
-        // Shops and parking below the homes are often in no building, unless the file writes every
-        // building only once.
+        // Shops and parking listed after the homes often have no building, so they are not filled
+        // in. Shops are filled in if the file states each building only once.
         let is_block = cells.habits.building_once
             && blank(Field::Building)
             && self.purpose != Some(UnitUse::Parking);
@@ -335,8 +335,8 @@ impl Draft {
         let same_building = self.address.building == above.building;
         let likely_use =
             self.purpose.unwrap_or_else(|| word::purpose_of_place("", &self.address.room));
-        // A shop opens onto the street, unless it is numbered like the flats of a stair that is
-        // written only once.
+        // A shop has no stairwell, unless it is numbered like a flat and the file states each
+        // stairwell only once.
         let is_in_stair = match likely_use {
             UnitUse::Residential => true,
             _ if cells.habits.stair_once && is_room_number(&self.address.room) => true,
@@ -345,7 +345,7 @@ impl Draft {
                 above.likely_use == Some(likely_use) && !above.stair.is_empty()
             }
         };
-        // A dash says that there is none.
+        // A dash means "no stairwell", so it is not filled in.
         if ((alike && is_in_stair) || (has_room && ditto(Field::Stair)))
             && same_building
             && self.address.stair.is_empty()

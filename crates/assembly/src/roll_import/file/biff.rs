@@ -8,7 +8,7 @@ const CONTINUE: u16 = 0x003c;
 /// The unread content of a record, with its continuations.
 pub(super) struct Record<'a> {
     data: &'a [u8],
-    /// The stream behind `data`.
+    /// The rest of the stream after `data`.
     rest: &'a [u8],
 }
 
@@ -64,13 +64,13 @@ impl Record<'_> {
         usize::try_from(u32::from_le_bytes(self.bytes()?)).map_err(|_| ImportRefusal::Damaged)
     }
 
-    /// A text that begins with its length.
+    /// Reads a length-prefixed string.
     pub(super) fn text(&mut self) -> Result<String, ImportRefusal> {
         let length = self.u16()?;
         self.characters(length)
     }
 
-    /// A text of this many UTF-16 units, without its formatting and phonetic data.
+    /// Reads a string of `length` UTF-16 code units, skipping formatting and phonetic data.
     pub(super) fn characters(&mut self, length: u16) -> Result<String, ImportRefusal> {
         if length == 0 && self.is_at_end() {
             return Ok(String::new());

@@ -8,16 +8,16 @@ use crate::roll_import::sheet::{
 };
 
 /// The possible delimiters. The most frequent one is used, and the first wins a tie.
-const DIVIDERS: [char; 4] = [',', '\t', ';', '|'];
+const DELIMITERS: [char; 4] = [',', '\t', ';', '|'];
 
 pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
-    // One kind of line end, so that lines can be counted.
+    // Normalise line endings so that lines can be counted.
     let text =
         decode(bytes).ok_or(ImportRefusal::Unknown)?.replace("\r\n", "\n").replace('\r', "\n");
-    let (rest, divider, mut number) = detect_delimiter(&text);
-    let divider = u8::try_from(divider).unwrap_or(b',');
+    let (rest, delimiter, mut number) = detect_delimiter(&text);
+    let delimiter = u8::try_from(delimiter).unwrap_or(b',');
     let mut reader = csv::ReaderBuilder::new()
-        .delimiter(divider)
+        .delimiter(delimiter)
         .has_headers(false)
         .flexible(true)
         .from_reader(rest.as_bytes());
@@ -26,8 +26,8 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     let mut count = 0_usize;
     let mut record = csv::StringRecord::new();
     loop {
-        // The reader skips empty lines; the spreadsheet program counts them. A cell of several
-        // lines is one line there.
+        // Match spreadsheet row numbers, which count the empty lines that the reader skips and
+        // treat a multi-line cell as one row.
         let at = usize::try_from(reader.position().byte()).unwrap_or(usize::MAX);
         let empty =
             rest.get(at..).unwrap_or_default().bytes().take_while(|byte| *byte == b'\n').count();
@@ -52,27 +52,26 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     Ok(Book { sheets: vec![Sheet { name: String::new(), lines, unread: Unread::default() }] })
 }
 
-/// The text in UTF-8, UTF-16 (by its mark, or by the zero bytes of its digits and commas) or else
-/// GB18030, which holds GBK and GB 2312. `None` if it is none of them.
+/// Decodes UTF-8, UTF-16 (detected by BOM or zero bytes) or GB18030, which includes GBK and GB
+/// 2312. Returns `None` for anything else.
 ///
-/// Old programs cut texts in the middle of a character. Such bytes become [`BROKEN`], and the row
-/// waits if a fact has one.
+/// Old exporters truncate text mid-character. Such bytes become [`BROKEN`], and the row needs
+/// review if they affect its data.
 pub(super) fn decode(bytes: &[u8]) -> Option<String> {
-    let marked = Encoding::for_bom(bytes).or_else(|| Some((utf16_without_mark(bytes)?, 0)));
+    let marked = Encoding::for_bom(bytes).or_else(|| Some((utf16_without_bom(bytes)?, 0)));
     let (encoding, mark) =
         marked.unwrap_or_else(|| (if is_mostly_utf8(bytes) { UTF_8 } else { GB18030 }, 0));
     let text = encoding.decode_without_bom_handling(bytes.get(mark..)?).0;
 
-    // Padding, and the mark with which DOS ended a file.
+    // Strip padding and the DOS end-of-file marker.
     let text = text.trim_end_matches(['\0', '\u{1a}']);
     let faults = text.matches(BROKEN).count().saturating_add(text.matches('\0').count());
-    let rows = || text.split(['\n', '\r']).filter(|line| line.contains(DIVIDERS)).count();
-    // More faults than rows: binary data that happens to decode.
+    let rows = || text.split(['\n', '\r']).filter(|line| line.contains(DELIMITERS)).count();
+    // A file with more decoding errors than rows is probably binary.
     (faults == 0 || faults <= rows()).then(|| text.replace('\0', ""))
 }
 
-/// GB18030 that is read as UTF-8 gives more faults than characters of three bytes, as Han
-/// characters are.
+/// Detects UTF-8. Decoding GB18030 as UTF-8 yields more errors than three-byte (Han) characters.
 fn is_mostly_utf8(bytes: &[u8]) -> bool {
     let faults = bytes.utf8_chunks().filter(|chunk| !chunk.invalid().is_empty()).count();
     let wide = || {
@@ -85,7 +84,7 @@ fn is_mostly_utf8(bytes: &[u8]) -> bool {
     faults == 0 || faults.saturating_mul(2) < wide()
 }
 
-fn utf16_without_mark(bytes: &[u8]) -> Option<&'static Encoding> {
+fn utf16_without_bom(bytes: &[u8]) -> Option<&'static Encoding> {
     let zeros = |odd: bool| {
         bytes.iter().take(4096).skip(usize::from(odd)).step_by(2).filter(|byte| **byte == 0).count()
     };
@@ -99,31 +98,31 @@ fn utf16_without_mark(bytes: &[u8]) -> Option<&'static Encoding> {
 /// Returns the text after any `sep=;` line, the delimiter, and the number of lines skipped.
 fn detect_delimiter(text: &str) -> (&str, char, u32) {
     let named = text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n'));
-    if let Some((divider, rest)) = named
-        && let Some(divider) = divider.chars().next().filter(char::is_ascii)
+    if let Some((delimiter, rest)) = named
+        && let Some(delimiter) = delimiter.chars().next().filter(char::is_ascii)
     {
-        return (rest, divider, 1);
+        return (rest, delimiter, 1);
     }
 
     let lines: Vec<&str> = text.lines().take(20).collect();
     let start = lines.concat();
-    let divider = DIVIDERS
+    let delimiter = DELIMITERS
         .into_iter()
-        .filter(|divider| *divider != '\t' || !are_tabs_padding(&lines))
+        .filter(|delimiter| *delimiter != '\t' || !are_tabs_padding(&lines))
         .rev()
-        .max_by_key(|divider| start.matches(*divider).count());
-    (text, divider.unwrap_or(','), 0)
+        .max_by_key(|delimiter| start.matches(*delimiter).count());
+    (text, delimiter.unwrap_or(','), 0)
 }
 
 /// Whether most lines are divided by something else, and have tabs only at the edges of cells.
 /// Exporters add such tabs so that Excel does not round ID numbers.
 fn are_tabs_padding(lines: &[&str]) -> bool {
-    let is_other_divider = |character: char| character != '\t' && DIVIDERS.contains(&character);
+    let is_other_delimiter = |character: char| character != '\t' && DELIMITERS.contains(&character);
     let has_inner_tab = |cell: &str| cell.trim_matches(['\t', ' ', '"']).contains('\t');
 
     let (tabbed, others): (Vec<&str>, Vec<&str>) =
-        lines.iter().copied().partition(|line| line.split(is_other_divider).any(has_inner_tab));
-    others.iter().filter(|line| line.contains(is_other_divider)).count() > tabbed.len()
+        lines.iter().copied().partition(|line| line.split(is_other_delimiter).any(has_inner_tab));
+    others.iter().filter(|line| line.contains(is_other_delimiter)).count() > tabbed.len()
 }
 
 /// Removes what an exporter added to keep a text from becoming a number: `="0101"`, `'0101` or a

@@ -1,8 +1,8 @@
-//! Computes formulas that a program exported without their results. A spreadsheet shows the
-//! results, so the clerk sees no fault.
+//! Evaluates formulas that were exported without cached results. Spreadsheets compute them on
+//! opening, so the file looks complete to the user.
 //!
-//! Only what rolls use: cells of the same sheet, `+`, `-`, `&`, `SUM`, `ROUND` and `CONCATENATE`.
-//! Numbers are integers, in millionths.
+//! Supports only what rolls use: references within a sheet, `+`, `-`, `&`, `SUM`, `ROUND` and
+//! `CONCATENATE`. Numbers are stored as integer millionths.
 
 use std::collections::BTreeMap;
 
@@ -104,7 +104,7 @@ impl<'a> Parser<'a> {
         (!self.pending.contains_key(&at)).then(|| self.grid.get(at).cloned().unwrap_or_default())
     }
 
-    /// The values up to the closing bracket; a range gives one for each of its cells.
+    /// Parses arguments up to the closing bracket, expanding ranges into their cells.
     fn arguments(&mut self) -> Option<Vec<Cell>> {
         let mut values = Vec::new();
         loop {

@@ -9,8 +9,8 @@ use crate::roll_import::sheet::{
 };
 use crate::roll_import::value::decimal;
 
-/// The memory that reading a file has taken. One short text can fill a million cells, so the file's
-/// size is no bound.
+/// Tracks the memory used while reading. File size does not bound it, because a million cells can
+/// share one string.
 #[derive(Default)]
 pub(super) struct Budget {
     cells: usize,
@@ -18,7 +18,7 @@ pub(super) struct Budget {
 }
 
 impl Budget {
-    /// Counts a cell with a text of this length.
+    /// Charges for one cell and its text.
     pub(super) fn spend(&mut self, bytes: usize) -> Result<(), ImportRefusal> {
         self.cells = self.cells.saturating_add(1);
         if self.cells > MAX_CELLS {
@@ -28,7 +28,7 @@ impl Budget {
         }
     }
 
-    /// Counts memory.
+    /// Charges for an allocation.
     pub(super) fn charge(&mut self, bytes: usize) -> Result<(), ImportRefusal> {
         self.bytes = self.bytes.saturating_add(bytes);
         let fits = u64::try_from(self.bytes).is_ok_and(|bytes| bytes <= MAX_UNPACKED);
@@ -95,8 +95,7 @@ impl Grid {
             return Ok(());
         };
 
-        // Only rows with content of their own, because a cell may be merged over a million empty
-        // ones.
+        // Fill only non-empty rows, because a merge can span a million empty ones.
         let rows: Vec<u32> =
             self.lines.range(row.saturating_add(1)..=last_row).map(|(row, _)| *row).collect();
         let mut spans = false;
@@ -128,8 +127,8 @@ pub(super) fn truth_cell(value: bool) -> Cell {
     Cell::text(if value { "是" } else { "否" })
 }
 
-/// A number of days that is formatted as a date. One that is too large for a date, such as a phone
-/// number, stays a number.
+/// Converts a date serial number. Values too large for a date, such as phone numbers, remain
+/// numbers.
 pub(super) fn date_cell(days: f64, from_1904: bool) -> Cell {
     let text = decimal::of_float(days);
     let epoch = if from_1904 { date(1904, 1, 1) } else { date(1899, 12, 30) };

@@ -17,10 +17,10 @@ use self::grid::Budget;
 use self::parts::Package;
 use super::sheet::{Book, Bound, ImportRefusal, MAX_FILE};
 
-/// A compound file of the old Office: `.xls`, `.et`, or the wrapping of an encrypted `.xlsx`.
+/// The signature of an Office compound file: `.xls`, `.et` or an encrypted `.xlsx`.
 const COMPOUND: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
 
-/// How web pages begin. Exporters often write only a fragment of one.
+/// Prefixes that identify HTML. Exporters often write only a fragment of a page.
 const HTML_STARTS: [&str; 10] =
     ["<html", "<!doctype", "<!--", "<?xml", "<head", "<meta", "<style", "<body", "<div", "<table"];
 
@@ -52,7 +52,7 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
         };
     }
 
-    // Workbooks before 1997, without the wrapping, begin with a BOF record.
+    // Pre-1997 workbooks without a container start with a BOF record.
     if [[9, 8], [9, 4], [9, 2], [9, 0]].iter().any(|start| bytes.starts_with(start)) {
         return Err(ImportRefusal::OldWorkbook);
     }

@@ -1,8 +1,7 @@
-//! Looks through the parts of an `.xlsx` file before calamine reads them, and charges the budget
-//! for what calamine will keep. Word documents have the same container and the same limits.
+//! Scans an `.xlsx` file before calamine reads it, and charges the budget for what calamine will
+//! allocate. Word documents have the same container and limits.
 //!
-//! Elements are recognised by their names in any part, because a workbook may call its parts what
-//! it likes.
+//! Elements are matched by name in every part, because part names are arbitrary.
 
 use std::collections::BTreeSet;
 use std::io::{BufReader, Cursor, Read};
@@ -18,14 +17,15 @@ use crate::roll_import::sheet::{Bound, ImportRefusal, MAX_UNPACKED};
 
 /// The maximum number of parts in a workbook.
 const MAX_PARTS: usize = 2_000;
-/// Most bytes of one tag or text. Parsers hold each whole; a cell has 32,767 characters at most.
+/// The maximum size of a tag or text node, which parsers buffer. A cell holds up to 32,767
+/// characters.
 const MAX_EVENT: u64 = 8 << 20;
-/// Deepest nesting of elements. Parsers keep the names of all that are open.
+/// The maximum nesting depth. Parsers store the name of every open element.
 const MAX_DEPTH: usize = 256;
 /// Bytes that calamine needs for a shared text or a merged range, in a list that doubles as it
 /// grows.
 const ENTRY_COST: usize = 48;
-/// The same for a style, a sheet, a name or a relationship.
+/// The bytes that calamine needs for a style, sheet, name or relationship.
 const RECORD_COST: usize = 512;
 
 /// A zip archive whose parts are within the limits.
@@ -34,8 +34,7 @@ pub(super) enum Package {
     Document(Vec<u8>),
 }
 
-/// Returns the archive with its XML parts alone, so that calamine can read nothing that was not
-/// looked through.
+/// Rebuilds the archive with only its XML parts, so that calamine sees only scanned data.
 pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, ImportRefusal> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(refusal)?;
     if archive.len() > MAX_PARTS {
@@ -43,7 +42,7 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
     }
 
     let mut selected = ZipWriter::new(Cursor::new(Vec::new()));
-    let mut survey = Survey {
+    let mut scan = Scan {
         budget,
         unpacked_left: MAX_UNPACKED,
         styles: Copies::default(),
@@ -70,12 +69,12 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
         }
 
         // Parts may overlap in the file, and would each be copied.
-        survey.budget.charge(usize::try_from(part.compressed_size()).unwrap_or(usize::MAX))?;
-        survey.read_part(part)?;
+        scan.budget.charge(usize::try_from(part.compressed_size()).unwrap_or(usize::MAX))?;
+        scan.read_part(part)?;
         selected.raw_copy_file(archive.by_index_raw(index).map_err(refusal)?).map_err(refusal)?;
     }
-    for Copies { longest, count } in [survey.styles, survey.paths] {
-        survey.budget.charge(longest.saturating_mul(count))?;
+    for Copies { longest, count } in [scan.styles, scan.paths] {
+        scan.budget.charge(longest.saturating_mul(count))?;
     }
 
     let parts = selected.finish().map_err(refusal)?.into_inner();
@@ -105,8 +104,8 @@ struct Copies {
     count: usize,
 }
 
-/// What the parts so far have shown.
-struct Survey<'b> {
+/// The running totals of the scan.
+struct Scan<'b> {
     budget: &'b mut Budget,
     unpacked_left: u64,
     /// Each style gets its own copy of a font's name and of a number format.
@@ -117,7 +116,7 @@ struct Survey<'b> {
     sheets: BTreeSet<(&'static str, String)>,
 }
 
-impl Survey<'_> {
+impl Scan<'_> {
     fn read_part(&mut self, part: impl Read) -> Result<(), ImportRefusal> {
         const TOO_LARGE: ImportRefusal = ImportRefusal::TooLarge(Bound::Unpacked);
         self.sheets.clear();
@@ -145,7 +144,8 @@ impl Survey<'_> {
                 Ok(Event::End(_)) => depth = depth.saturating_sub(1),
                 // A fault matters only in a part that calamine reads, and then calamine reports it.
                 Ok(Event::Eof) | Err(_) => break,
-                // Once in the buffer that collects a text's runs, and once in the text.
+                // Text is stored twice, in the buffer that collects its runs and in the final
+                // string.
                 Ok(text) => self.budget.charge(text.len().saturating_mul(2))?,
             }
         }
@@ -170,12 +170,12 @@ impl Survey<'_> {
             "xf" => self.styles.count = self.styles.count.saturating_add(2),
             "sheet" => {
                 self.paths.count = self.paths.count.saturating_add(1);
-                self.name_sheet(tag, "id")?;
+                self.register_sheet(tag, "id")?;
             }
             "Relationship" => {
                 self.paths.longest = self.paths.longest.max(tag.len());
                 if tag.contains("/worksheet\"") || tag.contains("/worksheet'") {
-                    self.name_sheet(tag, "Target")?;
+                    self.register_sheet(tag, "Target")?;
                 }
             }
             _ => {}
@@ -185,14 +185,18 @@ impl Survey<'_> {
             "si" | "mergeCell" => ENTRY_COST,
             "xf" | "font" | "fill" | "border" | "numFmt" | "name" | "family" | "sheet"
             | "definedName" | "Relationship" => RECORD_COST.saturating_add(tag.len()),
-            // Its name is kept while it is open.
+            // The parser stores an element's name until it closes.
             _ if tag.name().as_ref().len() > RECORD_COST => tag.len(),
             _ => 0,
         })
     }
 
     /// Refuses sheets that share a part, which would be unpacked again for each of them.
-    fn name_sheet(&mut self, tag: &BytesStart<'_>, key: &'static str) -> Result<(), ImportRefusal> {
+    fn register_sheet(
+        &mut self,
+        tag: &BytesStart<'_>,
+        key: &'static str,
+    ) -> Result<(), ImportRefusal> {
         let found = tag
             .attributes()
             .with_checks(false)

@@ -23,7 +23,7 @@ pub(super) fn check_tag(tag: &[u8]) -> Result<(), ImportRefusal> {
     if pieces().zip(pieces().skip(1)).all(is_safe) { Ok(()) } else { Err(ImportRefusal::Damaged) }
 }
 
-/// The text between the quotes at the beginning; empty if there are none.
+/// Returns the leading quoted value, or an empty slice.
 fn value(text: &[u8]) -> &[u8] {
     match text.trim_ascii_start() {
         [quote @ (b'"' | b'\''), rest @ ..] => {
@@ -42,8 +42,8 @@ fn is_range_safe(text: &[u8]) -> bool {
     })
 }
 
-/// Row and column at the beginning of a text, from 1; 0 for one that is missing. `None` if one is
-/// out of all bounds.
+/// Parses a leading cell reference into a one-based row and column, using 0 for a missing part.
+/// Returns `None` if either is too large.
 fn row_and_column(text: &[u8]) -> Option<(u32, u32)> {
     let (letters, rest) =
         text.split_at_checked(text.iter().take_while(|byte| byte.is_ascii_alphabetic()).count())?;
@@ -60,7 +60,7 @@ fn number(text: &[u8]) -> Option<u32> {
         .try_fold(0_u32, |sum, digit| sum.checked_mul(10)?.checked_add(digit))
 }
 
-/// The cell that `B7` or `$B$7` names.
+/// Parses a reference such as `B7` or `$B$7`.
 pub(super) fn position(name: &str) -> Option<Position> {
     let (row, column) = row_and_column(name.replace('$', "").as_bytes())?;
     Some((row.checked_sub(1)?, column.checked_sub(1)?))

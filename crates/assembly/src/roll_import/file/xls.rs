@@ -1,8 +1,8 @@
 //! Reads the cells of `.xls` files of Excel 97 to 2003 and of WPS's `.et`: BIFF8 records
 //! (\[MS-XLS\] 2.4) in a compound file.
 //!
-//! Not with calamine, which panics on a short record and allocates the whole rectangle that a sheet
-//! claims to fill: one damaged upload would end the service.
+//! We avoid calamine here because it panics on short records and allocates a sheet's entire
+//! declared range, so one damaged upload could crash the service.
 
 use std::collections::BTreeMap;
 
@@ -46,10 +46,10 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     Ok(Book { sheets: sheets.collect::<Result<_, _>>()? })
 }
 
-/// What the sheets of a workbook share.
+/// Data shared by all sheets of a workbook.
 #[derive(Default)]
 struct Globals {
-    /// Name and position in the stream; no position for a hidden sheet.
+    /// Each sheet's name and stream offset. Hidden sheets have no offset.
     sheets: Vec<(String, Option<usize>)>,
     texts: Vec<Cell>,
     /// The number format of each cell style.
@@ -68,14 +68,16 @@ impl Globals {
                 EOF => return Ok(globals),
                 FILE_PASS => return Err(ImportRefusal::Password),
                 DATE_1904 => globals.from_1904 = record.u16()? == 1,
-                FORMAT => drop(globals.formats.insert(record.u16()?, shows_date(&record.text()?))),
+                FORMAT => {
+                    drop(globals.formats.insert(record.u16()?, is_date_format(&record.text()?)))
+                }
                 XF => globals.styles.push(record.skip(2)?.u16()?),
                 BOUND_SHEET => globals.add_sheet(&mut record)?,
                 SST => {
                     let count = record.skip(4)?.size()?;
                     while globals.texts.len() < count && !record.is_at_end() {
                         let cell = Cell::text(record.text()?);
-                        // Twice, because the list doubles as it grows.
+                        // Charge for two cells, because the vector doubles as it grows.
                         budget.charge(size_of::<[Cell; 2]>().saturating_add(cell.text.len()))?;
                         globals.texts.push(cell);
                     }
@@ -121,7 +123,7 @@ impl Globals {
                 STRING => grid.put(last, Cell::text(record.text()?), budget)?,
                 MUL_RK => {
                     let (row, first) = position(&mut record)?;
-                    // The record ends with two bytes that are too few for a further cell.
+                    // The record's last two bytes are too short for a cell, which ends the loop.
                     for (column, cell) in
                         (first..).zip(std::iter::from_fn(|| self.read_cell(RK, &mut record).ok()))
                     {
@@ -182,7 +184,7 @@ fn position(record: &mut Record<'_>) -> Result<Position, ImportRefusal> {
     Ok((record.u16()?.into(), record.u16()?.into()))
 }
 
-/// A number in 30 bits: an integer or the upper part of a float, in units or in hundredths.
+/// Decodes a 30-bit RK number, which is an integer or a truncated float, optionally in hundredths.
 fn rk_number(bytes: [u8; 4]) -> Result<f64, ImportRefusal> {
     let bits = u32::from_le_bytes(bytes);
     let value = if bits & 2 == 0 {
@@ -199,7 +201,7 @@ fn rk_number(bytes: [u8; 4]) -> Result<f64, ImportRefusal> {
 
 /// Whether a number format has a year, month or day outside its quoted, escaped and bracketed
 /// parts.
-fn shows_date(format: &str) -> bool {
+fn is_date_format(format: &str) -> bool {
     let mut signs = format.chars();
     while let Some(sign) = signs.next() {
         match sign.to_ascii_lowercase() {

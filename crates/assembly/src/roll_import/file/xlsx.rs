@@ -1,8 +1,7 @@
 //! Reads `.xlsx` files with calamine, within limits.
 //!
-//! A workbook is a zip of XML, and both can claim to be far larger than they are. So its parts are
-//! first looked through ([`super::parts`]), and cells are read one by one, never as the rectangle
-//! that the workbook claims to fill.
+//! A workbook is zipped XML, and both layers can declare huge sizes. Its parts are therefore
+//! scanned first ([`super::parts`]), and cells are streamed without allocating the declared range.
 
 use std::io::Cursor;
 
@@ -86,7 +85,7 @@ fn cell(value: &DataRef<'_>, from_1904: bool) -> Cell {
     match value {
         DataRef::Empty | DataRef::Error(_) => Cell::default(),
         DataRef::String(text) => Cell::text(text.clone()),
-        // Cut before it is copied: a million cells can name one long text.
+        // Truncate before copying, because a million cells can share one long string.
         DataRef::SharedString(text) => {
             Cell::text(text.get(..text.floor_char_boundary(MAX_CELL)).unwrap_or_default())
         }

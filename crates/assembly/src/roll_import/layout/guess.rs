@@ -45,7 +45,7 @@ pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
 
 pub(super) type Look = fn(&str, Kind) -> bool;
 
-/// From the most certain to the least.
+/// Content detectors, most reliable first.
 const DETECTORS: [(Field, Look); 9] = [
     (Field::IdNumber, |text, kind| {
         let number = identity::identity(text, kind == Kind::Number, None, false);
@@ -62,7 +62,7 @@ const DETECTORS: [(Field, Look); 9] = [
             && text.chars().filter(|c| owner::is_han(*c)).count() >= 2
     }),
     (Field::Use, |text, _| {
-        // 在住 and 常住 are said of people.
+        // 在住 and 常住 describe residents, not uses.
         matches!(word::purpose(text), Ok(Some(_)))
             && !text.starts_with(['在', '常', '暂'])
             && text.chars().count() <= 6
@@ -93,9 +93,9 @@ fn has_address(columns: &[Column], field: Field) -> bool {
     field == Field::Address && columns.iter().any(|column| column.field == Some(Field::Room))
 }
 
-/// Building, stair and room stand side by side, in this order. If none is known: the first one to
-/// three columns left of everything else, the last of them the room. If some are: the columns
-/// beside them.
+/// Guesses the building, stairwell and room columns, assuming that they are adjacent and in that
+/// order. If some are known, their neighbours are used. Otherwise up to three leftmost columns are
+/// used, ending with the room.
 fn guess_address_columns(columns: &mut [Column], lines: &[Line]) {
     if columns.iter().any(|column| column.field == Some(Field::Address)) {
         return;
@@ -168,7 +168,7 @@ pub(super) fn share(lines: &[Line], index: usize, looks: Look) -> usize {
     matching.saturating_mul(100).checked_div(all).unwrap_or(0)
 }
 
-/// The texts of a column's cells with content of their own.
+/// The text of a column's cells, skipping blanks and merged copies.
 pub(super) fn texts(lines: &[Line], index: usize) -> impl Iterator<Item = &str> {
     lines
         .iter()
@@ -177,7 +177,7 @@ pub(super) fn texts(lines: &[Line], index: usize) -> impl Iterator<Item = &str> 
         .map(|cell| cell.text.trim())
 }
 
-/// Whether a column's content can be this field's.
+/// Whether a column's content is plausible for the field.
 pub(super) fn fits(lines: &[Line], index: usize, field: Field) -> bool {
     match field {
         Field::Area => {

@@ -4,7 +4,7 @@ use crate::roll_import::field::Field;
 use crate::roll_import::sheet::BROKEN;
 use crate::roll_import::value::width::tight;
 
-/// Exact headings, the more certain of a field first.
+/// Exact headings for each field, most reliable first.
 const HEADINGS: [(Field, &[&str]); 18] = [
     (
         Field::Building,
@@ -351,8 +351,7 @@ const HEADINGS: [(Field, &[&str]); 18] = [
     ),
 ];
 
-/// Parts of headings, the deciding ones first. `None`: looks like something else, and is not to be
-/// taken for it.
+/// Heading substrings in priority order. `None` blocks a misleading match with a later entry.
 const PARTS: [(&[&str], Option<Field>); 21] = [
     (&["共有人", "配偶", "紧急", "租户", "承租", "使用人", "住户"], None),
     (

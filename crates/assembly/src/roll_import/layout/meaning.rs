@@ -1,5 +1,4 @@
-//! What a heading says about its column: not only "a phone" or "an area", but whose phone and which
-//! area.
+//! Interprets column headings, including whose phone number or which kind of area they refer to.
 
 use super::headings::{BY_PART, field_of, heading};
 use crate::roll_import::field::Field;
@@ -8,46 +7,46 @@ use crate::roll_import::value::width::tight;
 /// The meaning of a heading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Meaning {
-    /// A field, and the heading's rank: of two columns the lower one is taken.
+    /// A field and the heading's rank. The column with the lowest rank wins.
     Field(Field, usize),
-    /// Name, document, phone or share of somebody.
+    /// A person's name, ID, phone number or share.
     Person(Field, Who),
     Area(AreaKind),
-    /// 期, 区, 组团, 苑.
+    /// A phase or zone of the community (期, 区, 组团, 苑).
     Part,
-    /// 小区, 区域: a part of the estate only if it tells flats apart.
+    /// A broader location (小区, 区域), treated as a zone only if it distinguishes flats.
     Region,
     Floor,
     /// Whether the row is about an owner, a relative or a tenant.
     Relation,
-    /// The owner's number in a property program.
+    /// The owner's ID in a property management system.
     Key,
     Needless,
     Unknown,
 }
 
-/// Whom a column is about. The likelier owner comes first.
+/// The person that a column describes, ordered from most to least likely to be the owner.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Who {
-    /// 产权人: who is on the certificate.
+    /// The holder of the title certificate (产权人).
     Holder,
     /// 业主. Property companies also use this word for whoever lives there.
     Owner,
-    /// The heading does not say.
+    /// The heading does not specify a person.
     Unnamed,
-    /// 住户.
+    /// A resident (住户).
     Resident,
     /// The heading has a word that is not known.
     Unclear,
-    /// 联系人.
+    /// A contact person (联系人).
     Contact,
-    /// A further owner; the columns of one person have the same number.
+    /// A co-owner. Columns for the same person share a number.
     CoOwner(u32),
     /// A relative, a tenant, the housekeeper.
     Other,
 }
 
-/// Which area a column has. The one that the law counts comes first (建筑物区分所有权司法解释 8).
+/// The kind of area in a column, in order of legal precedence (建筑物区分所有权司法解释 8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum AreaKind {
     Exclusive,
@@ -61,7 +60,7 @@ pub(super) enum AreaKind {
     Inner,
     /// A cellar, garage or attic that belongs to the unit.
     Annex,
-    /// 公摊.
+    /// The unit's share of common areas (公摊).
     Shared,
 }
 
@@ -73,17 +72,17 @@ const RESIDENTS: &str = "住户 居民 居住人 现住人 resident";
 const OTHERS: &str = "配偶 家属 亲属 成员 子女 紧急 应急 租 使用人 同住 网格 管家 楼长 栋长 \
     单元长 物业 客服 中介 民警 顾问 销售 业务员 经办 负责人 法人 法定代表 代理 委托 受托 房客 \
     管员 管理员 干部 社工 经理 出卖 tenant spouse emergency agent";
-/// Words of a heading that say nothing about whose column it is.
+/// Heading words that do not identify a person.
 const NEUTRAL: &str = "统一社会信用代码 联系方式 身份证件 身份证 公民身份 证件 类型 号码 编号 \
     手机 电话 联系 联络 备用 常用 固定 座机 移动 家庭 住宅 办公 本人 其他 姓名 名字 名称 份额 \
     产权 号 第 一 二 三 四 mobile phone number name";
-/// Parts of the headings of columns that no roll needs.
+/// Substrings that mark a column as irrelevant to the roll.
 const NEEDLESS: &str = "日期 时间 费 价 金额 款 银行 车牌 微信 qq 邮 mail 人口 人数 性别 年龄 \
     民族 籍贯 户籍 户口 学历 职业 工作 政治 装修 入住 居住 电梯 户型 朝向 结构 土地 用地 签字 \
     签名 签收 通讯地址 通信地址 联系地址 家庭地址 家庭住址 现住 常住 送达 单位地址 证地址 证住址 \
     postal";
 
-/// Whether a text has one of these words, which are divided by spaces.
+/// Whether the text contains any of the space-separated words.
 fn contains_any(text: &str, words: &str) -> bool {
     words.split(' ').any(|word| text.contains(word))
 }
@@ -103,7 +102,7 @@ impl Meaning {
         let known = field_of(&bare);
         let exact = known.filter(|(_, rank)| *rank < BY_PART).map(|(field, _)| field);
         let whole = with_note(&bare, text);
-        // `业主（代理人）` may be all that a table says about its owners.
+        // `业主（代理人）` may be the table's only owner column.
         let is_either = Who::named(&whole) == Some(Who::Other)
             && matches!(
                 Who::named(&bare.replace("业主代表", "业主")),
@@ -117,7 +116,7 @@ impl Meaning {
             {
                 Self::Person(Field::Name, Who::Unclear)
             }
-            // `阁楼(㎡)`.
+            // Only the unit shows that a heading such as `阁楼(㎡)` is an area.
             None if contains_any(&tight(text), "㎡ 平方 m2 m²")
                 && area_kind(&bare) == AreaKind::Annex =>
             {
@@ -149,7 +148,7 @@ impl Meaning {
         }
     }
 
-    /// Columns that are no field, but say how rows are to be read.
+    /// Recognises columns that are not fields but affect how rows are parsed.
     fn of_structure(bare: &str) -> Option<Self> {
         let core = ["所属", "所在", "房屋", "名称", "编号"]
             .iter()
@@ -226,7 +225,7 @@ impl Meaning {
     }
 }
 
-/// A heading with the note in its brackets, if that is a qualifier (`电话（租户）`) and no
+/// Appends a bracketed note to the heading if it is a qualifier (`电话（租户）`) rather than an
 /// explanation (`面积（含公摊）`).
 fn with_note(bare: &str, text: &str) -> String {
     let text = tight(text);
@@ -287,9 +286,9 @@ fn person_field(bare: &str) -> Option<Field> {
 }
 
 impl Who {
-    /// Whom a heading names, if anybody.
+    /// The person mentioned in a heading, if any.
     pub(super) fn named(heading: &str) -> Option<Self> {
-        // `产权人及共有人` and `业主/租户` are one column for both.
+        // Combined headings such as `产权人及共有人` and `业主/租户` are classified by their first part.
         let first = heading
             .split(['/', '、', '及', '或', '和'])
             .next()

@@ -9,20 +9,20 @@ use crate::roll_import::sheet::{Book, Line};
 /// The number of lines searched for headings in each sheet.
 const HEADING_SEARCH_LINES: usize = 40;
 
-/// What every roll needs, with its names.
-const NEEDED: [(&[Field], Text); 3] = [
+/// The required columns, with their display names.
+const REQUIRED_COLUMNS: [(&[Field], Text); 3] = [
     (&[Field::Room, Field::Address], ["房号", "room"]),
     (&[Field::Area], ["面积", "area"]),
     (&[Field::Name], ["业主姓名", "owner"]),
 ];
 
-/// The line that comes nearest to a roll's headings and what it lacks, in Chinese and English.
-/// `None` if there is none.
+/// Describes the most likely heading row and its missing columns, in Chinese and English. Returns
+/// `None` if there is no such row.
 pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
     let find_needed = |line: &Line| {
         let fields: Vec<Field> =
             line.cells.iter().filter_map(|cell| Meaning::of(&cell.text).field()).collect();
-        NEEDED.map(|(wanted, _)| {
+        REQUIRED_COLUMNS.map(|(wanted, _)| {
             fields.len() > 1 && wanted.iter().any(|field| fields.contains(field))
         })
     };
@@ -38,7 +38,7 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
     }
 
     let list = |wanted: bool, english: &str| {
-        let names = NEEDED
+        let names = REQUIRED_COLUMNS
             .iter()
             .zip(has)
             .filter(|(_, has)| *has == wanted)

@@ -1,5 +1,4 @@
-//! Finds the tables of a file and their columns: by headings, by content if a heading is missing,
-//! and by what a person says.
+//! Finds a file's tables and identifies their columns from headings, content and manual mappings.
 
 mod assign;
 mod guess;
@@ -38,7 +37,7 @@ pub struct Mapping(pub BTreeMap<String, Field>);
 impl Mapping {
     fn of_heading(&self, text: &str) -> Option<Field> {
         let wanted = heading(text);
-        // `面积(套内)` and `面积(建筑)` are two columns; `面积(㎡)` and `面积` are one.
+        // `面积(套内)` and `面积(建筑)` are different headings, but `面积(㎡)` matches `面积`.
         let is_same = |key: &str| {
             !wanted.is_empty()
                 && heading(key) == wanted
@@ -58,12 +57,12 @@ impl Mapping {
 /// One column and the field that it was recognised as.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Column {
-    /// As the spreadsheet program names it: `A`, `AB`.
+    /// The spreadsheet column letter, such as `A` or `AB`.
     pub letter: String,
     /// The heading as written, without line breaks; empty where there is none.
     pub heading: String,
-    /// `None`: a person has to assign it, because its content may change who votes with what
-    /// weight.
+    /// The field, or `None` if the user must map the column because it could affect voters or their
+    /// weights.
     pub field: Option<Field>,
 }
 
@@ -88,24 +87,24 @@ impl Column {
     }
 }
 
-/// What a column adds to its field.
+/// How a column contributes to its field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Role {
     /// The field's content.
     Whole,
-    /// The part of the estate, before the building.
+    /// The phase or zone, prefixed to the building.
     Part,
-    /// The floor, before the room.
+    /// The floor, prefixed to the room.
     Floor,
-    /// The floor, for parking spaces that are numbered anew on each.
+    /// The level, for parking spaces whose numbering restarts on each one.
     Level,
-    /// A further area.
+    /// An extra area to add to the main one.
     Addend,
     /// A remark that says whether the row is about an owner.
     Relation,
-    /// A remark that says whether the row is still true.
+    /// A status that shows whether the row is still valid.
     Standing,
-    /// The field of a further owner.
+    /// A co-owner's value for the field.
     CoOwner(u32),
 }
 
@@ -114,7 +113,7 @@ pub(super) enum Role {
 enum Lines {
     /// Positions in the sheet's lines.
     Range(Range<usize>),
-    /// Cut from wider lines, or joined from two sheets.
+    /// Lines extracted from side-by-side tables, or joined from two sheets.
     Copied(Arc<Vec<Line>>),
 }
 
@@ -134,7 +133,7 @@ pub struct Layout {
     pub sheet: String,
     /// Line of the headings (the lower, if there are two); `None` if there are none.
     pub heading_line: Option<u32>,
-    /// From the left.
+    /// The columns, from left to right.
     pub columns: Vec<Column>,
     #[serde(skip)]
     position: usize,
@@ -143,10 +142,10 @@ pub struct Layout {
     /// The positions of the columns.
     #[serde(skip)]
     by_field: BTreeMap<(Field, Role), Vec<usize>>,
-    /// What holds for the rows up to the first title between them.
+    /// The defaults for rows before the first section title.
     #[serde(skip)]
     pub(super) section: Section,
-    /// What was assumed. The first table also has the notes about the whole file.
+    /// The assumptions made for this table. The first table also holds file-wide notes.
     #[serde(skip)]
     pub(super) notes: Vec<Note>,
     /// The rows that the file marks as no longer valid, by line.
@@ -167,8 +166,7 @@ impl Layout {
             .map_or("", |column| &column.heading)
     }
 
-    /// Whether the areas are those of a bill or of the inside, which differ from the registered
-    /// ones.
+    /// Whether the table has billing or interior areas, which differ from registered ones.
     pub(super) fn has_other_areas(&self) -> bool {
         use meaning::{AreaKind, Meaning};
         matches!(
@@ -190,7 +188,7 @@ impl Layout {
         self.of(field).next().is_some()
     }
 
-    /// The roles of the further owners that have columns of their own.
+    /// The roles of co-owners who have separate columns.
     pub(super) fn co_owners(&self) -> impl Iterator<Item = Role> + '_ {
         let all = (Field::Name, Role::CoOwner(0))..=(Field::Name, Role::CoOwner(u32::MAX));
         self.by_field.range(all).map(|((_, role), _)| *role)

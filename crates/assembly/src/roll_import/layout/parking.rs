@@ -10,7 +10,7 @@ use crate::roll_import::notes::Note;
 use crate::roll_import::sheet::Line;
 use crate::roll_import::value::{owner, word};
 
-/// The use that a cell names and no more: `地下车位`, but not `车位B12`.
+/// Parses a cell that contains only a use, such as `地下车位` but not `车位B12`.
 pub(super) fn bare_use(text: &str) -> Option<UnitUse> {
     let is_bare = text.chars().count() <= 10
         && !text.contains(|sign: char| sign.is_ascii_digit())
@@ -18,13 +18,13 @@ pub(super) fn bare_use(text: &str) -> Option<UnitUse> {
     named_use(text).filter(|_| is_bare)
 }
 
-/// `有车位` is said of a home, and `车位小计` of no unit.
+/// Parses a use, ignoring phrases such as `有车位` (has parking) and `车位小计` (a subtotal).
 fn named_use(text: &str) -> Option<UnitUse> {
     word::purpose(text).ok().flatten().filter(|_| !text.contains(['有', '无', '含', '带', '计']))
 }
 
-/// Asks about an unused column whose cells name parking and no more, and warns of one that only
-/// mentions it.
+/// Flags an unused column for review if its cells give parking as a use. A mere mention of parking
+/// produces only a warning.
 pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mapping) {
     if layout.section.purpose == Some(UnitUse::Parking) {
         return;
@@ -62,7 +62,7 @@ pub(super) fn flag_parking(layout: &mut Layout, lines: &[Line], mapping: &Mappin
             })
             .collect();
         if let Some((first, _)) = matching.first() {
-            // A remark is needed for what else it says.
+            // Remark columns stay mapped, because their other content is needed.
             let is_asked = column.field == Some(Field::Ignored)
                 && matching.iter().any(|(_, text)| bare_use(text).is_some());
             found.push((

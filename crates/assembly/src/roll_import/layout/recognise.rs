@@ -33,8 +33,8 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
         all.into_iter().partition(|layout| layout.heading_line.is_some());
     let (mut rolls, mut unread): (Vec<Layout>, Vec<Layout>) =
         headed.into_iter().partition(|layout| is_roll(book, layout));
-    if !rolls.iter().all(lists_others) {
-        unread.extend(rolls.extract_if(.., |layout| lists_others(layout)));
+    if !rolls.iter().all(lists_non_owners) {
+        unread.extend(rolls.extract_if(.., |layout| lists_non_owners(layout)));
     }
 
     // Stored decisions name a table by its position. So the first table of each sheet comes first,
@@ -50,8 +50,8 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
         let models = layouts.get(..headed).unwrap_or_default();
         match borrow_headings(book, &layout, models, mapping) {
             Some(borrowed) => layouts.push(borrowed),
-            // Beside a roll with headings, a sheet of statistics must not be taken for a second
-            // one.
+            // If there is a roll with headings, avoid mistaking a statistics sheet for another
+            // roll.
             None if is_roll(book, &layout) && (headed == 0 || layout.has(Field::IdNumber)) => {
                 layouts.push(layout);
             }
@@ -108,13 +108,13 @@ fn lay_out(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping) -> L
 }
 
 /// A sheet of tenants or relatives can have all the columns of a roll.
-fn lists_others(layout: &Layout) -> bool {
+fn lists_non_owners(layout: &Layout) -> bool {
     ["租户", "租客", "承租", "家庭成员", "流动人口"].iter().any(|word| layout.sheet.contains(word))
         && !layout.sheet.contains("业主")
         && !matches!(Who::named(layout.heading_of(Field::Name)), Some(Who::Holder | Who::Owner))
 }
 
-/// The same table with other columns and lines.
+/// Rebuilds a layout with different columns and lines.
 fn lay_out_again(
     book: &Book,
     layout: &Layout,
@@ -146,7 +146,7 @@ fn is_roll(book: &Book, layout: &Layout) -> bool {
         && (layout.has(Field::Room) || layout.has(Field::Address) || has_villas())
 }
 
-/// Reads a table without headings under those of another, if its content fits them.
+/// Reuses another table's headings for a table that has none, if its content matches.
 fn borrow_headings(
     book: &Book,
     layout: &Layout,
@@ -170,8 +170,8 @@ fn borrow_headings(
     Some(borrowed)
 }
 
-/// Joins tables of units to the table of owners that a property program exports beside them. Those
-/// that were used leave `unread`.
+/// Joins unit tables to a separate owner table, as exported by property management systems. Joined
+/// tables are removed from `unread`.
 fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<Layout> {
     let key = |layout: &Layout| {
         layout.columns.iter().position(|column| Meaning::of(&column.heading) == Meaning::Key)
@@ -185,7 +185,7 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
     let text = |line: &Line, index| {
         line.cell(index).map(|cell| tight(&cell.text)).filter(|text| !text.is_empty())
     };
-    // A number that two owners have links to neither, and the unit waits for its owner.
+    // A key shared by two owners matches neither, so the unit is flagged as having no owner.
     let mut by_key: BTreeMap<String, Option<&Line>> = BTreeMap::new();
     for line in owners.lines(book) {
         if let Some(key) = text(line, owners_key) {
@@ -270,7 +270,7 @@ fn describe_columns(book: &Book, layout: &Layout) -> Vec<Note> {
 fn describe_unread(book: &Book, layout: &Layout) -> Option<Note> {
     let lines = layout.lines(book);
     let has_rows = lines.iter().any(has_figures) || layout.heading_line.is_some();
-    // Titles above a table are no table.
+    // Do not report the titles above a table as a skipped table.
     let is_sheet = book.sheets.get(layout.position)?.lines.len() == lines.len();
     let note =
         Note::table_unread(&layout.sheet, lines.first()?.number, lines.last()?.number, has_rows);

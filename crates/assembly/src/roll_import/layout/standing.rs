@@ -24,48 +24,48 @@ pub(in crate::roll_import) enum Mark {
     Until(Date),
 }
 
-// All lists of words are divided by spaces.
+// All keyword lists are space-separated.
 
-/// Words that end a row wherever they stand in a cell.
+/// Keywords that mark a row as outdated when they appear anywhere in a cell.
 const ENDED: &str = "过户给 转让给 出售给 转卖给 卖给 转给 售给 赠给 赠与给 判给 注销 註銷 作废 \
     作廢 迁出 遷出 迁走 迁离 搬离 搬出 搬走 退房 退购 退订 退定 退户 销户 銷戶 转户 停户 注消 \
     灭失 已失效 已转让 已轉讓 已转卖 已转售 已轉售 已赠与 已赠予 已转手 已转出 已转移 已拍卖 \
     已法拍 被拍卖 已解约 已更名 已拆迁 已征收 易主 卖掉 卖了 换业主 换了业主 业主已变更 不是业主 \
     不再是业主";
-/// Words that end a row if the cell has no more, with or without 已.
+/// Keywords that mark a row as outdated only if they fill the cell, with an optional 已.
 const ENDED_ALONE: &str = "历史 歷史 历史记录 历史数据 历史业主 历史产权 历史产权人 历史权利人 \
     历史客户 历史登记 历史状态 上手 上一手 非现势 原业主 前业主 旧业主 前任业主 原房主 前房主 \
     原产权人 原权利人 无效 失效 终止 停用 禁用 删除 撤销 废止 废弃 拆除 迁 转 挞定 合同解除 \
     合同终止 解除合同 解除 撤销备案 转出 重复 重复记录 重复数据 重复登记 重复录入 duplicate \
     cancelled canceled deleted inactive invalid void former historical movedout transferred \
     terminated";
-/// Words that a developer says of the buyer's row, and a property company of the seller's.
+/// Words for "sold", which developers put on the buyer's row and property companies on the
+/// seller's.
 const SOLD: &str =
     "已过户 已過戶 已经过户 已办过户 已办理过户 过户了 已出售 已经出售 已售出 已卖 已经卖 已变更";
-/// These tell of a sale only behind a date. Alone they may be an offer.
-const SOLD_THEN: &str = "出售 售出 卖出 转卖 转售";
-/// Whom a flat is given to: `已赠与儿子`.
+/// Words that mean "sold" only after a date. On their own they may mean "for sale".
+const SOLD_IF_DATED: &str = "出售 售出 卖出 转卖 转售";
+/// Relatives who may receive a flat, as in `已赠与儿子`.
 const RELATIVES: &str = "配偶 家属 子女 孩子 儿子 女儿 父 母";
-/// What else has a last day.
+/// Things other than ownership that have an end date.
 const PERIODS: &str = "租 费 土地 用地 期限 年限 合同 装修 抵押 查封 车位 卡 签发";
 /// Other things that are cancelled, move out or change hands.
 const OTHER_SUBJECTS: &str = "抵押 查封 冻结 限制 预告 异议 贷款 按揭 租户 租客 租赁 租约 承租 \
     房客 居住人 居住证 户口 户籍 党 车位 车辆 车牌 车库 卡 门禁 电话 手机 号码 微信 小程序 银行 \
     代扣 公积金 水表 电表 水电 燃气 暖气 供暖 宽带 电梯 费 发票 收据 装修许可 执照 保险 社保 低保 \
     配偶 家属 子女 孩子 儿子 女儿 父 母 老人 旧证 原证 原房产证 换证";
-/// These have a word of [`OTHER_SUBJECTS`], but what is said under them is said of the flat and its
-/// owner.
+/// Phrases that contain a word from [`OTHER_SUBJECTS`] but still refer to the flat or its owner.
 const OWN_SUBJECTS: &str = "物业费 管理费 缴费 收费 交费 欠费 电话核实 电话回访 电话联系 电话确认";
 /// Prefixes which mean that an event has not happened.
 const NOT_YET: &str =
     "未 没 没有 不 非 无 待 拟 将 准备 计划 打算 正在 是否 可 想 欲 禁止 不得 不能";
 const NEW_OWNERS: &str = "新业主 现业主 新房主 现房主 新产权人 现产权人";
-/// Words for how the person of the row came by the flat.
+/// Words that describe how the listed owner acquired the flat.
 const ACQUIRED: &str = "购入 买入 购得 购买 买的 受让 取得 竞得 拍得 所得 本人名下";
 const IN_FORCE: &str = "正常 有效 现势 现手 当前 在册 启用";
-/// Parts of the states that a true row can have.
-const HARMLESS: &str = "正常 有效 现 当前 在 启用 住 租 空 装修 欠 抵押 查封 冻结 限制 异议 售 交 收 领 签 办 入 自 临时 预 新 审 核 认证 绑定 登记 待 未 无 失联 毛坯 营 出国";
-/// What a heading has beside the word that it asks about.
+/// Substrings of statuses that a valid row can have.
+const VALID_STATUSES: &str = "正常 有效 现 当前 在 启用 住 租 空 装修 欠 抵押 查封 冻结 限制 异议 售 交 收 领 签 办 入 自 临时 预 新 审 核 认证 绑定 登记 待 未 无 失联 毛坯 营 出国";
+/// Filler words to strip from a status heading.
 const FILLERS: &str = "是否 标志 标识 标记 状态 记录 数据 产权 权属 权利 业主 客户 房屋 登记 证书 档案 账户 已经 已 为";
 
 fn find_word(words: &'static str, fits: impl Fn(&str) -> bool) -> Option<&'static str> {
@@ -93,7 +93,7 @@ fn leading_name(text: &str) -> Option<&str> {
     text.split(|sign| !owner::is_han(sign)).next().filter(|name| surname::is_full_name(name))
 }
 
-/// Whom a remark calls the new owner: `Some(None)` if it gives no name.
+/// Finds the new owner mentioned in a remark. Returns `Some(None)` if the owner is unnamed.
 fn find_new_owner(remark: &str) -> Option<Option<&str>> {
     NEW_OWNERS
         .split(' ')
@@ -101,7 +101,7 @@ fn find_new_owner(remark: &str) -> Option<Option<&str>> {
         .map(|(_, rest)| leading_name(rest))
 }
 
-/// Whether a remark says that the person of its own row is the new owner.
+/// Whether a remark identifies this row's person as the new owner.
 pub(in crate::roll_import) fn tells_newcomer(remark: &str, names: &str) -> bool {
     let remark = plain(remark);
     find_new_owner(&remark).map_or_else(
@@ -110,14 +110,13 @@ pub(in crate::roll_import) fn tells_newcomer(remark: &str, names: &str) -> bool 
     )
 }
 
-/// Whether a remark speaks of a change of the owner, whichever side the row is on.
+/// Whether a remark mentions a change of ownership, on either the buyer's or the seller's row.
 pub(in crate::roll_import) fn tells_change(remark: &str) -> bool {
     !remark.is_ascii()
         && (remark.contains("过户") || remark.contains("转让") || has_word(remark, NEW_OWNERS))
 }
 
-/// The first of the words that a cell says of the row's owner or flat, as something that has
-/// happened.
+/// Finds the first keyword that describes a completed event for this row's owner or flat.
 fn find_statement(text: &str, words: &'static str, names: &str) -> Option<&'static str> {
     text.split([',', ';', '.', '、', '/']).find_map(|clause| {
         find_word(words, |word| {
@@ -152,9 +151,9 @@ fn find_statement(text: &str, words: &'static str, names: &str) -> Option<&'stat
     })
 }
 
-/// `2022年出售`, but neither a plan nor the developer's sale.
+/// Finds a dated sale such as `2022年出售`, ignoring planned sales and sales by the developer.
 fn find_dated_sale(text: &str, names: &str) -> Option<&'static str> {
-    let word = find_statement(text, SOLD_THEN, names)?;
+    let word = find_statement(text, SOLD_IF_DATED, names)?;
     let (before, _) = text.split_once(word)?;
     let is_dated = before
         .trim_end()
@@ -162,8 +161,8 @@ fn find_dated_sale(text: &str, names: &str) -> Option<&'static str> {
     (is_dated && !has_word(before, "拟 将 准备 计划 打算 预计 明年 挂牌 委托 开发")).then_some(word)
 }
 
-/// The day of `2024-03-01`, `2024年3月1日` or `20240301`. `None` also for the dates that databases
-/// write for "never".
+/// Parses `2024-03-01`, `2024年3月1日` or `20240301`. Returns `None` for sentinel dates that mean
+/// "never".
 fn read_day(text: &str) -> Option<Date> {
     let text = plain(text);
     let numbers: Vec<&str> = text
@@ -183,9 +182,14 @@ fn read_day(text: &str) -> Option<Date> {
         .filter(|day| (1971..2099).contains(&day.year()))
 }
 
-/// The last days of rows, if that is what a column holds. `near` is its heading with the two before
-/// it.
-fn read_last_days(entries: &[Entry<'_>], title: &str, near: &str, rows: usize) -> Vec<(u32, Mark)> {
+/// Reads each row's expiry date, if the column holds them. `near` combines its heading with the
+/// previous two.
+fn read_expiry_dates(
+    entries: &[Entry<'_>],
+    title: &str,
+    near: &str,
+    rows: usize,
+) -> Vec<(u32, Mark)> {
     let core = FILLERS.split(' ').fold(title.to_owned(), |core, word| core.replace(word, ""));
     let event =
         ["日期", "时间", "日"].iter().find_map(|end| core.strip_suffix(end)).unwrap_or_default();
@@ -219,19 +223,19 @@ pub(in crate::roll_import) fn settle_marks(layouts: &mut [Layout], today: Date) 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum StatusKind {
     Words,
-    /// 是否注销.
-    YesEnds(&'static str),
-    /// 是否有效.
-    NoEnds,
-    /// 迁出日期, 注销原因.
-    AnyEnds(&'static str),
-    /// 是否过户.
-    YesSells,
-    /// 新业主, beside the column of the owners.
+    /// "Yes" marks the row as outdated, as in 是否注销.
+    OutdatedIfYes(&'static str),
+    /// "No" marks the row as outdated, as in 是否有效.
+    OutdatedIfNo,
+    /// Any value marks the row as outdated, as in 迁出日期 or 注销原因.
+    OutdatedIfFilled(&'static str),
+    /// "Yes" means that the flat was sold, as in 是否过户.
+    SoldIfYes,
+    /// The column names a new owner (新业主) in addition to the listed one.
     Successor,
-    /// 业主状态, where other rows are 正常: a word that is not known is asked about.
+    /// A status column (业主状态) in which some rows are 正常. Unknown values need review.
     State,
-    /// 权属状态 in the registry's numbers: 1 is in force, 2 history, 3 ended.
+    /// The registry's status code (权属状态): 1 is current, 2 is historical and 3 is terminated.
     RegistryState,
 }
 
@@ -242,19 +246,19 @@ impl StatusKind {
         let dated = ["日期", "时间", "原因"].iter().find_map(|end| core.strip_suffix(end));
 
         if let Some(word) = dated.and_then(|event| find_word(EVENTS, |word| word == event)) {
-            Self::AnyEnds(word)
+            Self::OutdatedIfFilled(word)
         } else if let Some(word) = [EVENTS, ENDED_ALONE]
             .into_iter()
             .find_map(|words| find_word(words, |word| word == core))
         {
-            Self::YesEnds(word)
+            Self::OutdatedIfYes(word)
         } else if is_word(
             &core,
             "有效 现势 现手 当前 在册 在用 启用 现 现任 最新 valid active current",
         ) {
-            Self::NoEnds
+            Self::OutdatedIfNo
         } else if is_word(&core, "过户 转让 转卖") {
-            Self::YesSells
+            Self::SoldIfYes
         } else if find_word("新业主 新房主 新产权人 受让人", |word| {
             heading.starts_with(word)
         })
@@ -270,13 +274,13 @@ impl StatusKind {
         }
     }
 
-    /// What a cell says that has none of the known words.
+    /// Interprets a cell that contains no known keyword.
     fn read(self, text: &str, names: &str) -> Option<&'static str> {
         let is_no = is_word(text, "否 n no false 0 × x");
         match self {
-            Self::YesEnds(word) => is_yes(text).then_some(word),
-            Self::NoEnds => is_no.then_some("无效"),
-            Self::AnyEnds(word) => {
+            Self::OutdatedIfYes(word) => is_yes(text).then_some(word),
+            Self::OutdatedIfNo => is_no.then_some("无效"),
+            Self::OutdatedIfFilled(word) => {
                 // Databases write such dates for "never".
                 let is_never =
                     find_word("0000 0001 1899 1900 1970 2099 2999 9999 null 无 未", |start| {
@@ -288,11 +292,10 @@ impl StatusKind {
             Self::Successor => {
                 leading_name(text).filter(|name| !names.contains(name)).map(|_| "新业主")
             }
-            Self::State => {
-                (text.contains(owner::is_han) && !has_word(text, HARMLESS)).then_some("其他状态")
-            }
+            Self::State => (text.contains(owner::is_han) && !has_word(text, VALID_STATUSES))
+                .then_some("其他状态"),
             Self::RegistryState => is_word(text, "2 3").then_some("历史"),
-            Self::Words | Self::YesSells => None,
+            Self::Words | Self::SoldIfYes => None,
         }
     }
 }
@@ -319,7 +322,7 @@ fn may_have_word(text: &str) -> bool {
     })
 }
 
-/// The marks that one column gives, by line.
+/// Returns the marks found in one column, with their line numbers.
 fn read_column(
     entries: &[Entry<'_>],
     title: &str,
@@ -333,13 +336,14 @@ fn read_column(
         if is_spare { StatusKind::of(title, has_in_force) } else { StatusKind::Words };
     let is_about_others = names_other_subject(title);
     let is_about_owner = has_in_force || field == Some(Field::Remark) || title.contains("业主");
-    // Alone, or beside Active. Beside Unsold or Delivered it is the developer's word.
-    let is_sold_gone = is_about_owner
+    // "Sold" marks a former owner if the other values are like "Active". Next to "Unsold" or
+    // "Delivered", it is the developer's sales status.
+    let sold_means_outdated = is_about_owner
         || entries
             .iter()
             .all(|entry| is_word(&entry.text.to_lowercase(), "sold active current valid owner"));
-    // Elsewhere these say how the owner came by the flat.
-    let tells_events = !has_word(title, "方式 原因 类型 渠道");
+    // Under these headings, the keywords describe how the owner acquired the flat.
+    let describes_events = !has_word(title, "方式 原因 类型 渠道");
 
     let mut marks = Vec::new();
     let mut sold = Vec::new();
@@ -348,11 +352,11 @@ fn read_column(
     {
         let bare = tight(text).to_lowercase();
         let text = plain(text);
-        // Programs put their code in front: `2-历史`.
+        // Exporters may prefix a code, as in `2-历史`.
         let alone =
             bare.trim_matches(|sign: char| !sign.is_alphabetic()).trim_start_matches(['已', '经']);
 
-        // Remarks are searched for a death when their row is read.
+        // Deaths mentioned in remarks are detected later, when the row is parsed.
         if is_spare
             && field != Some(Field::Remark)
             && bare.chars().count() <= 6
@@ -374,12 +378,14 @@ fn read_column(
         {
             marks.push((*line, Mark::Outdated(word)));
         } else if let Some(word) = find_statement(&text, SOLD, names)
-            .or_else(|| (status_kind == StatusKind::YesSells && is_yes(&bare)).then_some("已过户"))
+            .or_else(|| (status_kind == StatusKind::SoldIfYes && is_yes(&bare)).then_some("已过户"))
             .or_else(|| (is_about_owner && bare == "已售").then_some("已售"))
-            .or_else(|| (is_sold_gone && alone == "sold").then_some("已售"))
+            .or_else(|| (sold_means_outdated && alone == "sold").then_some("已售"))
             .or_else(|| (alone == "老业主").then_some("老业主"))
             .or_else(|| find_dated_sale(&text, names))
-            .or_else(|| find_statement(&text, "司法拍卖 法院拍卖", names).filter(|_| tells_events))
+            .or_else(|| {
+                find_statement(&text, "司法拍卖 法院拍卖", names).filter(|_| describes_events)
+            })
         {
             sold.extend((!tells_newcomer(&text, names)).then_some((*line, word)));
         } else {
@@ -401,8 +407,7 @@ fn read_column(
     marks
 }
 
-/// The word with which a title or a sheet's name ends all rows below it: `已迁出业主`,
-/// `以下为历史记录`.
+/// Finds a keyword in a title or sheet name that marks all its rows as outdated, as in `已迁出业主`.
 fn read_title(text: &str) -> Option<&'static str> {
     let text = tight(text);
     let is_title = text.chars().count() <= 20
@@ -438,8 +443,8 @@ fn mark_below_titles(layout: &Layout, sheet: &Sheet, lines: &[Line]) -> BTreeMap
     marks
 }
 
-/// Sets the marks of a table's rows. An unused column that gives one, or tells of a sale, becomes a
-/// remark.
+/// Marks a table's outdated rows. An unused column becomes a remark if it produces a mark or
+/// mentions a sale.
 pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
     let mut marks = mark_below_titles(layout, sheet, lines);
     let owners = layout.of(Field::Name).next();
@@ -463,7 +468,7 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
             Some(Entry { line: line.number, text, names })
         });
 
-        // People note a sale in the place of the phone. 已停用 or 已注销 there is said of the
+        // Sales are sometimes noted in the phone column, but 已停用 or 已注销 there refers to the phone
         // number.
         let is_phone = column.field == Some(Field::Phone);
         let entries: Vec<Entry<'_>> = entries
@@ -479,7 +484,7 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
             .skip(index.saturating_sub(2))
             .map(|own| own.heading.as_str())
             .collect();
-        let last_days = read_last_days(&entries, &title, &near, lines.len());
+        let last_days = read_expiry_dates(&entries, &title, &near, lines.len());
         let has_marks = !found.is_empty() || !last_days.is_empty();
 
         for (line, mark) in last_days {

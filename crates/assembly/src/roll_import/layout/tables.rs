@@ -1,4 +1,4 @@
-//! Divides a sheet into its tables: one below the other, and side by side.
+//! Splits a sheet into tables, which may be stacked or side by side.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -23,20 +23,20 @@ pub(super) struct Table {
     pub(super) heading_line: Option<u32>,
     pub(super) columns: Vec<Column>,
     pub(super) lines: Lines,
-    /// What the sheet's name and the titles say about all rows.
+    /// The defaults derived from the sheet name and titles.
     pub(super) section: Section,
 }
 
 /// One or two lines of headings.
-struct Head {
+struct Header {
     lines: Range<usize>,
     headings: Vec<String>,
 }
 
-/// The tables of a sheet from the top. Lines before the first headings are a table without
-/// headings. At most `most` are searched.
-pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, most: usize) -> Vec<Table> {
-    let heads = find_heads(&sheet.lines, mapping, most);
+/// Finds a sheet's tables from top to bottom, stopping after `limit` headers. Lines before the
+/// first header form a table without headings.
+pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, limit: usize) -> Vec<Table> {
+    let heads = find_headers(&sheet.lines, mapping, limit);
     let mut ends = heads.iter().map(|head| head.lines.start).chain([sheet.lines.len()]);
     let section = Section::of_sheet(&sheet.name);
     let table = |range: Range<usize>, headings: &[String], heading_line| {
@@ -92,8 +92,7 @@ impl Table {
     }
 }
 
-/// The cells of a line in these columns. A title that stands alone in its line is the title of
-/// every block.
+/// Extracts these columns from a line. A title on its own line applies to every block.
 fn cut(line: &Line, block: &[usize]) -> Line {
     let mut own = line.cells.iter().filter(|cell| !cell.is_blank());
     let cells = match (own.next(), own.next()) {
@@ -103,8 +102,8 @@ fn cut(line: &Line, block: &[usize]) -> Line {
     Line { number: line.number, cells }
 }
 
-/// The columns of each list that stands beside another. Building and stair at the far left hold for
-/// the lists that have none.
+/// Groups the columns of side-by-side tables. Building and stairwell columns at the far left also
+/// apply to tables without their own.
 fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
     let meanings: Vec<Meaning> =
         columns.iter().map(|column| Meaning::of(&column.heading)).collect();
@@ -158,14 +157,14 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
     blocks.into_iter().map(with_shared).collect()
 }
 
-/// The headings of each table. Headings that are repeated on every page begin no new one.
-fn find_heads(lines: &[Line], mapping: &Mapping, most: usize) -> Vec<Head> {
-    let mut heads: Vec<Head> = Vec::new();
+/// Finds each table's header. A header repeated on every page does not start a new table.
+fn find_headers(lines: &[Line], mapping: &Mapping, limit: usize) -> Vec<Header> {
+    let mut heads: Vec<Header> = Vec::new();
     let mut next = 0;
     for index in 0..lines.len() {
         if index >= next
-            && heads.len() < most
-            && let Some(head) = head_at(lines, index, mapping)
+            && heads.len() < limit
+            && let Some(head) = header_at(lines, index, mapping)
         {
             next = head.lines.end;
             if heads.last().is_none_or(|last| last.headings != head.headings) {
@@ -189,7 +188,7 @@ fn find_heads(lines: &[Line], mapping: &Mapping, most: usize) -> Vec<Head> {
             .take_while(|line| !has_figures(line))
             .enumerate()
             .find(|(_, line)| is_explained(line));
-        heads.extend(found.map(|(index, line)| Head {
+        heads.extend(found.map(|(index, line)| Header {
             lines: index..index.saturating_add(1),
             headings: single_line_headings(line),
         }));
@@ -197,10 +196,10 @@ fn find_heads(lines: &[Line], mapping: &Mapping, most: usize) -> Vec<Head> {
     heads
 }
 
-/// The headings that begin in a line: by itself, or together with the line below.
-fn head_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Head> {
+/// Parses a one-line or two-line header starting at this line.
+fn header_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Header> {
     let line = lines.get(index).filter(|line| can_be_headings(line))?;
-    let head = |count, headings| Head { lines: index..index.saturating_add(count), headings };
+    let head = |count, headings| Header { lines: index..index.saturating_add(count), headings };
     let own = single_line_headings(line);
     let own_score = score(&own, mapping);
 
@@ -221,7 +220,7 @@ fn head_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Head> {
     (own_score > 0).then(|| head(1, own))
 }
 
-/// A quick test that nearly every row fails: its words then need not be looked up.
+/// A cheap filter that rules out most data rows before any keyword lookup.
 fn can_be_headings(line: &Line) -> bool {
     !has_figures(line) && line.cells.iter().filter(|cell| !cell.is_blank()).count() >= 2
 }
@@ -247,8 +246,8 @@ fn single_line_headings(line: &Line) -> Vec<String> {
     line.cells.iter().take(width).map(|cell| plain(&cell.text)).collect()
 }
 
-/// Two lines of headings. An upper one holds for the columns to its right that have none: `面积`
-/// over `套内`, `公摊`, `建筑`.
+/// Combines a two-line header. An upper heading extends over the blank cells to its right, like
+/// `面积` above `套内`, `公摊` and `建筑`.
 fn two_line_headings(above: &Line, line: &Line) -> Vec<String> {
     let upper = single_line_headings(above);
     let lower = single_line_headings(line);
@@ -287,8 +286,7 @@ fn two_line_headings(above: &Line, line: &Line) -> Vec<String> {
     (0..upper.len().max(lower.len())).map(join).collect()
 }
 
-/// The number of headings that are understood; 0 if these are no headings of a list of units or
-/// owners.
+/// Counts the recognised headings, or returns 0 if they do not describe units or owners.
 fn score(headings: &[String], mapping: &Mapping) -> usize {
     let mut fields = BTreeSet::new();
     let mut understood = 0_usize;

@@ -1,8 +1,8 @@
-//! 专有面积, in whole hundredths of a square metre.
+//! Parses a unit's area (专有面积) into hundredths of a square metre.
 
 use super::width::plain;
 
-/// Units as people write them behind a number, the longer first.
+/// Unit suffixes, with longer forms first.
 const UNITS: [&str; 14] = [
     "平方米",
     "平方公尺",
@@ -26,13 +26,14 @@ const MAX: u64 = 1_000_000_000;
 /// The area in a cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::roll_import) enum Area {
-    /// In 0.01 m². `as_written`: the cell has only the number, and no digit was rounded away.
+    /// An area in 0.01 m². `as_written` is true if the cell held a plain number that needed no
+    /// rounding.
     Known { centi: u64, as_written: bool },
     /// Zero or less.
     NotPositive,
-    /// Beyond any unit.
+    /// Too large for any unit.
     TooLarge,
-    /// Nothing, or no number.
+    /// Empty or not a number.
     Missing,
 }
 
@@ -47,7 +48,7 @@ pub(in crate::roll_import) fn area(text: &str) -> Area {
         .unwrap_or(text)
         .trim();
 
-    // A space may divide thousands as a comma does; elsewhere it may stand for anything.
+    // Accept a space only as a thousands separator, since it is ambiguous elsewhere.
     let number = if number.contains(',') { number.to_owned() } else { number.replace(' ', ",") };
     let Some(plain) = without_commas(&number) else { return Area::Missing };
     let (negative, digits) = match plain.strip_prefix('-') {
@@ -74,7 +75,7 @@ pub(in crate::roll_import) fn area(text: &str) -> Area {
     }
 }
 
-/// Whether a number has one or two digits behind a comma, which then cannot divide thousands.
+/// Whether a comma is followed by one or two digits, and so cannot be a thousands separator.
 pub(in crate::roll_import) fn has_decimal_comma(text: &str) -> bool {
     text.rsplit_once(',').is_some_and(|(_, rest)| {
         (1..=2).contains(&rest.bytes().take_while(u8::is_ascii_digit).count())
@@ -91,7 +92,7 @@ fn hundredths(whole: &str, fraction: &str) -> Option<(u64, bool)> {
     Some((centi.checked_add(u64::from(up))?, rest.bytes().all(|digit| digit == b'0')))
 }
 
-/// Takes out the commas of thousands. `None` if they stand elsewhere: `89,56` may mean anything.
+/// Removes thousands separators. Returns `None` for an ambiguous comma, as in `89,56`.
 fn without_commas(number: &str) -> Option<String> {
     if !number.contains(',') {
         return Some(number.to_owned());
@@ -110,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn areas_are_read_as_people_write_them() {
+    fn parses_areas_with_units_and_separators() {
         for (text, centi) in [
             ("70.66", 7066),
             ("53", 5300),

@@ -1,18 +1,17 @@
 //! Converts numbers of a spreadsheet to decimal text. No float is used in a computation.
 
-/// Digits of a number that a spreadsheet keeps.
+/// The number of significant digits that spreadsheets store.
 const DIGITS: usize = 15;
 
-/// The number in decimal with at most 15 significant digits, so that `103.60000000000001` of a
-/// formula is `103.6` again. Numbers beyond 30 digits stay in scientific notation: nothing in a
-/// roll is that large or small.
+/// Formats a float with at most 15 significant digits, so `103.60000000000001` becomes `103.6`.
+/// Numbers beyond 30 digits stay in scientific notation, since no roll needs them.
 pub(in crate::roll_import) fn of_float(value: f64) -> String {
     let scientific = format!("{value:.14e}");
-    written_out(&scientific).unwrap_or(scientific)
+    expand_scientific(&scientific).unwrap_or(scientific)
 }
 
 /// `-1.25e3` → `-1250`.
-fn written_out(scientific: &str) -> Option<String> {
+fn expand_scientific(scientific: &str) -> Option<String> {
     let (sign, rest) = match scientific.strip_prefix('-') {
         Some(rest) => ("-", rest),
         None => ("", scientific),
@@ -58,10 +57,10 @@ fn written_out(scientific: &str) -> Option<String> {
 
 /// Whether a text is a number in scientific notation, such as `9.90104E+17`.
 pub(in crate::roll_import) fn is_scientific(text: &str) -> bool {
-    text.contains(['e', 'E']) && text.contains(['+', '.']) && written_out(text).is_some()
+    text.contains(['e', 'E']) && text.contains(['+', '.']) && expand_scientific(text).is_some()
 }
 
-/// Whether a number as a spreadsheet keeps it has lost digits.
+/// Whether a spreadsheet would have rounded this number.
 pub(in crate::roll_import) fn has_lost_digits(number: &str) -> bool {
     number.bytes().filter(u8::is_ascii_digit).count() > DIGITS || is_scientific(number)
 }

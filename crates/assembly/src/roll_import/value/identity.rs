@@ -1,9 +1,8 @@
-//! Reads an identity number 证件号码: recognises its kind, checks its check digit and brings it
-//! into one form.
+//! Classifies, validates and normalises ID numbers (证件号码).
 //!
-//! Formats: resident identity card GB 11643 (18 digits; 15 before 1999, which become 18 by a fixed
-//! rule), unified social credit code GB 32100, permits of residents of Hong Kong, Macau and Taiwan,
-//! passports. Nothing is refused for its region or its age: codes of regions come and go.
+//! Supports resident ID cards (GB 11643, with pre-1999 15-digit numbers converted to 18), unified
+//! social credit codes (GB 32100), passports, and Hong Kong, Macau and Taiwan permits. Numbers are
+//! not rejected for their region or age, because region codes change.
 
 use jiff::civil::Date;
 use yepiao_election::roll::IdentityKind;
@@ -11,18 +10,18 @@ use yepiao_election::roll::IdentityKind;
 use super::decimal;
 use super::width::tight;
 
-/// The kind of document that the row names for the number.
+/// The document type stated in a row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::roll_import) enum Document {
-    /// 居民身份证, also the residence permits 港澳台居民居住证 with the same form.
+    /// A resident ID card, or a residence permit (港澳台居民居住证) in the same format.
     Card,
-    /// 统一社会信用代码, 营业执照, 组织机构代码.
+    /// A social credit code, business licence or organisation code.
     Organisation,
-    /// 护照, 通行证, 军官证 and others without a check digit.
+    /// A passport, travel permit, military ID or other document without a check digit.
     Other,
 }
 
-/// 证件类型. `None`: not understood or empty.
+/// Parses a document type. Returns `None` if it is empty or unrecognised.
 pub(in crate::roll_import) fn document(text: &str) -> Option<Document> {
     let text = Some(tight(text).to_lowercase()).filter(|text| !text.is_empty())?;
     let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
@@ -58,22 +57,22 @@ pub(in crate::roll_import) fn document(text: &str) -> Option<Document> {
 pub(in crate::roll_import) enum Number {
     /// None given.
     Missing,
-    /// A spreadsheet kept 15 digits, or somebody wrote stars.
+    /// The number was rounded to 15 digits or masked with asterisks.
     LostDigits,
-    /// Of no known form, or its check digit does not fit.
+    /// The format is unknown or the check digit is wrong.
     Wrong,
     /// A valid number.
     Good {
         kind: IdentityKind,
         /// Half-width, without spaces, upper case, 18 digits.
         number: String,
-        /// Of the person, where the number tells it.
+        /// The date of birth, if the number encodes it.
         born: Option<Date>,
     },
 }
 
-/// Reads one number. `from_number`: the spreadsheet holds it as a number, not as a text.
-/// `organisation`: the name is a company's.
+/// Parses an ID number. `from_number` is true for a numeric cell, and `organisation` is true if the
+/// owner has a company name.
 pub(in crate::roll_import) fn identity(
     text: &str,
     from_number: bool,
@@ -103,30 +102,30 @@ pub(in crate::roll_import) fn identity(
         let named = document == Some(Document::Other) && is_other(&number);
         (named || is_permit(&number)).then(|| good(IdentityKind::Person, number.clone(), None))
     };
-    let licence = || {
+    let is_licence_number = || {
         let named = document == Some(Document::Organisation) || organisation;
-        (named && (licence(&number) || is_old_organisation_code(&number)))
+        (named && (is_licence_number(&number) || is_old_organisation_code(&number)))
             .then(|| good(IdentityKind::Organisation, number.clone(), None))
     };
 
     let first = if document == Some(Document::Organisation) || organisation {
-        licence().or_else(of_organisation).or_else(of_person)
+        is_licence_number().or_else(of_organisation).or_else(of_person)
     } else {
         of_person().or_else(of_organisation)
     };
 
-    // `身份证990104…`, `990104…（已核）`: a number whose check digit fits, and words about it.
+    // Accept a valid number with surrounding words, as in `身份证990104…` or `990104…（已核）`.
     let of_words = || {
         let (words, rest): (String, String) =
             number.chars().partition(|character| super::owner::is_han(*character));
         let rest = rest.trim_matches(['(', ')', '[', ']', ':']);
-        let said = self::document(&words).or(document);
+        let stated_type = self::document(&words).or(document);
         let certain = card(rest).is_some()
             || is_organisation_code(rest)
             || is_permit(rest)
-            || said == Some(Document::Other);
-        let read =
-            (!words.is_empty() && certain).then(|| identity(rest, from_number, said, organisation));
+            || stated_type == Some(Document::Other);
+        let read = (!words.is_empty() && certain)
+            .then(|| identity(rest, from_number, stated_type, organisation));
         read.filter(|read| matches!(read, Number::Good { .. }))
     };
     let found = first.or_else(of_other).or_else(of_words);
@@ -138,10 +137,10 @@ pub(in crate::roll_import) fn identity(
     found.unwrap_or(if lost { Number::LostDigits } else { Number::Wrong })
 }
 
-/// Whether somebody put stars or the like in the place of digits.
+/// Whether digits are masked with asterisks or similar characters.
 pub(in crate::roll_import) fn is_hidden(text: &str) -> bool {
-    let is_cover = |sign: &char| matches!(sign, '*' | '＊' | 'X' | 'x' | '×' | '#' | '●' | '•');
-    text.chars().filter(is_cover).count() >= 3
+    let is_mask = |sign: &char| matches!(sign, '*' | '＊' | 'X' | 'x' | '×' | '#' | '●' | '•');
+    text.chars().filter(is_mask).count() >= 3
         && !is_organisation_code(&written(text))
         && !text.contains(['、', '，', ',', '/', ';', '\n'])
         || text.contains("***")
@@ -151,7 +150,7 @@ const fn good(kind: IdentityKind, number: String, born: Option<Date>) -> Number 
     Number::Good { kind, number, born }
 }
 
-/// Half-width, upper case, without spaces and other marks.
+/// Converts a number to half-width upper case and strips spaces and punctuation.
 pub(in crate::roll_import) fn written(text: &str) -> String {
     if text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'X')) {
         return text.to_owned();
@@ -168,7 +167,7 @@ pub(in crate::roll_import) fn written(text: &str) -> String {
     text
 }
 
-/// The 18 digits of a card and the date of birth in them; 15 digits become 18 (GB 11643-1999).
+/// Parses an ID card number and its date of birth, converting 15 digits to 18 (GB 11643-1999).
 fn card(number: &str) -> Option<(String, Date)> {
     if !number.bytes().all(|byte| byte.is_ascii_digit() || byte == b'X') {
         return None;
@@ -192,7 +191,7 @@ fn card(number: &str) -> Option<(String, Date)> {
     (fits && born.year() >= 1850).then_some((number, born))
 }
 
-/// Whether a text is the number of a card, check digit and all.
+/// Whether the text is a valid 18-digit ID card number.
 pub(in crate::roll_import) fn is_card(text: &str) -> bool {
     text.len() == 18 && card(text).is_some()
 }
@@ -210,7 +209,7 @@ fn card_check_digit(body: &str) -> Option<char> {
 /// Characters of GB 32100 and GB 11714 by value: no I, O, S, V, Z.
 const CODE: &str = "0123456789ABCDEFGHJKLMNPQRTUWXY";
 
-/// GB 32100: 18 characters, the last a check over the others to the base 31.
+/// Validates a GB 32100 code, which has 18 characters ending in a modulo-31 check character.
 fn is_organisation_code(number: &str) -> bool {
     const WEIGHTS: [usize; 17] = [1, 3, 9, 27, 19, 26, 16, 17, 20, 29, 25, 13, 8, 24, 10, 30, 28];
     let values: Option<Vec<usize>> = number.chars().map(|character| CODE.find(character)).collect();
@@ -219,12 +218,12 @@ fn is_organisation_code(number: &str) -> bool {
     let products = values.iter().zip(WEIGHTS).map(|(value, weight)| value.saturating_mul(weight));
     let sum = products.fold(0_usize, usize::saturating_add).rem_euclid(31);
     let check = 31_usize.saturating_sub(sum).rem_euclid(31);
-    // The first two say which office registered what kind of body.
+    // The first two characters identify the registering authority and the type of organisation.
     values.last() == Some(&check)
         && number.starts_with(|first: char| first.is_ascii_digit() || "AENY".contains(first))
 }
 
-/// GB 11714: 8 characters and a check, as used before 2015.
+/// Validates a pre-2015 GB 11714 code, which has 8 characters and a check character.
 fn is_old_organisation_code(number: &str) -> bool {
     const WEIGHTS: [u32; 8] = [3, 7, 9, 10, 5, 8, 4, 2];
     if number.len() != 9 {
@@ -245,8 +244,8 @@ fn is_old_organisation_code(number: &str) -> bool {
     number.chars().last() == check
 }
 
-/// The 15 digits of a business licence 营业执照 before 2015, check by ISO 7064 MOD 11,10.
-fn licence(number: &str) -> bool {
+/// Validates a pre-2015 15-digit business licence number (ISO 7064 MOD 11,10).
+fn is_licence_number(number: &str) -> bool {
     let digits: Option<Vec<u32>> = number.chars().map(|character| character.to_digit(10)).collect();
     let Some(digits) = digits.filter(|digits| digits.len() == 15) else { return false };
 
@@ -261,9 +260,9 @@ fn licence(number: &str) -> bool {
     digits.last().is_some_and(|last| product.saturating_add(*last).rem_euclid(10) == 1)
 }
 
-/// Numbers whose form tells that they are a passport's or a permit's, even where no type is given:
-/// 往来内地通行证 `H12345678`, Chinese passports `E12345678`, identity cards of Hong Kong
-/// `A123456(7)` and Macao `1234567(8)`, permits of permanent residence `CHN123456789012`.
+/// Recognises passports and permits by format alone: mainland travel permits (`H12345678`), Chinese
+/// passports (`E12345678`), Hong Kong and Macao IDs (`A123456(7)`, `1234567(8)`) and permanent
+/// residence permits (`CHN123456789012`).
 fn is_permit(number: &str) -> bool {
     let letters = number.chars().take_while(char::is_ascii_uppercase).count();
     // The check digit of Hong Kong can be `A`.
@@ -285,7 +284,8 @@ fn is_permit(number: &str) -> bool {
     }
 }
 
-/// Whatever a document without a fixed form may carry; bounded, with at least four digits.
+/// A loose check for documents with no fixed format. Requires at least four digits and a bounded
+/// length.
 fn is_other(number: &str) -> bool {
     let allowed =
         |character: char| character.is_alphanumeric() || matches!(character, '(' | ')' | '-' | '/');
@@ -293,7 +293,7 @@ fn is_other(number: &str) -> bool {
     (5..=40).contains(&number.len()) && digits >= 4 && number.chars().all(allowed)
 }
 
-/// `990104194702218134` → `990104********8134`. Numbers of any length, several in a text.
+/// Masks every number in the text, so `990104194702218134` becomes `990104********8134`.
 pub(in crate::roll_import) fn masked(text: &str) -> String {
     masked_digits(text, 6, 4)
 }
@@ -385,7 +385,7 @@ mod tests {
     }
 
     #[test]
-    fn companies_and_permits_have_their_own_forms() {
+    fn recognises_company_and_permit_numbers() {
         for code in ["91990104MA5HE8CLD9", "91990104MAX500N1YJ"] {
             assert!(is_good(code, code, IdentityKind::Organisation), "{code}");
             assert!(is_good(&code.to_lowercase(), code, IdentityKind::Organisation), "{code}");

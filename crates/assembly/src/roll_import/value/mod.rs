@@ -1,5 +1,5 @@
-//! Reads single cells, one file for each kind of content. Pure functions of one text; certain
-//! corrections are made and reported.
+//! Pure parsers for individual cells, with one module per kind of value. Only unambiguous
+//! corrections are made, and they are reported.
 
 pub(super) mod area;
 pub(super) mod decimal;

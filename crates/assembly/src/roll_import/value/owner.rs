@@ -1,5 +1,4 @@
-//! Reads the names of right holders 权利人姓名: one or several in a cell, companies, and words that
-//! are not a name.
+//! Parses the owner name cell, which may hold one or more people, a company or a placeholder.
 
 use super::surname::split_names;
 use super::width::{plain, tight};
@@ -8,16 +7,16 @@ use crate::roll_import::sheet::BROKEN;
 /// The names in a cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::roll_import) enum Owners {
-    /// Nothing.
+    /// The cell is empty.
     Missing,
-    /// A word that is no name. `developer`: it means the developer.
+    /// A placeholder instead of a name. `developer` is true if it refers to the developer.
     Placeholder { developer: bool },
     /// The cell says that the owner has died.
     Deceased(Vec<String>),
-    /// Names; one or several.
+    /// One or more names.
     Named(Vec<String>),
-    /// Either one name with a space or an "and" in it, or these several: the numbers decide.
-    /// `several` is empty where the cell says that there are others (`张三等2人`), but not who.
+    /// Text that could be one name or several, to be resolved by the ID numbers. `several` is empty
+    /// if the other owners are unnamed, as in `张三等2人`.
     Unclear { one: String, several: Vec<String> },
 }
 
@@ -25,8 +24,9 @@ pub(in crate::roll_import) enum Owners {
 const DEVELOPER: [&str; 8] =
     ["开发商", "建设单位", "开发公司", "房地产公司", "房产公司", "开发企业", "发展商", "developer"];
 
-/// What may stand behind a word for the developer.
-const HELD: [&str; 8] = ["", "自持", "未售", "未出售", "持有", "所有", "名下", "留存"];
+/// Suffixes allowed after a word for the developer.
+const DEVELOPER_SUFFIXES: [&str; 8] =
+    ["", "自持", "未售", "未出售", "持有", "所有", "名下", "留存"];
 
 /// Placeholders written instead of a name.
 const PLACEHOLDERS: [&str; 68] = [
@@ -91,7 +91,7 @@ const PLACEHOLDERS: [&str; 68] = [
     "na",
     "本人",
     "未填",
-    // States, where a file has no column of names and this one was taken for it.
+    // Statuses, in case a status column was mistaken for the name column.
     "正常",
     "有效",
     "现势",
@@ -102,7 +102,7 @@ const PLACEHOLDERS: [&str; 68] = [
 ];
 
 /// A short text that contains one of these is not a name.
-const SIGNS: [&str; 31] = [
+const NON_NAME_WORDS: [&str; 31] = [
     "不详",
     "未知",
     "不明",
@@ -118,7 +118,7 @@ const SIGNS: [&str; 31] = [
     "租户",
     "租客",
     "承租",
-    // Who owned it, or what became of it.
+    // References to former owners and transfers.
     "原业主",
     "前业主",
     "过户",
@@ -143,12 +143,13 @@ const DECEASED: [&str; 21] = [
     "病逝", "辞世", "谢世", "仙逝", "去逝", "过逝", "离逝", "殁", "deceased",
 ];
 
-/// Words that say it in a name only: a remark about an inheritance may be how the living owner came
-/// by the flat.
+/// Words that imply a death only in the name cell. In a remark, they may describe how the current
+/// owner acquired the flat.
 const INHERITED: [&str; 4] = ["继承人", "遗产", "(故)", "(亡)"];
 
-/// Words behind names that say that these own together.
-const TOGETHER: [&str; 8] = ["共同共有", "按份共有", "共有", "夫妇", "夫妻", "二人", "两人", "2人"];
+/// Suffixes that indicate joint ownership.
+const JOINT_SUFFIXES: [&str; 8] =
+    ["共同共有", "按份共有", "共有", "夫妇", "夫妻", "二人", "两人", "2人"];
 
 /// Endings and parts of the names of organisations.
 const ORGANISATION: [&str; 36] = [
@@ -190,7 +191,7 @@ const ORGANISATION: [&str; 36] = [
     "Ltd",
 ];
 
-/// Notes in brackets behind a name that say no more than that this is an owner.
+/// Bracketed notes that can safely be stripped from a person's name.
 const NOTES: [&str; 22] = [
     "户主",
     "本人",
@@ -216,14 +217,14 @@ const NOTES: [&str; 22] = [
     "未成年",
 ];
 
-/// Notes in brackets behind the name of a company that are not part of it.
+/// Bracketed notes to strip from a company's name.
 const STATUS: [&str; 8] =
     ["未售", "已售", "自持", "开发商", "建设单位", "未交付", "未出售", "尾盘"];
 
-/// What people type between the parts of a name.
+/// Characters used as the middle dot in transliterated names.
 const DOTS: [char; 10] = ['·', '.', '•', '‧', '・', '･', '∙', '⋅', '●', '﹒'];
 
-/// Han characters, also rare ones.
+/// Whether this is a Han character, including the rare extensions.
 pub(in crate::roll_import) const fn is_han(character: char) -> bool {
     matches!(
         character,
@@ -231,8 +232,8 @@ pub(in crate::roll_import) const fn is_han(character: char) -> bool {
     )
 }
 
-/// Whether a text has one of the words. Each name meets a hundred words, and a word's last byte
-/// rules out nearly all of them.
+/// Whether the text contains any of the words. Each name is tested against about a hundred, so
+/// their last byte serves as a fast filter.
 fn has_word(text: &str, words: &[&str]) -> bool {
     !text.is_empty()
         && words.iter().any(|word| {
@@ -285,7 +286,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
         return Owners::Missing;
     }
 
-    // Line breaks divide names; `plain` would make spaces of them.
+    // Line breaks separate names, so convert them before `plain` turns them into spaces.
     let text = plain(&text.trim().replace(['\n', '\r'], "、"));
     if text.is_empty() || text.chars().all(|character| "-/、.?*".contains(character)) {
         return Owners::Missing;
@@ -305,7 +306,9 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
         .filter(|character| !" ()".contains(*character))
         .collect::<String>()
         .to_lowercase();
-    if DEVELOPER.iter().any(|word| bare.strip_prefix(word).is_some_and(|rest| HELD.contains(&rest)))
+    if DEVELOPER
+        .iter()
+        .any(|word| bare.strip_prefix(word).is_some_and(|rest| DEVELOPER_SUFFIXES.contains(&rest)))
     {
         return Owners::Placeholder { developer: true };
     }
@@ -318,7 +321,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
         return Owners::Named(vec![organisation(&text)]);
     }
 
-    let (text, others) = without_others(&text);
+    let (text, others) = strip_joint_suffix(&text);
     let names = split_at_separators(text);
     match names.as_slice() {
         [] => Owners::Missing,
@@ -339,15 +342,14 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
     }
 }
 
-/// Whether a text of a column of names is a known word, and nobody's name.
+/// Whether a name cell is empty or a known placeholder.
 pub(in crate::roll_import) fn is_word(text: &str) -> bool {
     let bare = tight(text).to_lowercase();
     bare.is_empty() || DEVELOPER.contains(&bare.as_str()) || PLACEHOLDERS.contains(&bare.as_str())
 }
 
-/// Names without the words behind them that say that these own together, and whether there are
-/// others than those named.
-fn without_others(text: &str) -> (&str, bool) {
+/// Strips a joint-ownership suffix, and reports whether it implies unnamed co-owners.
+fn strip_joint_suffix(text: &str) -> (&str, bool) {
     for end in ["等人", "等"] {
         // 平等 is a given name.
         if let Some(rest) = text
@@ -366,8 +368,8 @@ fn without_others(text: &str) -> (&str, bool) {
         return (rest.trim_end(), true);
     }
 
-    match TOGETHER.iter().find_map(|word| text.strip_suffix(word)) {
-        // 张三夫妇 are two, of whom one is named.
+    match JOINT_SUFFIXES.iter().find_map(|word| text.strip_suffix(word)) {
+        // 张三夫妇 is a couple with only one spouse named.
         Some(rest) => {
             (rest.trim_end(), split_at_separators(rest).len() < 2 && !text.ends_with("共有"))
         }
@@ -375,7 +377,7 @@ fn without_others(text: &str) -> (&str, bool) {
     }
 }
 
-/// `张三(李四)`: one in brackets behind the other, as far as both can be names.
+/// Splits `张三(李四)` into two names, if both are plausible.
 fn bracketed(name: &str) -> Option<[&str; 2]> {
     let (first, rest) = name.split_once('(')?;
     let second = rest.strip_suffix(')')?;
@@ -390,7 +392,7 @@ fn is_placeholder(bare: &str) -> bool {
     let only_surname = honorific
         .iter()
         .any(|word| bare.strip_suffix(word).is_some_and(|rest| rest.chars().count() <= 1));
-    // 王XX, 王**: the rest is withheld.
+    // The given name may be masked, as in `王XX` or `王**`.
     let stem = bare.trim_end_matches(['x', '×', '○', '◯', '*', '某']);
     let withheld = stem.len() < bare.len() && stem.chars().count() <= 1;
     let digit = bare.bytes().any(|byte| byte.is_ascii_digit())
@@ -402,16 +404,16 @@ fn is_placeholder(bare: &str) -> bool {
         || only_surname
         || withheld
         || bare.chars().count() == 1
-        || (short && (digit || has_word(bare, &SIGNS)))
+        || (short && (digit || has_word(bare, &NON_NAME_WORDS)))
         || bare.starts_with("空置")
         || bare.starts_with("未售")
         || bare.starts_with("开发商")
         || bare.chars().all(|character| character.is_ascii_digit() || character == 'x')
-        // A number of a phone or card written behind the name: which of them is it?
+        // Digits after a name could be either a phone number or an ID number.
         || bare.bytes().filter(u8::is_ascii_digit).count() >= 5
 }
 
-/// Several names, as divided by marks that no name contains.
+/// Splits names at separators that cannot occur within a name.
 fn split_at_separators(text: &str) -> Vec<String> {
     let names = text
         .split(['、', ',', ';', '/', '\\', '|', '&', '+'])
@@ -422,7 +424,7 @@ fn split_at_separators(text: &str) -> Vec<String> {
         .collect()
 }
 
-/// One name, or several divided by what may also be part of a name.
+/// Parses text that is either one name or several joined by an ambiguous separator.
 fn single(text: &str) -> Owners {
     let joined = joined(text);
     let han = joined.chars().all(|character| is_han(character) || character == '·');
@@ -469,7 +471,7 @@ fn joined(name: &str) -> String {
     if name.chars().any(is_han) { name.replace(' ', "") } else { name }
 }
 
-/// The brackets of a company's name are full-width, as it is registered.
+/// Normalises a company name, using full-width brackets as the register does.
 fn organisation(name: &str) -> String {
     let name =
         STATUS.iter().fold(joined(name), |name, status| name.replace(&format!("({status})"), ""));
@@ -484,7 +486,7 @@ fn without_notes(text: &str) -> String {
         .trim()
         .to_owned();
 
-    // 张三先生 is 张三; 王先生 is nobody whom a roll could name.
+    // Strip an honorific only after a full name. 王先生 (Mr Wang) does not identify an owner.
     let bare = ["先生", "女士"].iter().find_map(|word| text.strip_suffix(word));
     match bare.map(str::trim_end) {
         Some(bare) if (2..=4).contains(&bare.chars().count()) && bare.chars().all(is_han) => {

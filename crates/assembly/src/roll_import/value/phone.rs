@@ -2,7 +2,7 @@
 
 pub(in crate::roll_import) use crate::spelling::phone::{is_phone, phones};
 
-/// `13812345678` → `138****5678`: enough to compare with paper, too little to call.
+/// Masks a number as `138****5678`, which is enough to check against paper records but not to call.
 pub(in crate::roll_import) fn masked(text: &str) -> String {
     super::identity::masked_digits(text, 3, 4)
 }

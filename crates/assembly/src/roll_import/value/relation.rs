@@ -1,4 +1,4 @@
-//! Reads how the person of a row is related to the unit, in lists of everybody who lives there.
+//! Parses a person's relation to a unit, for files that list all residents.
 
 use super::width::tight;
 
@@ -53,10 +53,11 @@ const OTHERS: [&str; 38] = [
     "family",
 ];
 
-/// Words that are said of owners, though they contain one of [`OTHERS`].
+/// Words that describe owners even though they contain one of [`OTHERS`].
 const OF_OWNERS: [&str; 6] = ["出租", "非常住", "非自住", "女业主", "会成员", "原住户"];
 
-/// `None` if the cell says neither. `是` and `否` answer a heading such as `是否业主`.
+/// Parses a relation, or returns `None` if it is unclear. `是` and `否` apply under a heading such as
+/// `是否业主`.
 pub(in crate::roll_import) fn relation(heading: &str, text: &str) -> Option<Relation> {
     let text = tight(text).to_lowercase();
     let has = |text: &str, words: &[&str]| words.iter().any(|word| text.contains(word));

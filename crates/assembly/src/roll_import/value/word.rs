@@ -1,4 +1,4 @@
-//! Reads cells that hold one of a few words: 用途, 面积依据, 建设单位持有.
+//! Parses cells with fixed choices: use, area basis and developer holding.
 
 use yepiao_election::roll::{AreaBasis, DeveloperHolding, UnitUse};
 
@@ -48,7 +48,7 @@ const TENURES: [&str; 40] = [
     "出让",
 ];
 
-/// Kinds and plans of homes.
+/// Words for housing types and floor plans.
 const HOMES: [&str; 29] = [
     "梯房",
     "小高",
@@ -81,12 +81,13 @@ const HOMES: [&str; 29] = [
     "apartment",
 ];
 
-/// What may follow the use in a title or heading, divided by spaces.
+/// Space-separated words that may follow the use in a title or heading.
 const LIST_WORDS: &str = "业主 产权 权属 所有 花名册 名册 名单 名称 清册 清单 登记 明细 信息 资料 \
     情况 台账 台帐 一览 汇总 统计 销售 购买 认购 已售 部分 建筑 面积 编号 编码 用房 网点 门面 \
     副本 车位 地下 负 一 二 三 层 期 人 表 号 室 间 房 楼 区 类";
 
-/// 用途. `Err`: not understood; `Ok(None)`: empty, or a word that says nothing about the use.
+/// Parses a unit's use. Returns `Ok(None)` if the cell states no use, and `Err` if it is
+/// unrecognised.
 pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()> {
     if text == "住宅" {
         return Ok(Some(UnitUse::Residential));
@@ -110,7 +111,7 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
         .filter(|word| whole.contains(**word))
         .fold(whole.clone(), |text, word| text.replace(word, ""));
 
-    // 三室两厅, 3房2厅.
+    // A floor plan such as 三室两厅 or 3房2厅 implies a home.
     let is_plan = text
         .trim_start_matches(['大', '小'])
         .strip_prefix(|first| "一二两三四五六123456".contains(first))
@@ -151,7 +152,7 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
 
 /// Infers a unit's use from its building and room names.
 pub(in crate::roll_import) fn purpose_of_place(building: &str, room: &str) -> UnitUse {
-    // 招商花园3栋 is no shop.
+    // Ignore the community's name, or the 商 in 招商花园3栋 would suggest a shop.
     let own = super::part::split(building).filter(|(part, _)| purpose_of_title(part).is_none());
     let named = [own.as_ref().map_or(building, |(_, rest)| rest), room]
         .into_iter()
@@ -176,7 +177,7 @@ pub(in crate::roll_import) fn purpose_of_title(text: &str) -> Option<UnitUse> {
     ];
 
     let text = text.replace("非住宅", "商铺");
-    // `名册(含车位)` has homes too, and `商业局家属院` is the estate's name.
+    // `名册(含车位)` includes homes, and `商业局家属院` is a community's name.
     let is_mixed = text.contains(['含', '及', '和', '与', '/', '、', '不', '除'])
         || text.contains("包括")
         || text.contains("业主商");
@@ -197,7 +198,7 @@ pub(in crate::roll_import) fn purpose_of_title(text: &str) -> Option<UnitUse> {
 
 pub(in crate::roll_import) use super::place::is_villa;
 
-/// The word of the template.
+/// The template's label for a use.
 pub(in crate::roll_import) const fn purpose_word(purpose: UnitUse) -> &'static str {
     match purpose {
         UnitUse::Residential => "住宅",
@@ -207,7 +208,7 @@ pub(in crate::roll_import) const fn purpose_word(purpose: UnitUse) -> &'static s
     }
 }
 
-/// The word of the template.
+/// The template's label for an area basis.
 pub(in crate::roll_import) const fn basis_word(basis: AreaBasis) -> &'static str {
     match basis {
         AreaBasis::Register => "登记",
@@ -216,7 +217,7 @@ pub(in crate::roll_import) const fn basis_word(basis: AreaBasis) -> &'static str
     }
 }
 
-/// 面积依据.
+/// Parses the area basis (面积依据).
 pub(in crate::roll_import) fn basis(text: &str) -> Result<Option<AreaBasis>, ()> {
     let text = tight(text).to_lowercase();
     let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
@@ -233,13 +234,13 @@ pub(in crate::roll_import) fn basis(text: &str) -> Result<Option<AreaBasis>, ()>
     }
 }
 
-/// Words for the handing over of a flat, divided by spaces.
+/// Space-separated words for the delivery of a flat to its buyer.
 const HANDED_OVER: &str = "交付 交房 交楼 交屋 移交 交接 钥匙 领匙 接房 接收 收楼 收房 验房 入伙 进户 入户 delivered handedover";
-/// Words for the steps of a sale, and for what only a buyer does.
+/// Words that imply a sale, such as signing a contract or moving in.
 const SOLD: &str = "签 备案 结清 付清 认购 成交 按揭 全款 回款 办证 领证 出证 发证 下证 拿证 办结 过户 入住 迁入 回迁 装修 自住 居住";
 
-/// `未领钥匙`, `待交房`.
-fn is_still_to_hand_over(text: &str) -> bool {
+/// Matches a pending delivery, such as `未领钥匙` or `待交房`.
+fn is_awaiting_delivery(text: &str) -> bool {
     let mut rests = text
         .split(['未', '待', '没'])
         .skip(1)
@@ -248,7 +249,7 @@ fn is_still_to_hand_over(text: &str) -> bool {
         && rests.any(|rest| HANDED_OVER.split(' ').any(|word| rest.starts_with(word)))
 }
 
-/// 建设单位持有.
+/// Parses whether the developer still holds the unit (建设单位持有).
 pub(in crate::roll_import) fn developer(text: &str) -> Result<Option<DeveloperHolding>, ()> {
     let text = tight(text).to_lowercase();
     let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
@@ -256,7 +257,7 @@ pub(in crate::roll_import) fn developer(text: &str) -> Result<Option<DeveloperHo
         || matches!(text.as_str(), "否" | "无" | "-" | "/" | "no" | "n" | "×" | "sold" | "0")
     {
         Ok(None)
-    } else if has(&["未交", "未收", "没交", "undelivered"]) || is_still_to_hand_over(&text) {
+    } else if has(&["未交", "未收", "没交", "undelivered"]) || is_awaiting_delivery(&text) {
         Ok(Some(DeveloperHolding::Undelivered))
     } else if has(&[
         "未售",

@@ -1,4 +1,4 @@
-//! Decides which column of a table is taken for each field, where several could be.
+//! Chooses a column for each field when there are several candidates.
 
 mod people;
 mod places;
@@ -18,21 +18,21 @@ use crate::roll_import::value::area::{Area, area};
 use crate::roll_import::value::width::tight;
 use crate::roll_import::value::{owner, part, place, word};
 
-/// The columns of a table while their fields are found.
+/// The working state for assigning fields to a table's columns.
 struct Assignment<'a> {
     columns: &'a mut [Column],
     lines: &'a [Line],
     meanings: Vec<Meaning>,
     roles: Vec<Role>,
-    /// Columns that a person has to explain.
+    /// Columns that the user must map manually.
     doubtful: Vec<usize>,
-    /// Columns whose content says more than their heading.
+    /// Columns identified by their content instead of their heading.
     guessed: Vec<(usize, Field)>,
     notes: Vec<Note>,
 }
 
-/// Sets the field of each column, and returns the columns' roles and what was assumed. A column
-/// stays without a field only if its content may change who votes with what weight.
+/// Assigns a field to each column, and returns their roles and any assumptions. A column is left
+/// unassigned only if it could affect voters or their weights.
 pub(super) fn assign_fields(
     columns: &mut [Column],
     lines: &[Line],
@@ -90,7 +90,7 @@ impl Assignment<'_> {
         }
     }
 
-    /// The columns without a field so far for which `pick` returns something.
+    /// The unassigned columns for which `pick` returns a value.
     fn free<T>(&self, pick: impl Fn(Meaning) -> Option<T>) -> Vec<(T, usize)> {
         let all = self
             .columns
@@ -108,7 +108,7 @@ impl Assignment<'_> {
             .collect()
     }
 
-    /// The free columns for a field, with their ranks.
+    /// The unassigned candidates for a field, with their ranks.
     fn free_for(&self, field: Field) -> Vec<(usize, usize)> {
         self.free(|meaning| {
             if let Meaning::Field(own, rank) = meaning {
@@ -138,8 +138,8 @@ impl Assignment<'_> {
         self.columns.get(index).map(Column::name).unwrap_or_default()
     }
 
-    /// Takes the first by rank that has content, unless the field has a column. Headings break a
-    /// tie, so that the order of the columns does not matter.
+    /// Assigns the best-ranked column, preferring non-empty ones, unless the field already has one.
+    /// Ties are broken by heading, so column order does not matter.
     fn take_best<T: Ord + Copy>(
         &mut self,
         field: Field,
@@ -153,8 +153,8 @@ impl Assignment<'_> {
         Some(best)
     }
 
-    /// Some headings mean something else by their neighbours or their content: `楼` beside `座`,
-    /// `ID` over 1, 2, 3.
+    /// Reinterprets headings in context. For example, `楼` next to `座` is the floor, and `ID` above
+    /// 1, 2, 3 is a serial number.
     fn reconsider_headings(&mut self) {
         let buildings = self.free_for(Field::Building).len();
         let has_place =
@@ -176,8 +176,8 @@ impl Assignment<'_> {
                 _ => {}
             }
 
-            // Whatever the heading, homes beside parking spaces are uses. Only a place may be
-            // called so: 住宅, 地下车库.
+            // A column containing both 住宅 and 地下车库 holds uses, unless its heading clearly
+            // identifies an address.
             let is_certain = matches!(
                 *meaning,
                 Meaning::Field(
@@ -232,7 +232,7 @@ impl Assignment<'_> {
             self.take_best(field, &self.free_for(field));
         }
 
-        // `其他地址` beside the room is where the owner lives, and says nothing about the building.
+        // If there is a room column, `其他地址` is the owner's mailing address.
         if let (Some(room), Some(address)) =
             (self.taken(Field::Room, Role::Whole), self.taken(Field::Address, Role::Whole))
             && self.meanings.get(address)
@@ -271,7 +271,7 @@ impl Assignment<'_> {
         }
     }
 
-    /// Whether a column of addresses has, in some row, the room of that row or stands in for it.
+    /// Whether any row's address contains its room, or is given instead of a room.
     fn names_units(&self, address: usize, room: usize) -> bool {
         self.lines.iter().any(|line| {
             let [address, room] =
@@ -289,8 +289,8 @@ impl Assignment<'_> {
             .map(|(_, index)| *index);
         areas.retain(|(kind, _)| *kind != AreaKind::Shared);
 
-        // The register calls the inner area 专有建筑面积. Under other headings only the numbers
-        // show it.
+        // The registry calls the interior area 专有建筑面积. Under other headings, it is detected by
+        // adding up the columns.
         let all = areas.clone();
         for (kind, index) in areas.iter_mut().filter(|(kind, _)| *kind < AreaKind::Inner) {
             let has_rest =
@@ -328,7 +328,7 @@ impl Assignment<'_> {
         }
     }
 
-    /// Whether the first two columns make the third in most rows.
+    /// Whether the first two columns sum to the third in most rows.
     fn adds_up(&self, columns: [usize; 3]) -> bool {
         let centi = |line: &Line, index| {
             if let Area::Known { centi, .. } = area(&line.cell(index)?.text) {
@@ -346,7 +346,7 @@ impl Assignment<'_> {
         right.len() > wrong.len()
     }
 
-    /// Of `房屋性质: 商品房` and `房屋类型: 商铺` only the second says what a unit is.
+    /// Chooses the use column by content. `房屋类型: 商铺` gives a use, but `房屋性质: 商品房` does not.
     fn choose_use(&mut self) {
         let mut found = Vec::new();
         for (rank, index) in self.free_for(Field::Use) {
@@ -370,14 +370,14 @@ impl Assignment<'_> {
             self.take_best(field, &self.free_for(field));
         }
 
-        // A column 开发商 with the company's name in every row says who built the house.
+        // A 开发商 column full of company names identifies the builder, not unsold units.
         let mut holdings = self.free_for(Field::Developer);
         holdings.retain(|(_, index)| {
             share(self.lines, *index, |text, _| owner::is_organisation(text)) < 60
         });
         self.take_best(Field::Developer, &holdings);
 
-        // 房屋状态 is a list of sales if it has nothing but the words of one.
+        // A column such as 房屋状态 holds the sales status if all its values are sales terms.
         let lists_sales = |index: &usize| {
             texts(self.lines, *index).any(|text| text == "未售")
                 && texts(self.lines, *index).all(|text| word::developer(text).is_ok())
@@ -434,8 +434,8 @@ impl Assignment<'_> {
         }
     }
 
-    /// Whether two rows have the same place so far, and differ in this column. Empty cells repeat
-    /// the one above.
+    /// Whether this column distinguishes rows whose addresses are otherwise equal. Empty cells
+    /// repeat the value above.
     fn tells_apart(&self, index: usize) -> bool {
         let is_place = |column: &Column| {
             matches!(

@@ -1,5 +1,4 @@
-//! Decides which columns name owners and co-owners, and whose numbers, phones and shares the others
-//! are.
+//! Finds the owner and co-owner columns, and matches ID, phone and share columns to them.
 
 use std::collections::BTreeSet;
 
@@ -10,8 +9,7 @@ use crate::roll_import::value::relation::{Relation, relation};
 use crate::roll_import::value::{identity, phone};
 
 impl Assignment<'_> {
-    /// Numbers whose check digits fit are ID numbers, whatever the heading seems to say:
-    /// `身份识别号`, `证号`.
+    /// Detects ID numbers by their check digits, even under headings such as `身份识别号` or `证号`.
     pub(super) fn find_numbers_by_content(&mut self) {
         let has_cards = |index: usize| {
             share(self.lines, index, |text, _| identity::is_card(&identity::written(text))) >= 60
@@ -68,12 +66,13 @@ impl Assignment<'_> {
 
         let unnamed = self.free(Some).into_iter().filter_map(|(meaning, index)| {
             let fits = || {
-                share(self.lines, index, |text, _| names_relation(text)) >= 60
+                share(self.lines, index, |text, _| is_relation(text)) >= 60
                     && self.has_non_owners(index)
             };
             match meaning {
                 Meaning::Unknown | Meaning::Field(Field::Use, _) => fits(),
-                // With one row for each flat, `租户` in these says that the owner lets it.
+                // If each flat has one row, `租户` in these columns only means that the flat is
+                // rented out.
                 Meaning::Needless | Meaning::Field(Field::Remark, _) => {
                     fits() && self.tells_apart(index)
                 }
@@ -82,7 +81,7 @@ impl Assignment<'_> {
             .then_some(index)
         });
 
-        // Behind a contact's or a relative's name, the column is about that person.
+        // A column that follows a contact's or relative's name describes that person.
         let is_others = |index: usize| {
             let before = index.checked_sub(1).and_then(|before| self.meanings.get(before));
             matches!(before, Some(Meaning::Person(_, Who::Contact | Who::Other | Who::CoOwner(_))))
@@ -150,8 +149,8 @@ impl Assignment<'_> {
         }
     }
 
-    /// Gives each column of numbers, phones or shares to its person: the one that the heading
-    /// names, or else the name to its left.
+    /// Assigns each ID, phone or share column to the person in its heading, or else to the nearest
+    /// name column on its left.
     fn choose_details(&mut self, field: Field, owner: Who) {
         let mut certain = Vec::new();
         let mut possible = Vec::new();
@@ -179,14 +178,14 @@ impl Assignment<'_> {
             };
 
             match (who, left) {
-                (Who::CoOwner(number), _) if self.lacks(field, Role::CoOwner(number)) => {
+                (Who::CoOwner(number), _) if self.needs_column(field, Role::CoOwner(number)) => {
                     self.set(index, field, Role::CoOwner(number));
                 }
                 (Who::Other, _) => {}
                 (
                     Who::CoOwner(_) | Who::Unnamed | Who::Holder | Who::Owner,
                     Some((_, _, Some(role @ Role::CoOwner(_)))),
-                ) if !certain.is_empty() && self.lacks(field, role) => {
+                ) if !certain.is_empty() && self.needs_column(field, role) => {
                     self.set(index, field, role);
                 }
                 (Who::Unnamed, Some((at, Who::Other, None)))
@@ -206,14 +205,14 @@ impl Assignment<'_> {
         }
     }
 
-    /// Whether there is such a co-owner, who has no column for this field yet.
-    fn lacks(&self, field: Field, role: Role) -> bool {
+    /// Whether this co-owner exists and has no column for the field yet.
+    fn needs_column(&self, field: Field, role: Role) -> bool {
         self.taken(Field::Name, role).is_some() && self.taken(field, role).is_none()
     }
 }
 
-/// `租户` says who the person is. `夫妻 留的男方证件` and `过户 新业主` are remarks about owners.
-fn names_relation(text: &str) -> bool {
+/// Whether the text is a relation such as `租户`, rather than a remark such as `过户 新业主`.
+fn is_relation(text: &str) -> bool {
     text.chars().count() <= 6
         && !["夫妻", "夫妇", "过户", "新业主"].iter().any(|word| text.contains(word))
         && relation("", text).is_some()

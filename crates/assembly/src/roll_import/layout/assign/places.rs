@@ -1,4 +1,4 @@
-//! Finds the column of the flats by its content, where the headings point at another one.
+//! Finds address columns by their content when the headings are misleading.
 
 use std::collections::BTreeSet;
 
@@ -15,15 +15,15 @@ const PLACES: [Field; 4] = [Field::Building, Field::Stair, Field::Room, Field::A
 impl Assignment<'_> {
     pub(super) fn find_places_by_content(&mut self) {
         let addresses = self.find_addresses();
-        self.set_codes_aside(addresses.is_some());
+        self.ignore_record_codes(addresses.is_some());
         match addresses.filter(|index| self.is_flat_column(*index)) {
             Some(index) => self.take_addresses(index),
             None => self.find_parts_of_address(),
         }
     }
 
-    /// The column that the headings give a field.
-    fn find_headed(&self, field: Field) -> Option<usize> {
+    /// Finds the non-empty column whose heading best matches a field.
+    fn find_by_heading(&self, field: Field) -> Option<usize> {
         self.free_for(field)
             .into_iter()
             .filter(|(_, index)| !self.is_empty(*index))
@@ -45,8 +45,8 @@ impl Assignment<'_> {
         share(self.lines, index, |text, _| read_flat(text).is_some()) >= 60
     }
 
-    /// How many different rows these columns make. Empty cells repeat the one above.
-    fn count_different(&self, columns: &[usize]) -> usize {
+    /// Counts the distinct value combinations in these columns. Empty cells repeat the value above.
+    fn count_distinct(&self, columns: &[usize]) -> usize {
         let mut last = vec![""; columns.len()];
         let mut seen = BTreeSet::new();
         for line in self.lines.iter().take(SAMPLE) {
@@ -61,16 +61,18 @@ impl Assignment<'_> {
         seen.len()
     }
 
-    /// Whether these columns differ about as often as flats do, which have a few rows each at most.
-    fn differ_like_flats(&self, columns: &[usize]) -> bool {
-        self.count_different(columns).saturating_mul(3) > self.lines.len().min(SAMPLE)
+    /// Whether these columns vary enough to identify flats, which have at most a few rows each.
+    fn could_identify_flats(&self, columns: &[usize]) -> bool {
+        self.count_distinct(columns).saturating_mul(3) > self.lines.len().min(SAMPLE)
     }
 
     /// The likeliest column with a whole address in each row.
     fn find_addresses(&self) -> Option<usize> {
         let may_be_place = |(meaning, index): &(Meaning, usize)| match meaning {
-            // `2-501` beside the building is stair and room.
-            Meaning::Field(Field::Stair, _) if self.find_headed(Field::Building).is_some() => false,
+            // If there is a building column, `2-501` is the stairwell and room.
+            Meaning::Field(Field::Stair, _) if self.find_by_heading(Field::Building).is_some() => {
+                false
+            }
             Meaning::Field(field, _) => {
                 PLACES.contains(field) && !self.has_heading(*index, &["车", "储"])
             }
@@ -81,9 +83,9 @@ impl Assignment<'_> {
         };
 
         let columns = self.free(Some).into_iter().filter(may_be_place).map(|(_, index)| index);
-        let found =
-            columns.filter(|index| self.has_addresses(*index) && self.differ_like_flats(&[*index]));
-        let headed = self.find_headed(Field::Address);
+        let found = columns
+            .filter(|index| self.has_addresses(*index) && self.could_identify_flats(&[*index]));
+        let headed = self.find_by_heading(Field::Address);
         found.max_by_key(|index| {
             (
                 self.has_heading(*index, &["坐落", "座落"]),
@@ -95,7 +97,7 @@ impl Assignment<'_> {
 
     /// Ignores columns of record codes, unless no other column identifies the flat. The table is
     /// then flagged for review instead of being rejected.
-    fn set_codes_aside(&mut self, has_addresses: bool) {
+    fn ignore_record_codes(&mut self, has_addresses: bool) {
         let all = PLACES.into_iter().flat_map(|field| {
             self.free_for(field).into_iter().map(move |(_, index)| (field, index))
         });
@@ -104,7 +106,7 @@ impl Assignment<'_> {
         let has_flats = others.iter().any(|(field, index)| match field {
             Field::Room => !self.is_empty(*index),
             Field::Address => {
-                self.count_different(&[*index]) > 1 && self.differ_like_flats(&[*index])
+                self.count_distinct(&[*index]) > 1 && self.could_identify_flats(&[*index])
             }
             _ => false,
         });
@@ -116,20 +118,19 @@ impl Assignment<'_> {
         }
     }
 
-    /// Whether a column of whole addresses says better than the headed columns which flat a row is
-    /// about.
+    /// Whether a full-address column identifies flats better than the columns matched by heading.
     fn is_flat_column(&self, addresses: usize) -> bool {
-        let headed = PLACES.map(|field| self.find_headed(field));
+        let headed = PLACES.map(|field| self.find_by_heading(field));
         let [building, stair, room, address] = headed;
         let mut known = self.free_with(&[Meaning::Floor, Meaning::Part]);
         known.extend(headed.into_iter().flatten().filter(|index| *index != addresses));
-        let tells_more =
-            self.count_different(&[addresses]) >= self.count_different(&known).saturating_mul(2);
+        let is_more_specific =
+            self.count_distinct(&[addresses]) >= self.count_distinct(&known).saturating_mul(2);
         let is_own = self.is_about_property(addresses);
 
         match room {
             None => {
-                tells_more
+                is_more_specific
                     || (building.is_none() && stair.is_none())
                     || (is_own && address.is_some_and(|address| !self.is_about_property(address)))
             }
@@ -139,7 +140,7 @@ impl Assignment<'_> {
                 let is_record = is_record_heading(&self.name(room));
                 let has_numbers = share(self.lines, room, |text, _| is_room_number(text)) >= 60;
                 (is_record && (is_own || (building.is_none() && !has_numbers)))
-                    || (is_own && tells_more && !has_numbers)
+                    || (is_own && is_more_specific && !has_numbers)
             }
         }
     }
@@ -158,12 +159,12 @@ impl Assignment<'_> {
     }
 
     fn take_addresses(&mut self, addresses: usize) {
-        let is_headed = self.find_headed(Field::Address) == Some(addresses);
+        let is_headed = self.find_by_heading(Field::Address) == Some(addresses);
         let rooms = self
             .free_for(Field::Room)
             .into_iter()
             .filter(|(_, room)| !self.ends_with_room(addresses, *room));
-        // 车位号 beside the homes' addresses is the room of other rows.
+        // Keep columns such as 车位号, which identify the units that are not homes.
         let rooms = rooms.filter(|(_, room)| !self.has_heading(*room, &["车", "储", "铺"]));
         for (_, index) in rooms.chain(self.free_for(Field::Address)).collect::<Vec<_>>() {
             self.set_meaning(index, Meaning::Needless);
@@ -173,16 +174,16 @@ impl Assignment<'_> {
         self.guessed.extend((!is_headed).then_some((addresses, Field::Address)));
     }
 
-    /// Finds rooms beside an address that is the estate's, and buildings and stairs that say what
-    /// they are: `3栋`, `2单元`.
+    /// Finds the room column if the address covers only the community, and finds building and
+    /// stairwell columns by suffix (`3栋`, `2单元`).
     fn find_parts_of_address(&mut self) {
-        let [building, stair, room, address] = PLACES.map(|field| self.find_headed(field));
+        let [building, stair, room, address] = PLACES.map(|field| self.find_by_heading(field));
         let known: Vec<usize> = [building, stair, address].into_iter().flatten().collect();
         let lacks_rooms =
             room.is_none() && address.is_some_and(|address| !self.has_addresses(address));
         let has_rooms = room.is_some_and(|room| !self.has_addresses(room))
             || (lacks_rooms
-                && self.count_different(&known).saturating_mul(2) <= self.lines.len().min(SAMPLE)
+                && self.count_distinct(&known).saturating_mul(2) <= self.lines.len().min(SAMPLE)
                 && self.take_unknown(Field::Room, |text, _| {
                     is_room_number(text) && !text.starts_with("19")
                 }));
@@ -200,8 +201,8 @@ impl Assignment<'_> {
         }
     }
 
-    /// Finds a stair whose heading elsewhere means a building or a door: 门栋 beside 楼号, 门牌号
-    /// between 楼号 and 室号.
+    /// Finds a stairwell column with an ambiguous heading, such as 门栋 next to 楼号, or 门牌号 between 楼号
+    /// and 室号.
     pub(super) fn choose_stair_by_neighbours(&mut self) {
         let [building, room] =
             [Field::Building, Field::Room].map(|field| self.taken(field, Role::Whole));
@@ -210,9 +211,9 @@ impl Assignment<'_> {
         };
 
         let divides_buildings = |index: usize| {
-            let stairs = self.count_different(&[building, index]);
-            self.count_different(&[building]) < stairs
-                && stairs < self.count_different(&[building, index, room])
+            let stairs = self.count_distinct(&[building, index]);
+            self.count_distinct(&[building]) < stairs
+                && stairs < self.count_distinct(&[building, index, room])
         };
         let is_stair = |index: &usize| {
             let is_between =
@@ -233,8 +234,8 @@ impl Assignment<'_> {
         }
     }
 
-    /// Gives a field the first column without a meaning whose cells look like it. Returns whether
-    /// there is one.
+    /// Assigns the field to the first unrecognised column whose cells match. Returns whether one
+    /// was found.
     fn take_unknown(&mut self, field: Field, looks: Look) -> bool {
         let unknown = self.free_with(&[
             Meaning::Unknown,
