@@ -1,4 +1,4 @@
-//! `build.rs`, run by cargo for a package that only prints what it wrote.
+//! Tests `build.rs` in a stub package that prints the generated code.
 
 use std::fs;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
@@ -18,6 +18,7 @@ fn make_package() -> TempDir {
     let folder = crate::scratch::create_folder();
     let package = folder.path().join("before");
     let npm = folder.path().join("npm");
+
     fs::create_dir_all(package.join("src")).unwrap();
     for (name, text) in [
         ("Cargo.toml", MANIFEST),
@@ -28,13 +29,14 @@ fn make_package() -> TempDir {
     }
     symlink(concat!(env!("CARGO_MANIFEST_DIR"), "/src/web"), package.join("src/web")).unwrap();
     symlink(concat!(env!("CARGO_MANIFEST_DIR"), "/docs"), package.join("docs")).unwrap();
+
     // The pages are built in another folder, so npm has to be told where the manual is.
     fs::write(&npm, "#!/bin/sh\ntest -f \"$YEPIAO_MANUAL/README.md\"\n").unwrap();
     fs::set_permissions(&npm, fs::Permissions::from_mode(0o755)).unwrap();
     folder
 }
 
-/// Returns the code that makes the pages part of the program.
+/// Builds the stub and returns the generated code that embeds the web app.
 fn build(folder: &Path, package: &str, arguments: &[&str], pages: &str) -> String {
     let mut cargo = Command::new(env!("CARGO"));
     cargo
@@ -44,6 +46,7 @@ fn build(folder: &Path, package: &str, arguments: &[&str], pages: &str) -> Strin
     cargo
         .env("PATH", format!("{}:{}", folder.display(), std::env::var("PATH").unwrap()))
         .env("YEPIAO_PAGES", pages);
+
     let output = cargo.output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
@@ -54,6 +57,7 @@ fn a_moved_checkout_embeds_its_own_web_app() {
     let folder = make_package();
     let build = |package| build(folder.path(), package, &["--target-dir", "../target"], "");
     assert!(build("before").contains("before/src/web/dist"));
+
     fs::rename(folder.path().join("before"), folder.path().join("after")).unwrap();
     let code = build("after");
     assert!(code.contains("after/src/web/dist"), "{code}");
@@ -66,6 +70,7 @@ fn a_release_build_follows_its_target_folder_and_requires_the_web_app() {
         build(folder.path(), "before", &["--release", "--target-dir", target], pages)
     };
     assert!(build("../first", "").contains("first/release/build/"));
+
     fs::rename(folder.path().join("first"), folder.path().join("second")).unwrap();
     let code = build("../second", "");
     assert!(
@@ -89,7 +94,8 @@ fn a_build_of_the_service_for_windows_says_what_to_do() {
         "--target-dir",
         "../target",
     ]);
+
     let output = cargo.current_dir(folder.path().join("before")).output().unwrap();
-    let said = String::from_utf8_lossy(&output.stderr);
-    assert!(!output.status.success() && said.contains("Build it in WSL"), "{said}");
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert!(!output.status.success() && stderr.contains("Build it in WSL"), "{stderr}");
 }

@@ -1,12 +1,12 @@
-//! The settings with which a checkout is built on other machines. `tests/checks/cross` builds and
-//! runs the program for one.
+//! Tests the settings for building on other platforms. `tests/checks/cross` runs a real
+//! cross-build.
 
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// Returns the backend that `.cargo/config.toml` names to the curve's library. Only a build script
-/// runs, so the target need not be installed.
+/// Returns the curve25519 backend that `.cargo/config.toml` selects. Only a build script runs, so
+/// the target need not be installed.
 fn find_backend(target: &str) -> String {
     let package = crate::scratch::create_folder();
     for (name, text) in [
@@ -23,6 +23,7 @@ fn find_backend(target: &str) -> String {
     ] {
         fs::write(package.path().join(name), text).unwrap();
     }
+
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args([
         "check",
@@ -34,16 +35,17 @@ fn find_backend(target: &str) -> String {
         "--target",
         target,
     ]);
-    let said = String::from_utf8(
+    let stderr = String::from_utf8(
         cargo.current_dir(&package).env_remove("RUSTFLAGS").output().unwrap().stderr,
     )
     .unwrap();
-    let backend = said.split_once("backend <").and_then(|(_, rest)| rest.split_once('>'));
-    backend.unwrap_or_else(|| panic!("{said}")).0.to_owned()
+
+    let backend = stderr.split_once("backend <").and_then(|(_, rest)| rest.split_once('>'));
+    backend.unwrap_or_else(|| panic!("{stderr}")).0.to_owned()
 }
 
 #[test]
-fn avx512_is_asked_for_only_where_it_exists() {
+fn avx512_is_enabled_only_on_x86_64() {
     assert_eq!(find_backend("x86_64-unknown-linux-gnu"), "avx512");
     for target in
         ["aarch64-unknown-linux-gnu", "aarch64-apple-darwin", "loongarch64-unknown-linux-gnu"]
@@ -69,12 +71,13 @@ fn run_git(folder: &Path, arguments: &[&str]) {
 
 #[test]
 #[ignore = "needs git"]
-fn git_for_windows_changes_no_line_end() {
+fn autocrlf_does_not_change_line_endings() {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
     let migration = "SELECT 1;\n";
     fs::write(folder.join(".gitattributes"), include_str!("../../.gitattributes")).unwrap();
     fs::write(folder.join("0001.sql"), migration).unwrap();
+
     run_git(folder, &["init"]);
     run_git(folder, &["add", "."]);
     run_git(
@@ -84,7 +87,7 @@ fn git_for_windows_changes_no_line_end() {
     assert_eq!(fs::read_to_string(folder.join("windows/0001.sql")).unwrap(), migration);
 }
 
-/// Docker's patterns are Git's, but for one difference: each begins at the top of the folder.
+/// Docker's patterns work like Git's, except that each is anchored at the root.
 #[test]
 #[ignore = "needs git"]
 fn git_and_docker_leave_out_secrets_and_dumps() {
@@ -104,6 +107,7 @@ fn git_and_docker_leave_out_secrets_and_dumps() {
         "backups/yepiao.db",
         "yepiao.db-wal",
     ];
+
     for patterns in [include_str!("../../.gitignore"), &docker] {
         let folder = tempfile::tempdir().unwrap();
         fs::write(folder.path().join(".gitignore"), patterns).unwrap();
@@ -111,6 +115,7 @@ fn git_and_docker_leave_out_secrets_and_dumps() {
         for path in private {
             run_git(folder.path(), &["check-ignore", path]);
         }
+
         // Git refuses to add what is ignored.
         fs::create_dir_all(folder.path().join("crates/flows/src/base")).unwrap();
         fs::write(folder.path().join("crates/flows/src/base/secrets.rs"), "").unwrap();

@@ -1,5 +1,4 @@
-//! The manual stays true to the tree: its links lead somewhere, the files that it names exist, and
-//! so do the functions that its walkthroughs name in them.
+//! Checks that the links, files and functions that the docs mention exist.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,7 +15,7 @@ const FOLDERS: [&str; 9] = [
     "packaging/",
     ".github/",
 ];
-/// Made by a build, so not there in every checkout.
+/// Build output, which a fresh checkout does not contain.
 const BUILT: &str = "src/web/dist";
 
 fn collect_pages(path: &Path, pages: &mut Vec<PathBuf>) {
@@ -76,13 +75,14 @@ fn anchor(heading: &str) -> String {
         .collect()
 }
 
-/// What a link of `page` leads to, if it is nothing.
-fn dead<'l>(page: &Path, line: &'l str) -> impl Iterator<Item = &'l str> {
+/// Returns the broken links on a line of `page`.
+fn broken_links<'l>(page: &Path, line: &'l str) -> impl Iterator<Item = &'l str> {
     let targets = line.split("](").skip(1).filter_map(|rest| rest.split(')').next());
     targets.filter(move |target| {
         if target.contains("://") {
             return false;
         }
+
         let (file, part) = target.split_once('#').unwrap_or((target, ""));
         let file =
             if file.is_empty() { page.to_owned() } else { page.parent().unwrap().join(file) };
@@ -103,8 +103,7 @@ fn is_names(cell: &str) -> bool {
         && cell.split('`').step_by(2).all(|between| between.trim_matches([',', ' ']).is_empty())
 }
 
-/// In a row of a table, names behind a path: the files that a folder lacks, the words that a file
-/// lacks.
+/// Returns the names in a table row that do not exist in the file or folder in the preceding cell.
 fn missing(line: &str) -> Vec<(&str, &str)> {
     let cells: Vec<&str> = line.split('|').map(str::trim).collect();
     let mut missing = Vec::new();
@@ -112,6 +111,7 @@ fn missing(line: &str) -> Vec<(&str, &str)> {
         if !is_path(path) || !is_names(cell) || !Path::new(path).exists() {
             continue;
         }
+
         let text =
             if Path::new(path).is_dir() { None } else { Some(fs::read_to_string(path).unwrap()) };
         let has = |name: &str| match &text {
@@ -137,7 +137,7 @@ fn everything_that_the_manual_refers_to_exists() {
         for (at, line) in prose(&text) {
             let place = format!("{}:{}", page.display(), at + 1);
             wrong.extend(
-                dead(&page, line).map(|target| format!("{place}: the link {target} leads nowhere")),
+                broken_links(&page, line).map(|target| format!("{place}: the link {target} leads nowhere")),
             );
             wrong.extend(
                 names(line)
@@ -154,6 +154,7 @@ fn everything_that_the_manual_refers_to_exists() {
             }
         }
     }
+
     assert!(walked > 50, "the walkthroughs were not found");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
@@ -167,6 +168,7 @@ fn both_changelogs_begin_with_this_version() {
         headings.find(|heading| heading.starts_with(|c: char| c.is_ascii_digit())),
         Some(version)
     );
+
     let debian = fs::read_to_string("debian/changelog").unwrap();
     assert!(debian.starts_with(&format!("yepiao ({}) ", version.replace('-', "~"))), "{debian}");
 }
@@ -180,28 +182,31 @@ fn named_tests(line: &str) -> Vec<(&str, &str)> {
 }
 
 #[test]
-fn each_promise_of_security_names_its_tests_in_both_languages() {
+fn each_security_claim_cites_the_same_existing_tests_in_both_languages() {
     let chinese = fs::read_to_string("docs/manual/security.md").unwrap();
     let english = ["docs/security.md", "docs/reference/privacy.md"]
         .map(|page| fs::read_to_string(page).unwrap())
         .concat();
+
     let [chinese, english] = [&chinese, &english].map(|text| {
         let is_promise = |line: &&str| {
             line.starts_with("| ") || line.starts_with("- ") || line.contains("<!-- test: ")
         };
         let mut lines: Vec<&str> = text.lines().collect();
-        // A table's head is the line above its rule.
+        // Skip each table's header and separator rows.
         while let Some(rule) = lines.iter().position(|line| line.starts_with("|---")) {
             lines.drain(rule - 1..=rule);
         }
         lines.into_iter().filter(is_promise).collect::<Vec<_>>()
     });
+
     assert!(
         english.len() > 15 && chinese.len() == english.len(),
         "{} and {} promises",
         chinese.len(),
         english.len()
     );
+
     for (chinese, english) in chinese.into_iter().zip(english) {
         let tests = named_tests(english);
         assert!(

@@ -8,30 +8,30 @@ use std::path::Path;
 
 use proc_macro2::{Delimiter, Ident, TokenStream, TokenTree};
 
-/// From the lowest to the highest. A flow names only its own area and those before it.
+/// The areas from lowest to highest. A flow may only use its own area and earlier ones.
 const AREAS: [&str; 6] = ["base", "accounts", "owners", "voting", "governance", "upkeep"];
 
 /// The folders whose modules are sorted into areas.
 const WITH_AREAS: [&str; 3] = ["crates/store/src/", "crates/flows/src/", "crates/api-routes/src/"];
 
-/// The one flow outside the areas. It may name all of them, and all may name it.
+/// The only flow outside the areas. It may use every area, and every area may use it.
 const REACTIONS: &str = "crates/flows/src/reactions.rs";
 
-/// What `crates/flows/src/lib.rs` imports from areas after `base`, with the area. Naming one of
-/// these counts as naming its area.
+/// Items that `crates/flows/src/lib.rs` re-exports from areas after `base`. Using one counts as
+/// using its area.
 const REEXPORTED: [(&str, &str); 2] = [("CommunityAccess", "accounts"), ("Right", "accounts")];
 
 /// A name that only some files may use.
-struct Kept {
-    /// The path forbidden, with everything below it. A last `*` stands for the rest of a name.
+struct Restriction {
+    /// The restricted path, including its children. A trailing `*` is a wildcard.
     path: &'static str,
-    /// Beginnings of the files' paths that may use it.
-    by: &'static [&'static str],
+    /// Path prefixes of the files that may use it.
+    allowed_in: &'static [&'static str],
     why: &'static str,
 }
 
-const fn kept(path: &'static str, by: &'static [&'static str], why: &'static str) -> Kept {
-    Kept { path, by, why }
+const fn restrict(path: &'static str, allowed_in: &'static [&'static str], why: &'static str) -> Restriction {
+    Restriction { path, allowed_in, why }
 }
 
 /// Everything above `assembly`.
@@ -40,18 +40,18 @@ const IMPURE: &[&str] =
 /// The layers that may ask the machine for the time: `flows` gets it as a parameter.
 const CLOCKS: &[&str] = &["crates/store/src/", "crates/api/", "crates/api-routes/", "src/"];
 
-const KEPT: &[Kept] = &[
-    kept(
+const RESTRICTIONS: &[Restriction] = &[
+    restrict(
         "curve25519_dalek",
         &["crates/crypto/src/group.rs"],
         "only crypto/group.rs names the curve's library",
     ),
-    kept(
+    restrict(
         "calamine",
         &["crates/assembly/src/roll_import/file/xlsx.rs"],
         "spreadsheets are read in one place",
     ),
-    kept(
+    restrict(
         "quick_xml",
         &[
             "crates/assembly/src/roll_import/file/parts.rs",
@@ -59,22 +59,22 @@ const KEPT: &[Kept] = &[
         ],
         "spreadsheets are read in one place",
     ),
-    kept(
+    restrict(
         "cfb",
         &["crates/assembly/src/roll_import/file/compound.rs"],
         "spreadsheets are read in one place",
     ),
-    kept(
+    restrict(
         "html5gum",
         &["crates/assembly/src/roll_import/file/html.rs"],
         "spreadsheets are read in one place",
     ),
-    kept(
+    restrict(
         "csv",
         &["crates/assembly/src/roll_import/file/delimited.rs"],
         "spreadsheets are read in one place",
     ),
-    kept(
+    restrict(
         "image",
         &[
             "crates/api/src/render/picture/mod.rs",
@@ -83,45 +83,45 @@ const KEPT: &[Kept] = &[
         ],
         "pictures are decoded in one place, and only codes are drawn elsewhere",
     ),
-    kept("diesel*", &["crates/store/src/", "crates/enums/"], "only store makes queries"),
-    kept("actix*", &["crates/api/", "crates/api-routes/"], "only api names actix"),
-    kept(
+    restrict("diesel*", &["crates/store/src/", "crates/enums/"], "only store makes queries"),
+    restrict("actix*", &["crates/api/", "crates/api-routes/"], "only api names actix"),
+    restrict(
         "ureq",
         &["crates/api/src/outside/gateway/", "src/cli/client.rs"],
         "only the gateway of messages and commands that use a service ask other machines",
     ),
-    kept(
+    restrict(
         "utoipa*",
         &["crates/api/", "crates/api-routes/", "crates/enums/"],
         "only the API describes itself in OpenAPI",
     ),
-    kept("std::fs", IMPURE, "crypto, election and assembly know no files"),
-    kept("std::net", IMPURE, "crypto, election and assembly know no network"),
-    kept("std::env", IMPURE, "crypto, election and assembly know no environment"),
-    kept("std::process", IMPURE, "crypto, election and assembly know no processes"),
-    kept("std::os", IMPURE, "crypto, election and assembly know no operating system"),
-    kept("std::thread::sleep", IMPURE, "crypto, election and assembly do not wait"),
-    kept(
+    restrict("std::fs", IMPURE, "crypto, election and assembly know no files"),
+    restrict("std::net", IMPURE, "crypto, election and assembly know no network"),
+    restrict("std::env", IMPURE, "crypto, election and assembly know no environment"),
+    restrict("std::process", IMPURE, "crypto, election and assembly know no processes"),
+    restrict("std::os", IMPURE, "crypto, election and assembly know no operating system"),
+    restrict("std::thread::sleep", IMPURE, "crypto, election and assembly do not wait"),
+    restrict(
         "std::time::SystemTime",
         CLOCKS,
         "assembly, flows and the layers below know no clock: time is a parameter",
     ),
-    kept(
+    restrict(
         "std::time::Instant",
         CLOCKS,
         "assembly, flows and the layers below know no clock: time is a parameter",
     ),
-    kept("tokio", IMPURE, "crypto, election and assembly are synchronous"),
-    kept("sys_locale", IMPURE, "crypto, election and assembly know no environment"),
-    kept("getrandom", IMPURE, "below store randomness is a parameter"),
-    kept("rand::rng", IMPURE, "below store randomness is a parameter"),
+    restrict("tokio", IMPURE, "crypto, election and assembly are synchronous"),
+    restrict("sys_locale", IMPURE, "crypto, election and assembly know no environment"),
+    restrict("getrandom", IMPURE, "below store randomness is a parameter"),
+    restrict("rand::rng", IMPURE, "below store randomness is a parameter"),
 ];
 
 /// Names that are forbidden in crypto, election and assembly wherever they come from.
 const NAMES: &[&str] = &["OsRng", "SysRng", "ThreadRng"];
 
-/// Commands that a stranger shall be able to believe after reading election and crypto alone.
-const READ_ALONE: &[&str] = &["src/cli/verify", "src/cli/trustee"];
+/// Commands that an auditor must be able to trust after reading only `election` and `crypto`.
+const AUDITABLE_COMMANDS: &[&str] = &["src/cli/verify", "src/cli/trustee"];
 
 /// The crates that those commands may not use.
 const ABOVE_ELECTION: &[&str] = &[
@@ -142,15 +142,15 @@ const POLLS: &str = "crates/flows/src/voting/polls/";
 const ABOVE_POLLS: &[&str] =
     &["opening", "casting", "counting", "doors", "paper", "timeline", "review", "ties", "restart"];
 
-/// A path as it stands in a source, resolved.
+/// A resolved path from a source file.
 #[derive(Debug, Clone)]
 struct Name {
     line: usize,
     /// Absolute: the first segment is the name of a crate.
     segments: Vec<String>,
-    /// It ends in a `use`: whatever is below it can be named afterwards.
+    /// Whether the path is in a `use`, which also brings its children into reach.
     imported: bool,
-    /// `…::*`.
+    /// Whether the path ends in `::*`.
     glob: bool,
 }
 
@@ -208,7 +208,7 @@ impl Collector {
     fn stream(&mut self, stream: TokenStream, module: &[String]) {
         let tokens: Vec<TokenTree> = stream.into_iter().collect();
         let mut at = 0;
-        // From `use` to its semicolon.
+        // True between `use` and its semicolon.
         let mut in_use = false;
         while let Some(token) = tokens.get(at) {
             match token {
@@ -287,7 +287,8 @@ impl Collector {
         let mut segments = before.to_vec();
         let mut at = start;
         let line = tokens[start].span().start().line;
-        // A leading `::` says that the first segment is a crate: the same as for a bare name here.
+
+        // A leading `::` needs no handling, because bare paths are already treated as absolute.
         loop {
             match tokens.get(at) {
                 Some(TokenTree::Ident(ident)) => segments.push(text(ident)),
@@ -302,7 +303,7 @@ impl Collector {
                 }
             }
             if !is_colons(tokens, at + 1) {
-                // `{self}` names what is before it.
+                // `{self}` refers to the parent path.
                 if !before.is_empty() && segments.last().is_some_and(|last| last == "self") {
                     segments.pop();
                 }
@@ -341,6 +342,7 @@ impl Collector {
             }
         }
         absolute.extend(rest);
+
         // `core` and `alloc` are parts of `std`.
         if let Some(first) = absolute.first_mut()
             && matches!(first.as_str(), "core" | "alloc")
@@ -358,19 +360,19 @@ fn names(file: &str, source: &str) -> Vec<Name> {
     collector.names
 }
 
-/// Whether `name` is `pattern` or below it; or, if it is imported, above it, so that the pattern
-/// can be named afterwards.
+/// Whether `name` is `pattern`, one of its children, or an import of one of its parents.
 fn touches(name: &Name, pattern: &str) -> bool {
     let pattern: Vec<&str> = pattern.split("::").collect();
     let same = |(segment, wanted): (&String, &&str)| match wanted.strip_suffix('*') {
         Some(start) => segment.starts_with(start),
         None => segment == wanted,
     };
-    let begins_alike = !name.segments.is_empty() && name.segments.iter().zip(&pattern).all(same);
+
+    let has_common_prefix = !name.segments.is_empty() && name.segments.iter().zip(&pattern).all(same);
     let long_enough = name.segments.len() >= pattern.len();
-    // A bare word that is no import is a variable or a field, whatever it is called.
+    // A single identifier outside an import is a variable or a field.
     let is_path = name.segments.len() > 1 || name.imported;
-    begins_alike && is_path && (long_enough || name.imported || name.glob)
+    has_common_prefix && is_path && (long_enough || name.imported || name.glob)
 }
 
 /// Whether `name` is in one of these areas of `flows`, or gives access to one.
@@ -455,15 +457,15 @@ fn violations(file: &str, source: &str) -> Vec<Violation> {
         let mut report = |rule: String| {
             found.push(Violation { file: file.into(), line: name.line, path: path.clone(), rule });
         };
-        if is_in(READ_ALONE) && ABOVE_ELECTION.iter().any(|layer| touches(&name, layer)) {
+        if is_in(AUDITABLE_COMMANDS) && ABOVE_ELECTION.iter().any(|layer| touches(&name, layer)) {
             report("this command names only election and crypto".into());
         }
         if let Some(rule) = broken_module_rule(file, &name) {
             report(rule.into());
         }
-        for kept in KEPT {
-            if touches(&name, kept.path) && !is_in(kept.by) {
-                report(kept.why.into());
+        for restriction in RESTRICTIONS {
+            if touches(&name, restriction.path) && !is_in(restriction.allowed_in) {
+                report(restriction.why.into());
             }
         }
         if !is_in(IMPURE) && name.segments.iter().any(|segment| NAMES.contains(&segment.as_str())) {
@@ -477,7 +479,7 @@ fn sources(folder: &Path, found: &mut Vec<(String, String)>) {
     for entry in std::fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {
-            // Packages of the pages bring sources of their own.
+            // npm packages may contain Rust files of their own.
             if path.file_name().is_some_and(|name| name != "node_modules") {
                 sources(&path, found);
             }
@@ -509,10 +511,12 @@ fn read_sources() -> Vec<(String, String)> {
 fn the_rules_name_paths_that_exist() {
     let files = read_sources();
     let exists = |start: &str| files.iter().any(|(name, _)| name.starts_with(start));
-    let kept = KEPT.iter().flat_map(|kept| kept.by);
-    let listed = kept.chain(READ_ALONE).chain(&WITH_AREAS).chain(&[REACTIONS, STAFF_LISTS, POLLS]);
+
+    let restriction = RESTRICTIONS.iter().flat_map(|restriction| restriction.allowed_in);
+    let listed = restriction.chain(AUDITABLE_COMMANDS).chain(&WITH_AREAS).chain(&[REACTIONS, STAFF_LISTS, POLLS]);
     let mut gone: Vec<String> =
         listed.filter(|start| !exists(start)).map(ToString::to_string).collect();
+
     let areas = AREAS.iter().map(|area| format!("crates/flows/src/{area}"));
     let modules =
         areas.chain(ABOVE_POLLS.iter().map(|above| format!("crates/flows/src/voting/{above}")));
@@ -526,13 +530,15 @@ fn the_rules_name_paths_that_exist() {
 fn the_sources_follow_the_import_rules() {
     let files = read_sources();
     assert!(files.iter().any(|(name, _)| name == "crates/crypto/src/group.rs"), "no sources found");
+
     let found: Vec<String> = files
         .iter()
         .flat_map(|(name, source)| violations(name, source))
         .map(|v| v.to_string())
         .collect();
     assert!(found.is_empty(), "\n{}", found.join("\n"));
-    // The rules bite: in another layer, the same files are full of violations.
+
+    // Check that the rules can fail, by testing the same source under another path.
     let group = &files.iter().find(|(name, _)| name == "crates/crypto/src/group.rs").unwrap().1;
     assert!(!violations("crates/crypto/src/elsewhere.rs", group).is_empty());
 }
@@ -549,9 +555,9 @@ fn the_routes_contain_no_unit_tests() {
     }
 }
 
-/// One line of a source, the line and path expected, or none.
+/// Asserts the line and path of each violation in a source text.
 #[track_caller]
-fn judge(file: &str, source: &str, expected: &[(usize, &str)]) {
+fn assert_violations(file: &str, source: &str, expected: &[(usize, &str)]) {
     let found = violations(file, source);
     let found: Vec<(usize, &str)> = found.iter().map(|v| (v.line, v.path.as_str())).collect();
     assert_eq!(found, expected, "{file}: {source}");
@@ -575,9 +581,9 @@ fn a_forbidden_path_is_found_however_it_is_written() {
         "use crate::r#voting::X;",
         "pub(in crate::voting::X) fn f() {}",
     ] {
-        judge(file, source, &[(1, "yepiao_flows::voting::X")]);
+        assert_violations(file, source, &[(1, "yepiao_flows::voting::X")]);
     }
-    judge(
+    assert_violations(
         file,
         "use crate::{self as all, base}; use super::super::super::*;",
         &[(1, "yepiao_flows"), (1, "yepiao_flows::*")],
@@ -587,42 +593,43 @@ fn a_forbidden_path_is_found_however_it_is_written() {
 #[test]
 fn commands_for_auditors_use_only_election_and_crypto() {
     let verify = "src/cli/verify/mod.rs";
-    judge(verify, "use yepiao_election::audit; use crate::cli::files;", &[]);
-    judge(verify, "use yepiao_store::Pool;", &[(1, "yepiao_store::Pool")]);
-    judge("src/cli/trustee/sign.rs", "use crate::api;", &[(1, "yepiao::api")]);
-    judge("src/cli/service/serve.rs", "use yepiao_store::Pool;", &[]);
+    assert_violations(verify, "use yepiao_election::audit; use crate::cli::files;", &[]);
+    assert_violations(verify, "use yepiao_store::Pool;", &[(1, "yepiao_store::Pool")]);
+    assert_violations("src/cli/trustee/sign.rs", "use crate::api;", &[(1, "yepiao::api")]);
+    assert_violations("src/cli/service/serve.rs", "use yepiao_store::Pool;", &[]);
 }
 
 #[test]
-fn modules_within_a_layer_keep_their_order() {
+fn imports_between_routes_and_upward_from_polls_are_reported() {
     let card = "crates/api-routes/src/owners/rolls/card.rs";
-    judge(
+    assert_violations(
         card,
         "use crate::owners::claims::Claim;",
         &[(1, "yepiao_api_routes::owners::claims::Claim")],
     );
-    judge(card, "use crate::voting::rolls;", &[(1, "yepiao_api_routes::voting::rolls")]);
-    judge(card, "use crate::owners;", &[(1, "yepiao_api_routes::owners")]);
-    judge(card, "use crate;", &[(1, "yepiao_api_routes")]);
-    judge(
+    assert_violations(card, "use crate::voting::rolls;", &[(1, "yepiao_api_routes::voting::rolls")]);
+    assert_violations(card, "use crate::owners;", &[(1, "yepiao_api_routes::owners")]);
+    assert_violations(card, "use crate;", &[(1, "yepiao_api_routes")]);
+    assert_violations(
         "crates/api-routes/src/upkeep/demo.rs",
         "use super::system;",
         &[(1, "yepiao_api_routes::upkeep::system")],
     );
-    judge(
+    assert_violations(
         "crates/api-routes/src/upkeep/mod.rs",
         "use super::voting::polls;",
         &[(1, "yepiao_api_routes::voting::polls")],
     );
-    judge(
+    assert_violations(
         card,
         "use crate::owners::rolls::units; use yepiao_api::views; pub(crate) struct Card;",
         &[],
     );
+
     let plan = "crates/flows/src/voting/polls/plan.rs";
-    judge(plan, "use crate::voting::{counting, log};", &[(1, "yepiao_flows::voting::counting")]);
-    judge(plan, "use crate::voting;", &[(1, "yepiao_flows::voting")]);
-    judge("crates/flows/src/voting/timeline.rs", "use crate::voting::{counting, polls};", &[]);
+    assert_violations(plan, "use crate::voting::{counting, log};", &[(1, "yepiao_flows::voting::counting")]);
+    assert_violations(plan, "use crate::voting;", &[(1, "yepiao_flows::voting")]);
+    assert_violations("crates/flows/src/voting/timeline.rs", "use crate::voting::{counting, polls};", &[]);
 }
 
 #[test]
@@ -636,27 +643,29 @@ fn a_flow_cannot_import_from_a_later_area() {
             assert_eq!(found.len(), usize::from(other > own), "{area} names {named}");
         }
     }
+
     let staff = "crates/flows/src/accounts/staff.rs";
-    judge(
+    assert_violations(
         staff,
         "fn f() { super::super::voting::polls::lock() }",
         &[(1, "yepiao_flows::voting::polls::lock")],
     );
-    judge(staff, "use crate; use crate::*;", &[(1, "yepiao_flows"), (1, "yepiao_flows::*")]);
-    judge(staff, "use crate::{CommunityAccess, reactions}; pub(in crate) fn f() {}", &[]);
-    judge(REACTIONS, "use crate::{base::fields, upkeep::retention};", &[]);
-    judge(
+    assert_violations(staff, "use crate; use crate::*;", &[(1, "yepiao_flows"), (1, "yepiao_flows::*")]);
+    assert_violations(staff, "use crate::{CommunityAccess, reactions}; pub(in crate) fn f() {}", &[]);
+    assert_violations(REACTIONS, "use crate::{base::fields, upkeep::retention};", &[]);
+    assert_violations(
         "crates/flows/src/base/fields.rs",
         "use crate::{Context, Right};",
         &[(1, "yepiao_flows::Right")],
     );
+
     let head = "crates/flows/src/lib.rs";
-    judge(
+    assert_violations(
         head,
         "pub(crate) use voting::polls::Poll; use self::owners::rolls;",
         &[(1, "voting::polls::Poll"), (1, "yepiao_flows::owners::rolls")],
     );
-    judge(head, "pub(crate) mod voting; use accounts::roles::Right; use base::vault::Vault;", &[]);
+    assert_violations(head, "pub(crate) mod voting; use accounts::roles::Right; use base::vault::Vault;", &[]);
 }
 
 #[test]
@@ -666,70 +675,72 @@ fn a_module_outside_the_areas_is_reported() {
         "crates/store/src/misc/ballot.rs",
         "crates/api-routes/src/polls/mod.rs",
     ] {
-        judge(file, "", &[(1, file)]);
+        assert_violations(file, "", &[(1, file)]);
     }
 }
 
 #[test]
 fn forbidden_dependencies_are_detected_in_every_form() {
     let tally = "crates/election/src/tally.rs";
-    judge(tally, "use std::fs::File;", &[(1, "std::fs::File")]);
-    judge(
+    assert_violations(tally, "use std::fs::File;", &[(1, "std::fs::File")]);
+    assert_violations(
         tally,
         "use std::{collections::HashMap, env, io::{self, Read}, time::{Duration, SystemTime as Now}};",
         &[(1, "std::env"), (1, "std::time::SystemTime")],
     );
-    judge(
+    assert_violations(
         tally,
         "fn f() {\n    let now = ::std::time::Instant::now();\n}",
         &[(2, "std::time::Instant::now")],
     );
-    judge(
+    assert_violations(
         tally,
         "use std::time; use std::thread;",
         &[(1, "std::time"), (1, "std::time"), (1, "std::thread")],
     );
-    judge(
+    assert_violations(
         tally,
         "fn f() { dbg!(std::process::id(), core::net::Ipv4Addr::LOCALHOST); }",
         &[(1, "std::process::id"), (1, "std::net::Ipv4Addr::LOCALHOST")],
     );
-    judge(
+    assert_violations(
         tally,
         "fn f() { std::thread::sleep(d); std::thread::spawn(g); }",
         &[(1, "std::thread::sleep")],
     );
-    judge(tally, "use diesel_migrations::embed;", &[(1, "diesel_migrations::embed")]);
-    judge(tally, "#[derive(diesel::Queryable)] struct Row;", &[(1, "diesel::Queryable")]);
-    judge(tally, "extern crate getrandom as dice;", &[(1, "getrandom")]);
-    judge(tally, "use rand_core::OsRng;", &[(1, "rand_core::OsRng")]);
-    judge(tally, "fn f() { draw(&mut OsRng) }", &[(1, "OsRng")]);
-    judge(
+    assert_violations(tally, "use diesel_migrations::embed;", &[(1, "diesel_migrations::embed")]);
+    assert_violations(tally, "#[derive(diesel::Queryable)] struct Row;", &[(1, "diesel::Queryable")]);
+    assert_violations(tally, "extern crate getrandom as dice;", &[(1, "getrandom")]);
+    assert_violations(tally, "use rand_core::OsRng;", &[(1, "rand_core::OsRng")]);
+    assert_violations(tally, "fn f() { draw(&mut OsRng) }", &[(1, "OsRng")]);
+
+    assert_violations(
         "crates/crypto/src/proof.rs",
         "use curve25519_dalek::Scalar;",
         &[(1, "curve25519_dalek::Scalar")],
     );
-    judge("crates/crypto/src/group.rs", "use curve25519_dalek::Scalar;", &[]);
-    judge(
+    assert_violations("crates/crypto/src/group.rs", "use curve25519_dalek::Scalar;", &[]);
+    assert_violations(
         "src/cli/serve.rs",
         "use diesel::prelude::*; use actix_web::App; use utoipa::OpenApi;",
         &[(1, "diesel::prelude::*"), (1, "actix_web::App"), (1, "utoipa::OpenApi")],
     );
-    judge(
+    assert_violations(
         "crates/store/src/base/schema.rs",
         "diesel::table! { polls (id) { id -> Text, } } use diesel_derives::X;",
         &[],
     );
-    judge(
+    assert_violations(
         "crates/api/src/ballots.rs",
         "use actix_web::web; use utoipa_actix_web::App; use std::time::Instant;",
         &[],
     );
-    judge(
+    assert_violations(
         "crates/flows/src/voting/cast.rs",
         "use std::time::SystemTime;",
         &[(1, "std::time::SystemTime")],
     );
+
     let whole_std = violations(tally, "use std as s;");
     assert!(whole_std.iter().any(|violation| violation.rule.contains("files")), "{whole_std:?}");
     assert!(!violations(tally, "use std::*;").is_empty());
@@ -738,32 +749,32 @@ fn forbidden_dependencies_are_detected_in_every_form() {
 #[test]
 fn text_that_only_looks_like_a_path_is_ignored() {
     let tally = "crates/election/src/tally.rs";
-    judge(
+    assert_violations(
         tally,
         "//! crate::cli is above\n/// `std::fs::read` reads\n/* use crate::api; /* std::env */ */ fn f() {}",
         &[],
     );
-    judge(
+    assert_violations(
         tally,
         r##"const A: &str = "use crate::cli"; const B: &str = r#"std::fs::read("x")"#; const C: &[u8] = b"diesel::x";"##,
         &[],
     );
-    judge(
+    assert_violations(
         tally,
         "const D: char = '\"'; const E: &str = \"\\\" crate::cli \"; fn f<'a>(x: &'a str) {}",
         &[],
     );
-    judge(
+    assert_violations(
         tally,
         "use std::{time::Duration, io::Read, sync::OnceLock}; use crate::crypto::{group::{self, Point}, hash::*};",
         &[],
     );
-    judge(
+    assert_violations(
         tally,
         "use super::{count::Count, json}; use self::inner::x; pub(crate) fn f(fs: u8, env: u8) -> u8 { fs + env.diesel() }",
         &[],
     );
-    judge(tally, "mod tests { use super::*; use super::super::json; }", &[]);
+    assert_violations(tally, "mod tests { use super::*; use super::super::json; }", &[]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The checkout itself: its build settings, layers, docs and words.
+//! Tests of the repository itself: build settings, layering, docs and terminology.
 
 #![allow(
     clippy::unwrap_used,

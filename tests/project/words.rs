@@ -1,5 +1,4 @@
-//! One word for one thing: the Chinese words that the glossary retires are in no source and no page
-//! of the manual.
+//! Checks that the sources and docs avoid the Chinese terms that the glossary has retired.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,12 +6,12 @@ use std::path::{Path, PathBuf};
 const GLOSSARY: &str = "docs/reference/glossary.md";
 const SEARCHED: [&str; 7] =
     ["crates", "src", "src/web/src", "docs", ".github", "README.md", "README.zh-CN.md"];
-/// Unless `SEARCHED` names something inside.
+/// Paths to skip, except for subfolders listed in `SEARCHED`.
 const SKIPPED: [&str; 2] = [GLOSSARY, "src/web"];
 
-/// Where a retired word stays: the beginning of a path, and the text around the word.
-const KEPT: [(&str, &str); 15] = [
-    // The tellers' count sheet only ends like the slip's old name.
+/// Allowed uses of retired terms, as a path prefix and the surrounding text.
+const EXCEPTIONS: [(&str, &str); 15] = [
+    // The word for "tally sheet" happens to end with the slip's old name.
     ("", "计票单"),
     // "By an ID document".
     ("", "凭证件"),
@@ -24,7 +23,7 @@ const KEPT: [(&str, &str); 15] = [
     ("crates/election/src/record/readme.zh.txt", "公示栏"),
     ("crates/election/src/record/readme.zh.txt", "纸质票"),
     ("crates/election/src/record/readme.zh.txt", "计票受托人"),
-    // Others write these, in a pasted agenda and in a roll's remarks.
+    // These occur in user input: pasted agendas and remarks in rolls.
     ("crates/assembly/src/spelling/", "议题"),
     ("crates/assembly/src/roll_import/layout/standing.rs", "冻结"),
     // Released migrations are never edited.
@@ -63,9 +62,9 @@ fn files(path: &Path, found: &mut Vec<PathBuf>) {
     }
 }
 
-fn used<'w>(path: &str, line: &str, words: &'w [String]) -> Vec<&'w str> {
-    let kept = KEPT.iter().filter(|(place, _)| path.starts_with(place));
-    let rest = kept.fold(line.to_owned(), |rest, (_, text)| rest.replace(text, " "));
+fn find_retired_words<'w>(path: &str, line: &str, words: &'w [String]) -> Vec<&'w str> {
+    let exceptions = EXCEPTIONS.iter().filter(|(place, _)| path.starts_with(place));
+    let rest = exceptions.fold(line.to_owned(), |rest, (_, text)| rest.replace(text, " "));
     words.iter().map(String::as_str).filter(|word| rest.contains(word)).collect()
 }
 
@@ -77,30 +76,32 @@ fn retired_words_do_not_come_back() {
     for path in SEARCHED {
         files(Path::new(path), &mut paths);
     }
+
     for path in paths {
         let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
         let path = path.to_str().unwrap().replace('\\', "/");
         for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.is_ascii()) {
             found.extend(
-                used(&path, line, &words)
+                find_retired_words(&path, line, &words)
                     .iter()
                     .map(|word| format!("{path}:{}: {word}", index + 1)),
             );
         }
     }
+
     assert!(found.is_empty(), "{GLOSSARY} says which words to use instead:\n{}", found.join("\n"));
 }
 
 #[test]
-fn a_retired_word_is_found_except_where_it_is_kept() {
+fn a_retired_word_is_reported_unless_it_is_a_listed_exception() {
     let words = retired();
     assert_eq!(
-        used("crates/api/src/http/problem.rs", "请用票单或纸质票，保留凭证", &words),
+        find_retired_words("crates/api/src/http/problem.rs", "请用票单或纸质票，保留凭证", &words),
         ["票单", "纸质票", "凭证"]
     );
-    assert!(used("crates/api/src/http/problem.rs", "纸质选票计票单", &words).is_empty());
+    assert!(find_retired_words("crates/api/src/http/problem.rs", "纸质选票计票单", &words).is_empty());
     assert_eq!(
-        used("crates/assembly/src/message/text.rs", "请用票单或纸质票，保留凭证", &words),
+        find_retired_words("crates/assembly/src/message/text.rs", "请用票单或纸质票，保留凭证", &words),
         ["凭证"]
     );
 }

@@ -1,4 +1,4 @@
-//! All rows of a database, to be held against what is there after a migration.
+//! Snapshots all rows of a database for comparison after a migration.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use diesel::{
     PgConnection, QueryResult, QueryableByName, RunQueryDsl as _, SqliteConnection, sql_query,
 };
 
-/// The numbers of the migrations that were applied: the only table that a migration has to add to.
+/// The table of applied migrations, which is the only one that is expected to gain rows.
 const MIGRATIONS: &str = "schema_migrations";
 
 pub(crate) enum Engine {
@@ -43,6 +43,7 @@ impl Engine {
                 "SELECT table_name || ' ' || column_name AS text FROM information_schema.columns WHERE table_schema = 'public'"
             }
         };
+
         let mut tables: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for line in self.texts(columns).unwrap() {
             let (table, column) = line.split_once(' ').unwrap();
@@ -51,7 +52,7 @@ impl Engine {
         tables
     }
 
-    /// Every row of a table as JSON, as far as these columns go.
+    /// Returns the given columns of every row as JSON.
     pub(crate) fn rows(&mut self, table: &str, columns: &[String]) -> QueryResult<Vec<String>> {
         let columns = columns.join(", ");
         let query = match self {
@@ -60,6 +61,7 @@ impl Engine {
                 format!("SELECT json_build_array({columns})::text AS text FROM public.{table}")
             }
         };
+
         let mut rows = self.texts(&query)?;
         rows.sort_unstable();
         Ok(rows)
@@ -78,7 +80,7 @@ impl Content {
         Self(tables.collect())
     }
 
-    /// One line for each table of which anything is gone, changed, or there twice.
+    /// Describes each table with missing, changed or duplicated rows.
     pub(crate) fn missing_in(&self, engine: &mut Engine) -> Vec<String> {
         let mut missing = Vec::new();
         for (table, (columns, before)) in &self.0 {

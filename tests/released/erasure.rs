@@ -1,4 +1,4 @@
-//! A poll that was filed long before the upgrade: its personal data end, and its result stays.
+//! Checks that an old filed poll's personal data is erased while its result is retained.
 
 use serde_json::Value;
 use yepiao::crypto::hash::Digest;
@@ -12,7 +12,7 @@ use super::poll::Poll;
 use super::service::{Service, program, waits};
 use super::stored::{ORIGIN, Stored};
 
-/// Where the personal data of a poll stand, sealed or not.
+/// The columns that hold a poll's personal data, whether encrypted or not.
 const PERSONAL: [&str; 16] = [
     "masked_name FROM poll_voters",
     "holders FROM poll_voters",
@@ -43,7 +43,8 @@ fn read_database(stored: &Stored) -> String {
     cells.filter_map(|cell| cell.as_str().map(|text| format!("{text}\n"))).collect()
 }
 
-/// The paths of the document that answer `GET`, begin so, and have no other parameter.
+/// Returns the suffixes of the documented `GET` routes that have this prefix and no further
+/// parameters.
 fn list_routes(begin: &str) -> Vec<&'static str> {
     let document = include_str!("../../openapi.yaml");
     let lines =
@@ -54,13 +55,14 @@ fn list_routes(begin: &str) -> Vec<&'static str> {
     rests.filter(|rest| !rest.contains('{')).collect()
 }
 
-/// All that a visitor gets of the poll.
+/// Returns everything that a visitor can read about the poll.
 fn read_public(service: &Service, poll: &str) -> String {
     let fetch = |path: &str| {
         let answer = service.send("GET", path, &[], b"");
         assert!(answer.status_code < 500, "{path}");
         String::from_utf8_lossy(answer.as_bytes()).into_owned()
     };
+
     let mut routes = list_routes("/api/v1/public/polls/{poll}");
     assert!(routes.len() > 20, "{routes:?}");
     routes.extend([
@@ -71,6 +73,7 @@ fn read_public(service: &Service, poll: &str) -> String {
     ]);
     let mut all: String =
         routes.iter().map(|rest| fetch(&format!("/api/v1/public/polls/{poll}{rest}"))).collect();
+
     let notices: Value =
         serde_json::from_str(&fetch(&format!("/api/v1/public/polls/{poll}/notices"))).unwrap();
     for notice in notices["items"].as_array().unwrap() {
@@ -98,6 +101,7 @@ pub(crate) fn years_later_only_the_result_is_left(
         assert!(!values.is_empty(), "{query}");
         values
     };
+
     let mut personal: Vec<String> = PERSONAL.into_iter().flat_map(column).collect();
     let resume =
         json(&public("candidates"))["candidates"][0]["resume"].as_str().unwrap().to_owned();
@@ -109,6 +113,7 @@ pub(crate) fn years_later_only_the_result_is_left(
         ["content FROM roll_units", "phones FROM roll_contacts"]
             .map(|query| column(&format!("{query} ORDER BY id")))
     };
+
     let before = read_lasting();
     let roll = read_roll();
     let record = service.get(&public("record"));
@@ -118,6 +123,7 @@ pub(crate) fn years_later_only_the_result_is_left(
     wait_days(31);
     let seen = read_public(service, &poll.id);
     assert!(seen.contains(&resume) && !seen.contains(&credential));
+
     wait_days(5 * 365);
     assert!(!read_public(service, &poll.id).contains(&resume));
     let find_notice = || {
@@ -131,8 +137,7 @@ pub(crate) fn years_later_only_the_result_is_left(
     };
     assert_eq!(find_notice(), None, "an election is kept for three years after the term");
 
-    // The clock skips the time in which the erasure should have been announced: there are still 30
-    // days.
+    // Even if the clock jumps past the notice date, staff still get 30 days' notice.
     wait_days(3 * 365 - 68);
     service.wait(48 * DAY);
     waits("the notice", find_notice);
@@ -148,6 +153,7 @@ pub(crate) fn years_later_only_the_result_is_left(
         assert!(!database.contains(text) && !seen.contains(text), "{text}");
     }
     assert!(!seen.contains(&credential));
+
     for rest in list_routes("/api/v1/communities/{community}/polls/{poll}") {
         let status = poll.chair.try_get(&poll.path(rest.trim_start_matches('/'))).status_code;
         assert!([200, 403, 404, 410].contains(&status), "{rest}: {status}");
@@ -156,6 +162,7 @@ pub(crate) fn years_later_only_the_result_is_left(
     // The service checks the certificate's signature whenever it gives the result.
     assert_eq!((read_lasting(), read_roll()), (before, roll));
     assert_eq!(json(&public("result"))["record_digest"], Digest::of(&record).to_string());
+
     let key =
         Opening::parse(&service.get(&public("opening/opening.json"))).unwrap().log_key().unwrap();
     let (head, _) =
@@ -169,6 +176,7 @@ pub(crate) fn years_later_only_the_result_is_left(
         .map(|entry| entry["hash"].as_str().unwrap().parse().unwrap())
         .collect();
     assert_eq!(tree::root(&hashes), head.root);
+
     let doctor = [
         "doctor",
         "--database",

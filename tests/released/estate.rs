@@ -1,5 +1,5 @@
-//! An estate between two polls: its term, a meeting, lists, a petition, accounts and an issue are
-//! as the release left them, and go on.
+//! Checks that a community's committee term, meeting, consultations, petition, accounts and issue
+//! survive an upgrade and remain usable.
 
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
 use serde_json::{Value, json};
@@ -9,10 +9,10 @@ use super::service::{Person, Service, waits, yepiao};
 use super::stored::Stored;
 use super::{DAY, opened, output};
 
-/// Sealed texts and public ones are compared too. Only the wording of a legal source may change.
+/// The only field whose wording may change. All other texts are compared, including encrypted ones.
 const WORDS: [&str; 1] = ["source"];
 
-/// An owner on the stored roll, in the first stair of their building.
+/// An owner on the stored roll, in stairwell 1 of their building.
 struct Owner {
     building: &'static str,
     room: &'static str,
@@ -20,9 +20,9 @@ struct Owner {
     phone: &'static str,
 }
 
-/// Has not answered the signed vote.
+/// An owner who has not responded to the recorded vote.
 const VOTER: Owner = Owner { building: "1", room: "402", name: "赵文华", phone: "19900000007" };
-/// Has not signed the petition.
+/// An owner who has not signed the petition.
 const SIGNER: Owner = Owner { building: "2", room: "401", name: "林秀兰", phone: "19900000018" };
 
 impl Owner {
@@ -38,7 +38,7 @@ struct Estate<'s> {
     stored: &'s Stored,
     service: &'s Service,
     chair: Person<'s>,
-    /// `output/estate.json`: the ids, and what the release answered to whom.
+    /// The IDs and recorded responses from `output/estate.json`.
     released: Value,
 }
 
@@ -64,7 +64,7 @@ impl<'s> Estate<'s> {
         serde_json::from_slice(&self.service.get(&self.public(rest))).unwrap()
     }
 
-    /// A request with a pass, which has to succeed.
+    /// Sends a request with an owner token and asserts that it succeeds.
     #[track_caller]
     fn send_with_pass(&self, pass: &str, method: &str, path: &str, body: &Value) -> Vec<u8> {
         let headers = [("Yepiao-Secret", pass), ("Content-Type", "application/json")];
@@ -82,8 +82,7 @@ impl<'s> Estate<'s> {
         answer.into_bytes()
     }
 
-    /// Asks for a code below `base`, reads it on the owner's phone, and sends it with `body`; the
-    /// pass.
+    /// Requests a code under `base`, submits it with `body` and returns the owner token.
     fn get_pass(&self, base: &str, owner: &Owner, mut body: Value) -> String {
         let list_codes = || {
             let outbox: Vec<Value> =
@@ -94,6 +93,7 @@ impl<'s> Estate<'s> {
                 .map(|sms| sms["text"].as_str().unwrap());
             texts.filter(|text| text.contains("验证码")).map(str::to_owned).collect::<Vec<_>>()
         };
+
         let before = list_codes().len();
         body["challenge"] =
             self.service.post(&format!("{base}/code"), &owner.to_json())["challenge"].clone();
@@ -106,8 +106,8 @@ impl<'s> Estate<'s> {
         self.service.post(&format!("{base}/pass"), &body)["secret"].as_str().unwrap().to_owned()
     }
 
-    /// What `yepiao verify` finds in an evidence file, which has to include the receipt at
-    /// `pointer` in an owner's `reply`.
+    /// Runs `yepiao verify` on an evidence file and asserts that it includes the receipt at
+    /// `pointer` in `reply`. Returns the signed tally.
     fn verify_list(&self, file: &[u8], reply: &[u8], pointer: &str) -> Value {
         let folder = self.stored.folder();
         let reply = serde_json::from_slice::<Value>(reply).unwrap();
@@ -117,6 +117,7 @@ impl<'s> Estate<'s> {
             reply.pointer(pointer).unwrap()["note"].as_str().unwrap(),
         )
         .unwrap();
+
         let report = yepiao(folder, &["verify", "evidence.zip", "--receipt", "line.txt", "--json"]);
         let mut report: Value = serde_json::from_str(&report).unwrap();
         assert_eq!(
@@ -185,11 +186,12 @@ impl<'s> Estate<'s> {
         self.verify_includes(&entry, "--checkpoint", "evidence/board.txt");
     }
 
-    /// Everybody is told what the release told them, with the passes that it gave them. Files have
-    /// the same bytes.
+    /// Replays the recorded requests with the release's tokens and compares the responses. Files
+    /// must be byte-identical.
     fn check_answers(&self) {
         let answers = self.released["answers"].as_array().unwrap();
         assert!(!answers.is_empty());
+
         let mut found = Vec::new();
         for old in answers {
             let [who, method, path] =
@@ -222,7 +224,7 @@ impl<'s> Estate<'s> {
         assert!(found.is_empty(), "{}", found.join("\n"));
     }
 
-    /// The eighth of twelve makes the quorum, which needs every stored line.
+    /// The eighth of twelve votes reaches the quorum, but only if every stored response survived.
     fn sign_and_close_vote(&self) {
         let list = format!("lists/{}", self.id("vote"));
         assert_eq!(
@@ -234,6 +236,7 @@ impl<'s> Estate<'s> {
             "2026-08-22T16:00:00Z",
             "48 hours after its deadline"
         );
+
         let own_path = self.public(&format!("{list}/own"));
         let stored_line =
             self.send_with_pass(&self.stored.text("passes/owner"), "GET", &own_path, &Value::Null);
@@ -242,12 +245,14 @@ impl<'s> Estate<'s> {
         self.send_with_pass(&pass, "POST", &own_path, &line);
         self.service.wait(11 * DAY);
         self.chair.send("POST", &self.path(&format!("{list}/close")), &[], b"");
+
         let closed = self.read_public(&list);
         assert_eq!(closed["totals"]["verdict"], "carried");
         assert_eq!(
             closed["totals"]["questions"][0]["options"][0],
             json!({ "people": 8, "area": 4 * 7050 + 4 * 7550 })
         );
+
         let table = self.chair.download(&self.path(&format!("{list}/table.csv")));
         assert_eq!(closed["digest"], Digest::of(&table).to_string());
         let table = String::from_utf8(table).unwrap();
@@ -261,7 +266,8 @@ impl<'s> Estate<'s> {
             return;
         }
 
-        // The seven stored lines have joined, and are proved from the upgrade on.
+        // The seven stored responses were added to the log, which covers them from the upgrade
+        // onwards.
         assert_eq!(json!([end["joined"], end["size"]]), json!([7, 9]));
         let parse = |time: &Value| {
             time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_millisecond()
@@ -271,6 +277,7 @@ impl<'s> Estate<'s> {
             parse(&closed["published_at"]) < parse(&closed["signed_end"]["proved_from"]),
             "{closed}"
         );
+
         let survey = self.public(&format!("lists/{}/evidence.zip", self.id("survey")));
         assert!(
             self.service
@@ -281,8 +288,8 @@ impl<'s> Estate<'s> {
         );
     }
 
-    /// The fifth of 24 reaches the threshold. The code goes to a phone that the release sealed with
-    /// the petition.
+    /// The fifth signature of 24 reaches the threshold. The code goes to a phone number that the
+    /// release encrypted with the petition.
     fn sign_and_hand_in_petition(&self) {
         let petition = format!("petitions/{}", self.id("petition"));
         let pass =
@@ -294,6 +301,7 @@ impl<'s> Estate<'s> {
             &Value::Null,
         );
         assert_eq!(self.chair.get(&self.path("petitions"))["items"], json!([]));
+
         let hand_in = self.public(&format!("initiator/{petition}/hand-in"));
         self.send_with_pass(&self.stored.text("passes/initiator"), "POST", &hand_in, &Value::Null);
         let seen = &self.chair.get(&self.path("petitions"))["items"][0];
@@ -301,6 +309,7 @@ impl<'s> Estate<'s> {
             json!([seen["id"], seen["state"], seen["signed"]["people"]]),
             json!([self.id("petition"), "handed_in", 5])
         );
+
         let evidence = self.public(&format!("initiator/{petition}/evidence.zip"));
         let file = self.send_with_pass(
             &self.stored.text("passes/initiator"),
@@ -337,6 +346,7 @@ impl<'s> Estate<'s> {
             "annexes": last["content"]["annexes"] });
         let posted = self.chair.post(&self.path("board"), &entry);
         assert!(posted["number"].as_u64().unwrap() > last["number"].as_u64().unwrap(), "{posted}");
+
         let annex = last["content"]["annexes"][0]["sha256"].as_str().unwrap();
         let file = self.service.get(
             &self.public(&format!("board/{}/annexes/{annex}", posted["id"].as_str().unwrap())),
@@ -354,6 +364,7 @@ impl<'s> Estate<'s> {
             self.service.get(&self.public(&format!("{entry}/evidence"))),
         )
         .unwrap();
+
         let report: Value =
             serde_json::from_str(&yepiao(folder, &["verify", "entry.zip", "--json"])).unwrap();
         let board = &report["evidence"]["board"];
@@ -368,13 +379,13 @@ impl<'s> Estate<'s> {
         );
     }
 
-    /// A member resigns. The next meeting is that of the other four, and the stored one keeps its
-    /// five.
+    /// After a member resigns, the next meeting has four members and the stored one still has five.
     fn change_committee(&self) {
         let read_term = || self.chair.get(&self.path("terms"))["items"][0].clone();
         let resigned = json!({ "kind": "resigned", "member": read_term()["members"][4]["id"] });
         self.chair.post(&self.path(&format!("terms/{}/events", self.id("term"))), &resigned);
         assert_eq!(read_term()["outlook"]["vacancies"], 1);
+
         let plan = json!({
             "day": "2026-09-15",
             "time": "19:00",
@@ -390,7 +401,7 @@ impl<'s> Estate<'s> {
     }
 }
 
-pub(crate) fn an_estate_goes_on_between_two_polls(stored: &Stored) {
+pub(crate) fn governance_work_continues_after_an_upgrade(stored: &Stored) {
     let service = opened(stored);
     let estate = Estate::new(stored, &service);
     estate.check_answers();

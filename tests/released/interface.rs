@@ -1,17 +1,16 @@
-//! Holds two OpenAPI documents against each other: what a program that was written, or generated,
-//! from the older one would miss. Additions are no difference; neither are descriptions and
-//! examples.
+//! Finds breaking changes between two OpenAPI documents. Additions, descriptions and examples are
+//! ignored.
 
 use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
-/// Which way values of a schema go.
+/// The directions in which a schema is used.
 #[derive(Clone, Copy, Default)]
 struct Way {
-    /// Programs send them.
+    /// Clients send it in requests.
     sent: bool,
-    /// Programs receive them.
+    /// Clients receive it in responses.
     received: bool,
 }
 
@@ -50,6 +49,7 @@ pub(crate) fn differences(old: &Value, new: &Value) -> Vec<String> {
             }
         }
     }
+
     let [sent, received] = ["requestBody", "responses"].map(|part| schemas_in(old, part));
     for (name, schema) in entries(&old["components"]["schemas"]) {
         let way = Way { sent: sent.contains(name), received: received.contains(name) };
@@ -71,7 +71,7 @@ pub(crate) fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// Names of the schemas that this part of any operation leads to.
+/// Returns the names of all schemas reachable from this part of any operation.
 fn schemas_in(document: &Value, part: &str) -> BTreeSet<String> {
     let operations = entries(&document["paths"]).flat_map(|(_, methods)| entries(methods));
     let mut waiting: Vec<&Value> = operations.map(|(_, operation)| &operation[part]).collect();
@@ -135,6 +135,7 @@ fn compare_operations(
             found.push(format!("{at}: {key} was {}, is {}", old[key], new[key]));
         }
     }
+
     let is = |one: &Value, other: &Value| one["name"] == other["name"] && one["in"] == other["in"];
     for parameter in list(&old["parameters"]) {
         let at = format!("{at}, parameter {}", parameter["name"]);
@@ -145,6 +146,7 @@ fn compare_operations(
             }
         }
     }
+
     for parameter in list(&new["parameters"]).iter().filter(|now| now["required"] == true) {
         if !list(&old["parameters"])
             .iter()
@@ -153,12 +155,14 @@ fn compare_operations(
             found.push(format!("{at}, parameter {}: did not have to be given", parameter["name"]));
         }
     }
+
     let before = &old["requestBody"];
     let now = &new["requestBody"];
     if now["required"] == true && before["required"] != true {
         found.push(format!("{at}: did not need a body"));
     }
     compare_contents(documents, &format!("{at}, body"), before, now, SENT, found);
+
     for (status, before) in entries(&old["responses"]) {
         let at = format!("{at}, answer {status}");
         let before = resolve(documents.old, before);
@@ -191,7 +195,7 @@ fn compare_contents(
     }
 }
 
-/// A text or a list of texts.
+/// Reads a string or an array of strings as a set.
 fn names(value: &Value) -> BTreeSet<&str> {
     value.as_str().into_iter().chain(list(value).iter().filter_map(Value::as_str)).collect()
 }
@@ -212,23 +216,26 @@ fn compare_schemas(
 
     let mut report = |what: String| found.push(format!("{at}: {what}"));
     for same in ["$ref", "format", "pattern"] {
-        // A condition that is gone refuses nothing.
+        // Removing a pattern cannot break a request.
         let loosened = new[same].is_null() && same == "pattern";
         if old[same] != new[same] && !loosened {
             report(format!("{same} was {}, is {}", old[same], new[same]));
         }
     }
+
     let types = names(&old["type"]);
     let now = names(&new["type"]);
     if (way.sent && !types.is_subset(&now)) || (way.received && !now.is_subset(&types)) {
         report(format!("was {types:?}, is {now:?}"));
     }
+
     for value in list(&old["enum"])
         .iter()
         .filter(|value| !list(&new["enum"]).contains(value) && !new["enum"].is_null())
     {
         report(format!("{value} is gone"));
     }
+
     let required = names(&old["required"]);
     let now = names(&new["required"]);
     for field in now.difference(&required).filter(|_| way.sent) {
@@ -237,6 +244,7 @@ fn compare_schemas(
     for field in required.difference(&now).filter(|_| way.received) {
         report(format!("{field} was in every answer"));
     }
+
     for (limit, is_upper) in [
         ("maxLength", true),
         ("maximum", true),
@@ -254,12 +262,14 @@ fn compare_schemas(
             report(format!("{limit} was {}, is {}", old[limit], new[limit]));
         }
     }
+
     for (field, before) in entries(&old["properties"]) {
         match &new["properties"][field] {
             Value::Null => found.push(format!("{at}: {field} is gone")),
             now => compare_schemas(documents, &format!("{at}, {field}"), before, now, way, found),
         }
     }
+
     for inner in ["items", "additionalProperties", "propertyNames"] {
         if old[inner].is_object() {
             compare_schemas(
@@ -272,6 +282,7 @@ fn compare_schemas(
             );
         }
     }
+
     for choice in ["oneOf", "anyOf", "allOf"] {
         for before in list(&old[choice]) {
             let is_there = |now: &Value| {

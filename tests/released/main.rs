@@ -1,8 +1,8 @@
-//! What people stored with a released version opens whole, and their poll goes on to its end: its
-//! databases on both engines, secrets, trustees' keys, credentials made outside the service,
-//! records, receipts and checkpoints. `README.md` beside this file says where they come from.
+//! Checks that data stored by each release can still be read and that its polls can be completed.
+//! This covers databases on both engines, secrets, trustee keys, external credentials, records,
+//! receipts and checkpoints. `README.md` explains where the fixtures come from.
 //!
-//! Everything is done as a program written against that release does it: over HTTP and by commands.
+//! The tests use only HTTP and the command line, as a client of that release would.
 
 #![allow(
     clippy::unwrap_used,
@@ -36,7 +36,7 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
-use estate::an_estate_goes_on_between_two_polls;
+use estate::governance_work_continues_after_an_upgrade;
 use poll::{Poll, Trustee};
 use releases::{B8D6329, C2E1700F8, C77508635, C77508635_STAGES, E0D8F23, RELEASES};
 use service::{Service, program, yepiao};
@@ -45,21 +45,21 @@ use stored::Stored;
 
 const DAY: i64 = 24 * 3600;
 
-/// Brings the database to today's form and looks whether anything was lost on the way; then starts
-/// the service.
+/// Migrates the database, asserts that nothing was lost and starts the service.
 fn opened(stored: &Stored) -> Service {
     let before = stored.content();
     let database = ["--database", stored.database()];
     yepiao(stored.folder(), &[&["migrate"], database.as_slice()].concat());
     let lost = stored.lost(&before);
     assert!(lost.is_empty(), "lost by the migrations:\n{}", lost.join("\n"));
+
     let more = ["--secrets-file", "secrets.toml", "--public-url", stored::ORIGIN];
     let seen = program(stored.folder(), &[&["doctor"], database.as_slice(), &more].concat())
         .output()
         .unwrap();
     let seen = String::from_utf8(seen.stdout).unwrap();
     assert_eq!(seen.matches("good  audit log").count(), 2, "{seen}");
-    // Messages were to go out by the poll's clock, which is months behind the machine's.
+    // Queued messages look overdue because the poll's clock is months behind the system clock.
     let bad: Vec<&str> = seen
         .lines()
         .filter(|line| line.starts_with("BAD") && !line.contains("messages waiting"))
@@ -68,11 +68,12 @@ fn opened(stored: &Stored) -> Service {
     Service::start(stored)
 }
 
-/// The roll hangs out. The chair changes what is asked, the meeting is announced, and people vote.
-fn from_the_published_roll_to_a_vote(stored: &Stored) {
+/// The chair edits the agenda and announces the meeting, and an owner votes.
+fn a_poll_with_a_published_roll_can_proceed_to_voting(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
     assert_eq!(poll.state(), "roll_published");
+
     let matter =
         json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
     poll.chair.change("PUT", &poll.path(""), &json!({ "title": "业主大会", "items": [matter] }));
@@ -80,6 +81,7 @@ fn from_the_published_roll_to_a_vote(stored: &Stored) {
     let [opens, closes] = [16, 24]
         .map(|days| (service.now() + jiff::SignedDuration::from_secs(days * DAY)).to_string());
     poll.chair.change("POST", &poll.path("announce"), &json!({ "opens": opens, "closes": closes }));
+
     poll.chair.post(
         &poll.path("voters"),
         &json!({ "made_by": "service", "because": "业主同意由系统制作" }),
@@ -89,20 +91,22 @@ fn from_the_published_roll_to_a_vote(stored: &Stored) {
     poll.chair.post(&poll.path("opening"), &json!({}));
     let slips = poll.slips();
     assert_eq!(slips.len(), stored.release.voters);
+
     service.wait(16 * DAY + 60);
     poll.comes_to("open");
     poll.votes(slips[0]["link"].as_str().unwrap(), "new-receipt");
     assert_eq!(poll.turnout(), 1);
 }
 
-/// People vote already. A slip printed by the release votes, paper comes, and the trustees open the
-/// sums with their old keys.
-fn from_an_open_poll_to_its_result(stored: &Stored) {
+/// An owner votes with a slip that the release printed, paper ballots arrive, and the trustees
+/// decrypt the totals with their old keys.
+fn an_open_poll_can_be_completed_and_counted(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
     let voted = stored.release.early_turnout;
     assert_eq!((poll.state().as_str(), poll.turnout()), ("open", voted));
     poll.checks_receipt("receipt", &[]);
+
     let slip = stored.text("slip");
     let slips = poll.slips();
     let place = slips
@@ -112,10 +116,12 @@ fn from_an_open_poll_to_its_result(stored: &Stored) {
     poll.votes(slip.trim(), "new-receipt");
     poll.checks_receipt("new-receipt", &[]);
     assert_eq!(poll.turnout(), voted + 1);
-    // Two who have not voted, and one who has.
+
+    // Return paper ballots from two new voters and from one who has voted online.
     let [first, second] = stored.release.absent.map(|place| &slips[place]);
     let area =
         poll.returns_papers(&[(first, "valid"), (second, "valid"), (&slips[place], "duplicate")]);
+
     poll.closes();
     poll.counts_papers(2, area);
     let trustees = [1, 3].map(|place| Trustee { place, key: format!("keys/trustee{place}") });
@@ -129,13 +135,14 @@ fn from_an_open_poll_to_its_result(stored: &Stored) {
     assert_eq!(verified["receipt"]["fate"], "counts");
 }
 
-/// The result hangs out. Objections are answered, it becomes final, and the record is still the one
-/// that people have.
-fn from_the_published_result_to_its_filing(stored: &Stored) {
+/// Objections are answered and the result becomes final. The record must match the copy that people
+/// already downloaded.
+fn a_published_result_can_be_finalised_and_filed(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
     assert_eq!((poll.state().as_str(), poll.turnout()), ("published", stored.release.turnout));
     poll.checks_receipt("receipt", &["--checkpoint", "head"]);
+
     let answer = json!({ "decision": "rejected", "summary": "已核对", "answer": "已核对，没有改变。",
         "disputed": { "people": 1, "area_centi_m2": 8000 } });
     let objections = poll.chair.get(&poll.path("objections"));
@@ -149,6 +156,7 @@ fn from_the_published_result_to_its_filing(stored: &Stored) {
         let etag = format!("\"{}\"", objection["version"]);
         poll.chair.ask("PUT", &answers, &[("If-Match", &etag)], answer.to_string().as_bytes());
     }
+
     service.wait(9 * DAY);
     poll.comes_to("final");
     poll.downloads_record("today.zip");
@@ -160,23 +168,25 @@ fn from_the_published_result_to_its_filing(stored: &Stored) {
     };
     // Every file in it has the same digest.
     assert_eq!(seen("today.zip"), seen("record.zip"));
+
     poll.chair.change("POST", &poll.path("file"), &Value::Null);
     assert_eq!(poll.state(), "filed");
 }
 
-/// The result is filed. Visits, the proxy, the opening of the boxes and the dealings with the
-/// office are told as they were, and what is sealed of them opens for the bundle, until it is
-/// erased.
-fn from_the_filing_to_its_bundle(stored: &Stored) {
+/// Visits, the proxy, the box opening and the correspondence with the office are unchanged. Their
+/// encrypted parts appear in the bundle until they are erased.
+fn a_filed_poll_can_be_exported_and_later_erased(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
     assert_eq!(poll.state(), "filed");
+
     let mut answers: Value = serde_json::from_str(&stored.release.output("answers.json")).unwrap();
     answers["doors"].as_object_mut().unwrap().remove("now");
     for (path, old) in answers.as_object().unwrap() {
         let found = output::differences(old, &poll.chair.get(&poll.path(path)));
         assert!(found.is_empty(), "{path}:\n{}", found.join("\n"));
     }
+
     let mut bundle =
         zip::ZipArchive::new(Cursor::new(poll.chair.download(&poll.path("filing/bundle"))))
             .unwrap();
@@ -189,14 +199,16 @@ fn from_the_filing_to_its_bundle(stored: &Stored) {
     {
         assert!(all.contains(text), "{text}");
     }
+
     // In `b8d6329` the election was final before there were terms.
     let terms = poll.path("").split("/polls/").next().unwrap().to_owned() + "/terms";
     let term = service::waits("the term", || poll.chair.get(&terms)["items"].get(0).cloned());
     assert!(term["poll"] == poll.id.as_str() && term["members"][0]["unit"].is_object(), "{term}");
+
     erasure::years_later_only_the_result_is_left(stored, &service, &poll);
 }
 
-/// The stories of a release, each on SQLite and on PostgreSQL.
+/// Declares a release's tests for both SQLite and PostgreSQL.
 macro_rules! stories {
     ($module:ident, $release:ident: $($story:ident: $state:literal,)*) => {
         mod $module {
@@ -222,35 +234,35 @@ macro_rules! stories {
 
 stories! {
     e0d8f23, E0D8F23:
-    from_an_open_poll_to_its_result: "open",
-    from_the_published_roll_to_a_vote: "roll_published",
-    from_the_published_result_to_its_filing: "published",
+    an_open_poll_can_be_completed_and_counted: "open",
+    a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
+    a_published_result_can_be_finalised_and_filed: "published",
 }
 
 stories! {
     b8d6329, B8D6329:
-    from_an_open_poll_to_its_result: "open",
-    from_the_published_roll_to_a_vote: "roll_published",
-    from_the_published_result_to_its_filing: "published",
-    from_the_filing_to_its_bundle: "filed",
+    an_open_poll_can_be_completed_and_counted: "open",
+    a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
+    a_published_result_can_be_finalised_and_filed: "published",
+    a_filed_poll_can_be_exported_and_later_erased: "filed",
 }
 
 stories! {
     c2e1700f8, C2E1700F8:
-    from_an_open_poll_to_its_result: "open",
-    from_the_published_roll_to_a_vote: "roll_published",
-    from_the_published_result_to_its_filing: "published",
-    from_the_filing_to_its_bundle: "filed",
-    an_estate_goes_on_between_two_polls: "estate",
+    an_open_poll_can_be_completed_and_counted: "open",
+    a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
+    a_published_result_can_be_finalised_and_filed: "published",
+    a_filed_poll_can_be_exported_and_later_erased: "filed",
+    governance_work_continues_after_an_upgrade: "estate",
 }
 
 stories! {
     c77508635, C77508635:
-    from_an_open_poll_to_its_result: "open",
-    from_the_published_roll_to_a_vote: "roll_published",
-    from_the_published_result_to_its_filing: "published",
-    from_the_filing_to_its_bundle: "filed",
-    an_estate_goes_on_between_two_polls: "estate",
+    an_open_poll_can_be_completed_and_counted: "open",
+    a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
+    a_published_result_can_be_finalised_and_filed: "published",
+    a_filed_poll_can_be_exported_and_later_erased: "filed",
+    governance_work_continues_after_an_upgrade: "estate",
 }
 
 stories! { c77508635_draft, C77508635_STAGES: the_poll_elects_its_committee: "draft", }
@@ -272,8 +284,8 @@ stories! { c77508635_final, C77508635_STAGES: the_poll_elects_its_committee: "fi
 fn credentials_made_outside_the_service_are_read() {
     for release in RELEASES {
         let folder = stored::unpacked(release);
-        // The authority's machine: the private list gives the slips whose public halves the service
-        // was given.
+        // The slips made from the authority's private list must match the public credentials given
+        // to the service.
         let poll = ["--weborigin", "https://vote.example.cn", "--uuid", "UwXzmBYkGiBN1Wv6b1BfCc"];
         let private = [
             "--private",
@@ -284,6 +296,7 @@ fn credentials_made_outside_the_service_are_read() {
             "slips.csv",
         ];
         yepiao(folder.path(), &[&["credentials", "slips"], poll.as_slice(), &private].concat());
+
         let slips = std::fs::read_to_string(folder.path().join("slips.csv")).unwrap();
         let points: Value = serde_json::from_slice(
             &std::fs::read(folder.path().join("authority/points.json")).unwrap(),

@@ -1,5 +1,4 @@
-//! What commands print for programs (`--json`), held against what the release printed for the same
-//! files.
+//! Compares the `--json` output of commands with what each release printed for the same files.
 
 use std::path::Path;
 
@@ -9,13 +8,13 @@ use super::releases::{RELEASES, Release};
 use super::service::program;
 use super::stored::unpacked;
 
-/// Words for people, which may change.
+/// Human-readable fields, whose wording may change.
 const WORDS: [&str; 5] = ["text", "message", "says", "zh", "en"];
 
-/// Wrong in e0d8f23: it named the end before the voting was extended.
+/// Release e0d8f23 wrongly reported the original closing time of an extended poll.
 const CORRECTED: &str = "/remarks/window/until: was";
 
-/// One line for each value that is gone or another one. More fields are no difference.
+/// Reports each missing or changed value. Added fields are ignored.
 fn compare(words: &[&str], at: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) => {
@@ -43,7 +42,7 @@ pub(crate) fn differences(old: &Value, new: &Value) -> Vec<String> {
     differences_except(&WORDS, old, new)
 }
 
-/// The same, where only the fields named in `words` may have another text.
+/// Like [`differences`], but only the fields in `words` may be reworded.
 pub(crate) fn differences_except(words: &[&str], old: &Value, new: &Value) -> Vec<String> {
     let mut found = Vec::new();
     compare(words, "", old, new, &mut found);
@@ -63,7 +62,7 @@ fn check_output(release: &Release, folder: &Path, command: &str, code: i32, prin
 }
 
 #[test]
-fn of_verify() {
+fn verify_json_output_matches_each_release() {
     for release in RELEASES {
         let folder = unpacked(release);
         let check = |command, printed| check_output(release, folder.path(), command, 0, printed);
@@ -87,7 +86,7 @@ fn of_verify() {
 }
 
 #[test]
-fn of_receipt_and_roll_check() {
+fn receipt_and_roll_check_json_output_matches_each_release() {
     for release in RELEASES {
         let folder = unpacked(release);
         std::fs::write(folder.path().join("roll.csv"), include_str!("e0d8f23/output/roll.csv"))

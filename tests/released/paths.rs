@@ -1,11 +1,9 @@
-//! What people have programmed against a released version still works: the library's public items,
-//! commands with their flags and environment variables, and the REST interface. One folder in
-//! `tests/released` for each release says what there was.
+//! Checks that the library's public items, the command line and the REST API stay compatible with
+//! each release. Each release's folder in `tests/released` records its interfaces.
 //!
-//! Names may change: the old one stays beside the new one. Nothing here is changed to make a test
-//! pass.
+//! A renamed item must keep its old name as an alias. Never edit these records to make a test pass.
 
-/// It is tested by being compiled.
+/// Compiles only if the release's public items still exist.
 #[rustfmt::skip]
 #[allow(
     clippy::all,
@@ -20,7 +18,7 @@
 )]
 #[path = "e0d8f23/library.rs"]
 mod library_e0d8f23;
-/// It is tested by being compiled.
+/// Compiles only if the release's public items still exist.
 #[rustfmt::skip]
 #[allow(
     clippy::all,
@@ -35,7 +33,7 @@ mod library_e0d8f23;
 )]
 #[path = "b8d6329/library.rs"]
 mod library_b8d6329;
-/// It is tested by being compiled.
+/// Compiles only if the release's public items still exist.
 #[rustfmt::skip]
 #[allow(
     clippy::all,
@@ -50,7 +48,7 @@ mod library_b8d6329;
 )]
 #[path = "2e1700f8/library.rs"]
 mod library_2e1700f8;
-/// It is tested by being compiled.
+/// Compiles only if the release's public items still exist.
 #[rustfmt::skip]
 #[allow(
     clippy::all,
@@ -114,8 +112,8 @@ const RELEASES: [Release; 4] = [
     },
 ];
 
-/// What `yepiao` says in English: the exit code and both outputs. Every variable that is given is
-/// the only one in its environment.
+/// Runs `yepiao` in English with only the given environment. Returns the exit code and combined
+/// output.
 fn yepiao(arguments: &[&str], environment: &BTreeMap<&str, &str>) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     let out = command
@@ -128,7 +126,7 @@ fn yepiao(arguments: &[&str], environment: &BTreeMap<&str, &str>) -> (Option<i32
     (out.status.code(), String::from_utf8([out.stdout, out.stderr].concat()).unwrap())
 }
 
-/// What has to be given: flags and values outside of brackets.
+/// Returns the required arguments, which are those outside brackets in the usage line.
 fn required(usage: &str) -> BTreeSet<&str> {
     let mut depth = 0_usize;
     let mut found = BTreeSet::new();
@@ -142,12 +140,13 @@ fn required(usage: &str) -> BTreeSet<&str> {
 }
 
 #[test]
-fn every_command_takes_its_flags_and_variables() {
+fn every_command_still_accepts_its_released_flags_and_variables() {
     RELEASES.iter().for_each(check_commands);
 }
 
 fn check_commands(release: &Release) {
-    // Flags with a value each, defaults and variables of every command; its usage.
+    // Maps each command to its usage line and its flags, each with a sample value, default and
+    // variable.
     let mut commands: BTreeMap<&str, (&str, Vec<[&str; 4]>)> = BTreeMap::new();
     for line in release.commands.lines().skip(1) {
         let [command, flag, value, default, variable] =
@@ -160,10 +159,12 @@ fn check_commands(release: &Release) {
         }
     }
     assert_eq!(commands.len(), release.command_count);
+
     let mut broken = Vec::new();
     for (command, (usage, flags)) in &commands {
         let words: Vec<&str> = command.split(' ').collect();
-        // An unknown argument ends the program before it does anything, and the first one is named.
+        // Parsing stops at the first unknown argument, so an error about the last one shows that
+        // the others were accepted.
         let mut line = words.clone();
         for [flag, value, ..] in flags {
             line.push(flag);
@@ -174,6 +175,7 @@ fn check_commands(release: &Release) {
         if code != Some(2) || !said.contains("'--not-there'") {
             broken.push(format!("yepiao {}: {said}", line.join(" ")));
         }
+
         let variables: BTreeMap<&str, &str> = flags
             .iter()
             .filter(|flag| !flag[3].is_empty())
@@ -190,12 +192,14 @@ fn check_commands(release: &Release) {
                 broken.push(format!("yepiao {command}: {flag} was read from {variable}"));
             }
         }
+
         let now = help.split_once(&format!("Usage: yepiao {command} ")).unwrap().1;
         let now = now.split_once(" Options:").unwrap().0.split(" Arguments:").next().unwrap();
         for more in required(now).difference(&required(usage)) {
             broken.push(format!("yepiao {command}: {more} did not have to be given"));
         }
     }
+
     assert!(broken.is_empty(), "no longer as in {}:\n{}", release.commit, broken.join("\n"));
 }
 
@@ -213,7 +217,7 @@ pub(crate) static RELEASED_DOCUMENTS: LazyLock<Vec<Value>> = LazyLock::new(|| {
 });
 
 #[test]
-fn every_request_and_answer_is_as_programs_know_it() {
+fn the_api_is_compatible_with_every_release() {
     for (release, old) in RELEASES.iter().zip(RELEASED_DOCUMENTS.iter()) {
         let broken = interface::differences(old, &CURRENT_DOCUMENT);
         assert!(broken.is_empty(), "no longer as in {}:\n{}", release.commit, broken.join("\n"));
@@ -247,7 +251,7 @@ fn every_problem_keeps_its_status_and_code() {
     );
 }
 
-/// A small document with one change: what is said of it.
+/// Applies one change to a small document and returns the reported differences.
 fn changed(pointer: &str, to: Value) -> Vec<String> {
     let name = json!({ "type": "object", "required": ["name"], "properties": {
         "name": { "type": "string", "maxLength": 20 },
@@ -277,6 +281,7 @@ fn changed(pointer: &str, to: Value) -> Vec<String> {
         } } },
         "components": { "schemas": { "New": name, "Made": name } },
     });
+
     let mut new = old.clone();
     let (parent, key) = pointer.rsplit_once('/').unwrap();
     let parent = new.pointer_mut(parent).unwrap();
@@ -291,12 +296,13 @@ fn changed(pointer: &str, to: Value) -> Vec<String> {
 }
 
 #[test]
-fn additions_to_the_interface_pass_and_breaks_are_named() {
+fn api_additions_pass_and_breaking_changes_are_reported() {
     let new = "/components/schemas/New";
     let made = "/components/schemas/Made";
     let post = "/paths/~1x/post";
     let text = json!({ "type": "string" });
     let text_or_null = json!({ "oneOf": [text, { "type": "null" }] });
+
     for (pointer, to) in [
         (format!("{new}/properties/name"), text_or_null),
         (format!("{new}/properties/more"), text.clone()),
@@ -311,6 +317,7 @@ fn additions_to_the_interface_pass_and_breaks_are_named() {
     ] {
         assert_eq!(changed(&pointer, to), [""; 0], "{pointer}");
     }
+
     for (pointer, to) in [
         ("/paths/~1x".into(), Value::Null),
         (format!("{post}/operationId"), json!("x_create")),

@@ -1,4 +1,4 @@
-//! The stored poll on its way, and who moves it.
+//! Helpers that advance the stored poll through its stages.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader, Read as _};
@@ -11,7 +11,7 @@ use yepiao::election::credential::PrivateCredential;
 
 use super::service::{Person, Service, program, waits, yepiao};
 
-/// A photo of a notice board and one of a signed sheet.
+/// Used as the photo of both the notice board and the signed tally sheet.
 const PHOTO: &[u8] = include_bytes!("../../src/cli/demo/board.png");
 const PASSPHRASE: &str = "a passphrase for this test";
 
@@ -23,9 +23,9 @@ pub(crate) fn public_half(link: &str) -> String {
     Point::generator_times(&credential.secret(poll)).encode().to_string()
 }
 
-/// One of those who open the sums.
+/// A trustee who helps to decrypt the totals.
 pub(crate) struct Trustee {
-    /// On the list, from 1.
+    /// The trustee's position, starting at 1.
     pub(crate) place: usize,
     /// The folder with `my.key` and `passphrase`.
     pub(crate) key: String,
@@ -41,7 +41,7 @@ pub(crate) struct Poll<'s> {
     tellers: [Person<'s>; 2],
 }
 
-/// The chair changes what has a version.
+/// The chair, with a helper for requests that need the poll's ETag.
 pub(crate) struct Chair<'s> {
     person: Person<'s>,
     poll: String,
@@ -56,7 +56,7 @@ impl<'s> std::ops::Deref for Chair<'s> {
 }
 
 impl Chair<'_> {
-    /// Changes the poll as it is now.
+    /// Sends a request with the poll's current ETag.
     #[track_caller]
     pub(crate) fn change(&self, method: &str, path: &str, body: &Value) {
         let (_, etag) = self.ask("GET", &self.poll, &[], b"");
@@ -77,12 +77,12 @@ impl<'s> Poll<'s> {
         Self { service, folder, id, chair: Chair { person, poll: path.clone() }, path, tellers }
     }
 
-    /// Below the poll, for the staff.
+    /// Returns a staff path under the poll.
     pub(crate) fn path(&self, rest: &str) -> String {
         if rest.is_empty() { self.path.clone() } else { format!("{}/{rest}", self.path) }
     }
 
-    /// Below the poll, for everybody.
+    /// Fetches a public resource under the poll.
     fn public(&self, rest: &str) -> Vec<u8> {
         self.service.get(&format!("/api/v1/public/polls/{}/{rest}", self.id))
     }
@@ -95,13 +95,13 @@ impl<'s> Poll<'s> {
         self.chair.get(&self.path)["state"].as_str().unwrap().to_owned()
     }
 
-    /// Waits until the service has moved the poll by itself.
+    /// Waits until the scheduler has moved the poll to `state`.
     #[track_caller]
     pub(crate) fn comes_to(&self, state: &str) {
         waits(state, || (self.state() == state).then_some(()));
     }
 
-    /// How many took part.
+    /// The number of voters who took part.
     pub(crate) fn turnout(&self) -> u64 {
         self.json("turnout")["turnout"]["took_part"]["people"].as_u64().unwrap()
     }
@@ -111,7 +111,7 @@ impl<'s> Poll<'s> {
         self.chair.post(&self.path("slips/print"), &json!({}))["slips"].as_array().unwrap().clone()
     }
 
-    /// New trustees, each with a key of their own that is needed.
+    /// Appoints trustees and generates a key for each. All of them are needed to decrypt.
     pub(crate) fn makes_keys(&self, names: &[&str]) -> Vec<Trustee> {
         let made = self.chair.post(&self.path("trustees"), &json!({ "singles": names }));
         for (name, link) in names.iter().zip(made["links"].as_array().unwrap()) {
@@ -128,6 +128,7 @@ impl<'s> Poll<'s> {
                 &[&["trustee", "keygen", "--key", &key, "--out", &public], more.as_slice()]
                     .concat(),
             );
+
             let message = fs::read_to_string(self.folder.join(public)).unwrap();
             let body = json!({ "secret": secret(link), "step": 1, "message": message });
             self.service.post("/api/v1/public/trustee/messages", &body);
@@ -139,7 +140,7 @@ impl<'s> Poll<'s> {
             .collect()
     }
 
-    /// The notice of the meeting, with a photo from every board.
+    /// Posts the meeting notice, with a photo of every notice board.
     pub(crate) fn hangs_out_notice(&self) {
         let mut draft = self.chair.post(&self.path("notices"), &json!({ "kind": "meeting" }));
         let notice = self.path(&format!("notices/{}", draft["id"].as_str().unwrap()));
@@ -147,6 +148,7 @@ impl<'s> Poll<'s> {
             part["text"] =
                 part["text"].as_str().unwrap().replace("【请填写】", "北门活动室").into();
         }
+
         let body = json!({
             "parts": draft["parts"],
             "places": draft["places"],
@@ -166,7 +168,8 @@ impl<'s> Poll<'s> {
         }
     }
 
-    /// Somebody votes with `yepiao vote` for the first answers; a teller looks at the document.
+    /// Votes for the first options with `yepiao vote`, while a teller confirms the voter's
+    /// identity.
     pub(crate) fn votes(&self, link: &str, receipt: &str) {
         let election = self.json("opening/election.json");
         let chosen = |question: &Value| {
@@ -177,6 +180,7 @@ impl<'s> Poll<'s> {
         let choices: Vec<Vec<u8>> =
             election["questions"].as_array().unwrap().iter().map(chosen).collect();
         fs::write(self.folder.join("choices"), json!(choices).to_string()).unwrap();
+
         let line = [
             "vote",
             link,
@@ -193,6 +197,7 @@ impl<'s> Poll<'s> {
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
+
         let mut said = BufReader::new(voter.stderr.take().unwrap());
         let mut line = String::new();
         said.read_line(&mut line).unwrap();
@@ -212,8 +217,8 @@ impl<'s> Poll<'s> {
         assert!(said.contains("its ballot stands in the log"), "{said}");
     }
 
-    /// Papers go to these voters and come back in sound envelopes, with this fate; the area of
-    /// those that count.
+    /// Issues and receives paper ballots, asserting each outcome. Returns the total area of the
+    /// valid ones.
     pub(crate) fn returns_papers(&self, voters: &[(&Value, &str)]) -> u64 {
         let [hands_out, takes_in] = &self.tellers;
         hands_out.post(&self.path("papers"), &json!({ "count": voters.len() }));
@@ -221,6 +226,7 @@ impl<'s> Poll<'s> {
             voters.iter().map(|(slip, _)| json!({ "number": slip["number"] })).collect();
         let issued = hands_out
             .post(&self.path("papers/issue"), &json!({ "voters": numbers, "handed": true }));
+
         let mut area = 0;
         for (paper, (_, fate)) in issued["papers"].as_array().unwrap().iter().zip(voters) {
             let envelope = json!({ "serial": paper["serial"], "envelope": "sound" });
@@ -233,7 +239,7 @@ impl<'s> Poll<'s> {
         area
     }
 
-    /// The hour comes at which the voting ends.
+    /// Advances the clock until voting closes.
     pub(crate) fn closes(&self) {
         let opening = self.chair.get(&self.path("opening"));
         let close =
@@ -243,7 +249,8 @@ impl<'s> Poll<'s> {
         self.comes_to("closed");
     }
 
-    /// Both tellers count that all papers chose the first answers, and seal the sheet.
+    /// Both tellers enter a tally in which every paper ballot chose the first options, and seal the
+    /// tally sheet.
     pub(crate) fn counts_papers(&self, people: u64, area: u64) {
         let [first, second] = &self.tellers;
         let balance = first.get(&self.path("papers"))["balance"].clone();
@@ -253,6 +260,7 @@ impl<'s> Poll<'s> {
             "void": 0,
             "duplicate": balance["duplicate"]
         });
+
         let all = json!({ "people": people, "area": area });
         let none = json!({ "people": 0, "area": 0 });
         let counted = |question: &Value| {
@@ -262,6 +270,7 @@ impl<'s> Poll<'s> {
                 answers.map(|answer| if answer < marks { &all } else { &none }).collect();
             json!({ "options": options, "valid": all, "blank": none, "invalid": none })
         };
+
         let election = self.json("opening/election.json");
         let questions: Vec<Value> =
             election["questions"].as_array().unwrap().iter().map(counted).collect();
@@ -269,6 +278,7 @@ impl<'s> Poll<'s> {
             teller
                 .post(&self.path("papers/tally"), &json!({ "pile": pile, "questions": questions }));
         }
+
         let kept = first.ask("PUT", &self.path("papers/scan"), &[], PHOTO).0;
         second.ask("GET", &self.path("papers/scan"), &[], b"");
         second.post(&self.path("papers/seal"), &json!({ "scan": kept["scan"] }));
@@ -282,7 +292,7 @@ impl<'s> Poll<'s> {
         fs::write(self.folder.join(name), self.public("record")).unwrap();
     }
 
-    /// Trustees check the record, sign, and give their parts, each with a new link.
+    /// Each trustee gets a new link, checks and signs the record, and submits a partial decryption.
     pub(crate) fn opens_sums(&self, trustees: &[Trustee]) {
         self.count_comes_to("signing");
         let links: Vec<String> = trustees
@@ -315,6 +325,7 @@ impl<'s> Poll<'s> {
                 line.extend(["--out", &out]);
                 line.extend(more);
                 yepiao(self.folder, &line);
+
                 let made = fs::read_to_string(self.folder.join(&out)).unwrap();
                 self.service.post(
                     &format!("/api/v1/public/trustee/{sent}"),
@@ -329,7 +340,7 @@ impl<'s> Poll<'s> {
     }
 }
 
-/// What stands behind `#` in a trustee's link.
+/// Extracts the secret from a trustee's link.
 fn secret(made: &Value) -> String {
     made["link"].as_str().unwrap().split_once('#').unwrap().1.to_owned()
 }

@@ -1,4 +1,4 @@
-//! The releases, and what the stories have to know of their polls.
+//! The releases and the facts about their stored polls that the tests need.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -10,14 +10,14 @@ pub(crate) struct Release {
     pub(crate) commit: &'static str,
     /// The files of `poll.tar.zst`, by name.
     pub(crate) files: LazyLock<BTreeMap<String, Vec<u8>>>,
-    /// The states of which there is a database, each with a time just after it was copied.
+    /// The states that have a saved database, each with a time just after it was saved.
     pub(crate) times: &'static [(&'static str, &'static str)],
     pub(crate) voters: usize,
-    /// How many had taken part at `open`.
+    /// The turnout in the `open` snapshot.
     pub(crate) early_turnout: u64,
-    /// How many took part in the end.
+    /// The final turnout.
     pub(crate) turnout: u64,
-    /// The places among the slips of two who had not voted at `open`.
+    /// The slip indices of two voters who have not voted in the `open` snapshot.
     pub(crate) absent: [usize; 2],
     /// Whether it signed boards and lists. Such a release also issued cookies and API tokens.
     pub(crate) has_evidence: bool,
@@ -54,7 +54,7 @@ pub(crate) static B8D6329: Release = Release {
     has_evidence: false,
 };
 
-/// A name cannot begin with a digit.
+/// The `C` prefix is needed because an identifier cannot start with a digit.
 pub(crate) static C2E1700F8: Release = Release {
     commit: "2e1700f8",
     files: LazyLock::new(|| pack::files(include_bytes!("2e1700f8/poll.tar.zst"))),
@@ -117,7 +117,7 @@ pub(crate) static C77508635_STAGES: Release = Release {
 pub(crate) static RELEASES: [&Release; 4] = [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635];
 
 impl Release {
-    /// A file of its folder `output`.
+    /// Reads a file from the release's `output` folder.
     pub(crate) fn output(&self, name: &str) -> String {
         std::fs::read_to_string(format!(
             "{}/tests/released/{}/output/{name}",

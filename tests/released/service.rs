@@ -1,4 +1,4 @@
-//! Today's program: its commands, and the service over HTTP.
+//! Helpers for running the current binary's commands and calling its service.
 
 use std::cell::RefCell;
 use std::fs::{self, File};
@@ -10,13 +10,13 @@ use serde_json::{Value, json};
 
 use super::stored::{ORIGIN, Stored};
 
-/// Of every account.
+/// The password of every stored account.
 const PASSWORD: &str = "four-words-nobody-guesses";
 
 /// Ends a test that hangs. It is far longer than any step takes on a busy machine.
 const HANG_SECONDS: u64 = 600;
 
-/// The program in this folder, in English, with nothing in its environment.
+/// Builds a command that runs in `folder`, in English, with an empty environment.
 pub(crate) fn program(folder: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command
@@ -28,7 +28,7 @@ pub(crate) fn program(folder: &Path, arguments: &[&str]) -> Command {
     command
 }
 
-/// Runs a command, which has to succeed; what it printed.
+/// Runs a command, asserts that it succeeds and returns its standard output.
 #[track_caller]
 pub(crate) fn yepiao(folder: &Path, arguments: &[&str]) -> String {
     let out = program(folder, arguments).output().unwrap();
@@ -39,7 +39,7 @@ pub(crate) fn yepiao(folder: &Path, arguments: &[&str]) -> String {
     said
 }
 
-/// Looks again until there is something.
+/// Polls until `look` returns a value.
 #[track_caller]
 pub(crate) fn waits<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let begun = Instant::now();
@@ -52,14 +52,14 @@ pub(crate) fn waits<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     panic!("{what} did not come in {HANG_SECONDS} seconds");
 }
 
-/// The service on a database. Dropped, it ends.
+/// A running service. It stops when dropped.
 pub(crate) struct Service {
     child: Child,
     url: String,
 }
 
 impl Service {
-    /// With the release's flags; its clock goes on where it was.
+    /// Starts the service with the release's flags and resumes the clock at the snapshot's time.
     pub(crate) fn start(stored: &Stored) -> Self {
         let mut command =
             program(stored.folder(), &["serve", "--listen", "127.0.0.1:0", "--public-url", ORIGIN]);
@@ -68,6 +68,7 @@ impl Service {
         for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
             command.args([rate, "1000000"]);
         }
+
         let log = stored.folder().join("service.log");
         let mut child = command.stderr(File::create(&log).unwrap()).spawn().unwrap();
         let url = waits("the service", || {
@@ -101,7 +102,7 @@ impl Service {
             .unwrap()
     }
 
-    /// What everybody may see.
+    /// Fetches a public resource.
     #[track_caller]
     pub(crate) fn get(&self, path: &str) -> Vec<u8> {
         let answer = self.send("GET", path, &[], b"");
@@ -114,7 +115,7 @@ impl Service {
         answer.into_bytes()
     }
 
-    /// JSON for JSON, from somebody without an account.
+    /// Posts JSON anonymously and returns the JSON response.
     #[track_caller]
     pub(crate) fn post(&self, path: &str, body: &Value) -> Value {
         let answer = self.send(
@@ -133,7 +134,7 @@ impl Service {
         seen["now"].as_str().unwrap().parse().unwrap()
     }
 
-    /// Lets so many seconds pass.
+    /// Advances the test clock.
     pub(crate) fn wait(&self, seconds: i64) {
         self.post("/api/test-clock", &json!({ "seconds": seconds }));
     }
@@ -146,7 +147,7 @@ impl Drop for Service {
     }
 }
 
-/// Somebody with an account; signs in again when the session has ended.
+/// A user who signs in again automatically when the session expires.
 pub(crate) struct Person<'s> {
     service: &'s Service,
     login: &'static str,
@@ -175,7 +176,7 @@ impl<'s> Person<'s> {
     ) -> minreq::Response {
         let once = || {
             let bearer = format!("Bearer {}", self.token.borrow());
-            // A file says itself what it is.
+            // The service detects a file's type from its content.
             let kind = if body.starts_with(b"{") {
                 "application/json"
             } else {
@@ -189,6 +190,7 @@ impl<'s> Person<'s> {
                 body,
             )
         };
+
         let mut answer = once();
         if answer.status_code == 401 {
             self.signs_in();
@@ -212,7 +214,7 @@ impl<'s> Person<'s> {
         answer
     }
 
-    /// The answer to a `GET`, whatever it is. The person must be signed in.
+    /// Sends a `GET` without checking the status. The user must already be signed in.
     pub(crate) fn try_get(&self, path: &str) -> minreq::Response {
         self.service.send(
             "GET",
@@ -222,7 +224,7 @@ impl<'s> Person<'s> {
         )
     }
 
-    /// The answer with its ETag.
+    /// Returns the JSON response and its ETag.
     #[track_caller]
     pub(crate) fn ask(
         &self,

@@ -1,5 +1,4 @@
-//! What a release has written, unpacked: files in a folder of their own, and a database of either
-//! engine.
+//! Unpacks a release's files into a temporary folder and loads its database into either engine.
 
 use std::fs;
 use std::io::{Cursor, Write as _};
@@ -16,21 +15,22 @@ use super::cluster::Database;
 use super::content::{Content, Engine};
 use super::releases::Release;
 
-/// Where the service of the poll said it was: it stands on slips and in the log's name.
+/// The original public URL, which appears on slips and in the log's name.
 pub(crate) const ORIGIN: &str = "http://127.0.0.1:8121";
 
 /// A database with the files that belong to it.
 pub(crate) struct Stored {
     pub(crate) release: &'static Release,
-    /// What the poll's clock showed.
+    /// The time on the test clock when the snapshot was taken.
     pub(crate) time: &'static str,
     folder: TempDir,
     database: String,
-    /// Dropped with it.
+    /// Keeps the PostgreSQL database alive.
     _postgres: Option<Database>,
 }
 
-/// All files but the databases, readable by nobody else. A record is a zip again.
+/// Unpacks everything except the databases with owner-only permissions, and rebuilds the record ZIP
+/// files.
 pub(crate) fn unpacked(release: &Release) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     for (name, bytes) in
@@ -41,6 +41,7 @@ pub(crate) fn unpacked(release: &Release) -> TempDir {
         fs::write(&path, bytes).unwrap();
         fs::set_permissions(&path, fs::Permissions::from_mode(0o600)).unwrap();
     }
+
     for record in ["record", "closed"] {
         let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
         for name in std::str::from_utf8(&release.files[&format!("{record}.order")]).unwrap().lines()
@@ -69,12 +70,13 @@ impl Stored {
         }
     }
 
-    /// The same rows in the tables that the release made on PostgreSQL.
+    /// Copies the SQLite rows into the release's PostgreSQL schema.
     pub(crate) fn on_postgres(release: &'static Release, state: &str) -> Self {
         let postgres = Database::new();
         let sqlite = Self::on_sqlite(release, state);
         let mut from = sqlite.engine();
         let mut to = PgConnection::establish(postgres.url()).unwrap();
+
         let run = |to: &mut PgConnection, name: &str| {
             to.batch_execute(std::str::from_utf8(&release.files[name]).unwrap()).unwrap();
         };
@@ -92,7 +94,8 @@ impl Stored {
             );
             sql_query(insert).bind::<Text, _>(rows).execute(&mut to).unwrap();
         }
-        // Keys, conditions and triggers.
+
+        // Add the keys, constraints and triggers.
         run(&mut to, "post-data.sql");
         let database = postgres.url().to_owned();
         Self { database, _postgres: Some(postgres), ..sqlite }
@@ -123,7 +126,7 @@ impl Stored {
         Content::new(&mut self.engine())
     }
 
-    /// What was there before and is not now.
+    /// Describes the data that has been lost or changed since `before`.
     pub(crate) fn lost(&self, before: &Content) -> Vec<String> {
         before.missing_in(&mut self.engine())
     }

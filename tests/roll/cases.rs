@@ -64,7 +64,7 @@ fn each_sample_file_gives_its_expected_result() {
 }
 
 #[test]
-fn split_cells_reversed_sheets_and_saving_as_text_change_nothing() {
+fn unmerging_cells_reordering_sheets_and_saving_as_csv_give_the_same_result() {
     // The formulas' results are not in the file, so they cannot be copied.
     for case in cases()
         .into_iter()
@@ -87,7 +87,7 @@ fn split_cells_reversed_sheets_and_saving_as_text_change_nothing() {
 }
 
 #[test]
-fn other_words_for_titles_headings_and_notes_are_read_alike() {
+fn recognises_alternative_wordings_of_titles_headings_and_notes() {
     let files: Vec<&str> =
         include_str!("../data/rolls/wordings.txt").split("\n== ").skip(1).collect();
     assert!(files.len() > 100);

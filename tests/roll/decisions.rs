@@ -5,7 +5,7 @@ use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
 use super::world::*;
 
 fn decided(rows: &[Vec<String>], decisions: &[Decision]) -> Preview {
-    // As the service stores them.
+    // Round-trip through JSON, as the service does when it stores decisions.
     let stored: Vec<Decision> =
         serde_json::from_str(&serde_json::to_string(decisions).unwrap()).unwrap();
     assert_eq!(stored, decisions);

@@ -48,7 +48,7 @@ fn id_numbers_are_normalised_or_flagged() {
     );
     assert_accepted(company.clone(), 8956, &[]);
     assert_flagged(with(company, "证件号码", "91990104MAX500N1YK"), Code::IdCheckDigit);
-    // A person with the number of a company would be published under the whole name.
+    // A person with a company's ID would have their full name published.
     assert_flagged(id(COMPANY), Code::IdCheckDigit);
 }
 
@@ -223,7 +223,7 @@ fn a_duplicate_row_counts_once() {
     assert_eq!((waiting(&preview), total(&preview)), (vec![], (2, 15_956)));
     assert_eq!(corrected(&preview), [(4, Repair::RowRepeated)]);
 
-    // The same owner with another area is no repetition.
+    // The same owner with a different area is not a duplicate.
     let preview = preview_rows(&[zhang("101"), with(zhang("101"), "专有面积", "90"), li("102")]);
     assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
 }
@@ -249,7 +249,8 @@ fn a_developer_placeholder_resolves_only_if_the_roll_has_one_developer() {
     assert_eq!((waiting(&preview), total(&preview)), (vec![], (2, 24_912)));
     assert_eq!(corrected(&preview), [(3, Repair::OwnerPlaceholder)]);
 
-    // A vacant unit is not the developer's, marked or not; two developers are not one.
+    // "Vacant" never resolves to the developer, and the placeholder is ambiguous with two
+    // developers.
     let preview = preview_rows(&[developer("101"), unsold("102", "空置", ""), li("103")]);
     assert_eq!(waiting(&preview), [(3, Code::OwnerPlaceholder)]);
     let other = unsold("104", "另一房地产开发有限公司", COMPANY);

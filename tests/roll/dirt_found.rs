@@ -61,7 +61,7 @@ fn a_room_converted_to_a_date_serial_needs_review() {
     assert_eq!(waiting(&preview), [(3, Code::UnitMissing)]);
     assert_eq!(preview.waiting[0].found, "46083");
 
-    // Where rooms have five digits it is a room; and what a person typed is one.
+    // The value is accepted if other rooms have five digits or if it was entered manually.
     let preview = preview_rows(&[li("45101"), zhang("46083"), li("10103")]);
     assert_eq!(waiting(&preview), []);
     let typed =
@@ -79,7 +79,7 @@ fn restores_a_share_that_was_converted_to_a_date() {
     assert_eq!(corrected(&preview), [(2, Repair::ShareWritten), (3, Repair::ShareWritten)]);
     assert_eq!(preview.taken[0].row.share.as_deref(), Some("1/2"));
 
-    // Half a unit lacks an owner, however the half was written.
+    // A half share without a second owner needs review, in any notation.
     let preview = dated(&both[1..], "份额");
     assert_eq!(
         (waiting(&preview), total(&preview)),
@@ -89,7 +89,7 @@ fn restores_a_share_that_was_converted_to_a_date() {
         assert_flagged(cell("份额", text), Code::TwoOwnersUnclear);
     }
 
-    // More than the whole: which share was this?
+    // A share of 3/2 is impossible, so the original value is unknown.
     assert_flagged(cell("份额", "3月2日"), Code::TwoOwnersUnclear);
 }
 
@@ -130,7 +130,7 @@ fn extracts_the_stairwell_from_the_room_cell() {
         );
         assert!(corrected(&preview).contains(&(3, Repair::AddressDivided)), "{room}");
     }
-    // Two stairs: which of them?
+    // The room cell contradicts the stairwell column.
     assert_flagged(cell("房号", "3单元102"), Code::UnitMissing);
 }
 

@@ -38,7 +38,7 @@ fn normalises_unusual_building_spellings() {
         );
     }
 
-    // What tells two buildings of one number apart stays.
+    // Text that distinguishes two buildings with the same number is preserved.
     for building in ["一期3栋", "B区3栋", "NORTH", "3苑"] {
         let preview = preview_rows(&[zhang("101"), row(building, "2", "101", "50", "李四", LI)]);
         assert_eq!((waiting(&preview), units(&preview).len()), (vec![], 2), "{building}");
@@ -46,7 +46,7 @@ fn normalises_unusual_building_spellings() {
 }
 
 #[test]
-fn building_and_stair_in_one_cell_are_divided() {
+fn splits_a_building_and_stairwell_in_one_cell() {
     for building in ["3栋2单元", "3号楼二单元", "3#2单元"] {
         let preview = preview_rows(&[zhang("101"), row(building, "", "102", "50", "张三", ZHANG)]);
         assert_eq!(units(&preview), ["3-2-101", "3-2-102"], "{building}");
@@ -64,7 +64,7 @@ fn normalises_unusual_stairwell_and_room_spellings() {
         assert_eq!(units(&preview), ["3-2-101", "3-2-102"], "{room}");
     }
 
-    // What a spreadsheet made of 3-2.
+    // Spreadsheets convert 3-2 into these dates.
     for room in ["3月2日", "2026/3/2", "2026-03-02", "2-Mar", "Mar-02"] {
         assert_flagged(cell("房号", room), Code::UnitMissing);
     }
@@ -137,7 +137,7 @@ fn placeholder_names_need_review_but_real_names_do_not() {
         assert_name_corrected(text, name);
     }
 
-    // Names that have such a word in them.
+    // These real names resemble placeholders.
     for name in ["空小明", "王夫", "安无忌", "买买提·艾力", "John Smith", "公孙先"]
     {
         let preview = preview_rows(&[li("101"), cell("权利人姓名", name)]);
@@ -157,7 +157,7 @@ fn recognises_other_wordings_for_a_deceased_owner() {
     for remark in ["户主病逝", "已去逝，办理继承中", "业主辞世"] {
         assert_flagged(cell("备注", remark), Code::OwnerDeceased);
     }
-    // How the living owner came by the flat.
+    // This remark says that the living owner inherited the flat.
     assert_eq!(waiting(&preview_rows(&[li("101"), cell("备注", "2019年继承取得")])), []);
 }
 
@@ -189,7 +189,7 @@ fn recognises_other_ways_of_listing_co_owners() {
     for names in ["张三等2人", "张三等", "张三夫妇", "张三（王五）"] {
         assert_flagged(both(names, a), Code::TwoOwnersUnclear);
     }
-    // One owner twice is not two.
+    // The same owner listed twice is not a pair of co-owners.
     assert_flagged(both("张三、张三", &format!("{a}、{a}")), Code::TwoOwnersUnclear);
 }
 
@@ -234,7 +234,7 @@ fn a_company_needs_an_organisation_id() {
     );
     assert_eq!(preview.taken[1].row.identity.as_ref().unwrap().kind, IdentityKind::Organisation);
 
-    // The card of whoever signs for it would make one voter of the two.
+    // Using the representative's ID would merge the company and that person into one voter.
     assert_flagged(
         with(company("长春示范商贸有限公司", ZHANG), "证件类型", "居民身份证"),
         Code::IdCheckDigit,
@@ -324,7 +324,7 @@ fn a_shared_flat_reads_the_same_with_or_without_merged_cells() {
     assert_eq!(roll(&text).digest(&[0; 32]), roll(&book).digest(&[0; 32]));
     assert!(corrected(&text).contains(&(3, Repair::FilledDown)), "changed silently");
 
-    // Not over a sum or an empty line, and not without a number.
+    // Values are not filled down across a subtotal or into a row without an ID number.
     let gap = [rows[0].clone(), vec!["小计".into()], rows[1].clone(), rows[2].clone()];
     assert_eq!(waiting(&preview_rows(&gap)), [(4, Code::AreaMissing), (4, Code::UnitMissing)]);
     let bare = [rows[0].clone(), with(rows[1].clone(), "证件号码", ""), rows[2].clone()];

@@ -1,4 +1,4 @@
-//! Tables as offices lay them out: which sheet, which column, which row.
+//! Tests finding the right sheets, columns and rows in real-world table layouts.
 
 use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
 
@@ -15,7 +15,7 @@ fn owners(preview: &Preview) -> String {
     all.join("; ")
 }
 
-/// Each file gives these owners without a question, and has the note, if one is named.
+/// Asserts that each file yields these owners without review, along with the given note, if any.
 #[track_caller]
 fn assert_owners(expected: &str, files: &[(&str, &str)]) {
     let wrong = files.iter().filter_map(|(note, file)| {
@@ -356,7 +356,7 @@ fn levels_and_floors_tell_units_apart() {
         "1-1-201 8000 张三; 2-1-1102 7000 李四",
         &[("", "房号,面积,业主,身份证; 1-1-2-201,80,@张; 2-1-11-1102,70,@李")],
     );
-    // Part of the estate, building, stair and room.
+    // The four parts are phase, building, stairwell and flat.
     assert_owners(
         "1-1-2-201 8000 张三; 1-1-2-301 7000 李四",
         &[("", "房号,面积,业主,身份证; 1-1-2-201,80,@张; 1-1-2-301,70,@李")],
@@ -374,7 +374,7 @@ fn an_owners_other_address_does_not_override_the_building() {
 }
 
 #[test]
-fn private_codes_become_standard_characters_or_are_shown() {
+fn private_use_characters_are_converted_or_reported() {
     assert_owners(
         "101 8000 刘䶮",
         &[("", &format!("房号,面积,业主,身份证; 101,80,刘\u{e863},{ZHANG}"))],

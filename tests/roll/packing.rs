@@ -31,7 +31,7 @@ fn a_damaged_xls_file_never_panics() {
     assert_eq!(read(&whole[..1500]).err(), Some(Refusal::OldWorkbook));
 }
 
-/// A small workbook in whose parts one text is replaced by another.
+/// Builds a small workbook and replaces `from` with `to` in its XML parts.
 fn replace(from: &str, to: &str) -> Vec<u8> {
     let whole = sketch("房号,面积,业主,身份证; 101,80,@张");
     let mut archive = zip::ZipArchive::new(Cursor::new(&whole)).unwrap();
@@ -46,7 +46,7 @@ fn replace(from: &str, to: &str) -> Vec<u8> {
     zip(&parts.iter().map(|(name, bytes)| (name.as_str(), bytes.clone())).collect::<Vec<_>>())
 }
 
-/// Why such a workbook is refused.
+/// Returns the error from reading the modified workbook.
 fn error_after_replacing(from: &str, to: &str) -> Option<Refusal> {
     read(&replace(from, to)).err()
 }
@@ -98,7 +98,7 @@ fn rejects_small_files_that_would_exhaust_memory() {
         assert!(code == Some(2) && stderr.contains("256 MiB"), "{}: {code:?} {stderr}", &to[..20]);
     }
 
-    // Excel's own limit of styles, which files that were pasted into for years reach.
+    // Files that have been edited for years can reach Excel's limit of 64,000 styles.
     assert_eq!(
         error_after_replacing(
             "</cellXfs>",

@@ -30,8 +30,8 @@ fn name(n: u32) -> String {
     format!("{}{}{}", ["王", "李", "张", "刘", "陈"][n as usize % 5], pick(n / 5), pick(n / 40))
 }
 
-/// An estate: who owns the unit, and whether somebody owns it with them.
-fn estate(owners: &[(u32, Option<u32>)]) -> Vec<Vec<String>> {
+/// Builds the rows of a roll from each unit's owner and optional co-owner.
+fn roll_rows(owners: &[(u32, Option<u32>)]) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     for (index, (owner, other)) in (0_u32..).zip(owners) {
         let other = other.filter(|other| other != owner);
@@ -50,16 +50,16 @@ fn estate(owners: &[(u32, Option<u32>)]) -> Vec<Vec<String>> {
     rows
 }
 
-fn estates() -> impl Strategy<Value = Vec<Vec<String>>> {
+fn arbitrary_rolls() -> impl Strategy<Value = Vec<Vec<String>>> {
     proptest::collection::vec((0_u32..40, proptest::option::weighted(0.2, 0_u32..40)), 1..60)
-        .prop_map(|owners| estate(&owners))
+        .prop_map(|owners| roll_rows(&owners))
 }
 
 fn utf16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {
     "\u{feff}".encode_utf16().chain(text.encode_utf16()).flat_map(unit).collect()
 }
 
-/// Who votes with what, without regard to anything else.
+/// Returns the digest of the imported roll, which is independent of the file's layout.
 fn digest(bytes: &[u8]) -> String {
     let preview = preview_file(bytes).unwrap();
     assert_eq!(waiting(&preview), []);
@@ -76,7 +76,7 @@ proptest! {
 
     #[test]
     fn order_encoding_and_format_do_not_matter(
-        rows in estates(),
+        rows in arbitrary_rolls(),
         shuffled in any::<prop::sample::Index>(),
         seed in any::<u64>()
     ) {
@@ -102,7 +102,7 @@ proptest! {
         prop_assert_eq!(&digest(text.replace("\r\n", "\n").as_bytes()), &first);
         prop_assert_eq!(&digest(&xlsx(&lines(&other))), &first);
 
-        // What was taken, written out and read once more.
+        // Exporting the accepted rows and importing them again gives the same roll.
         let again: Vec<Vec<String>> = preview_file(text.as_bytes()).unwrap().taken.into_iter().map(|taken| {
             let row = taken.row;
             let area = format!("{}.{:02}", row.area / 100, row.area % 100);
@@ -126,7 +126,7 @@ proptest! {
 
     #[test]
     fn the_order_of_columns_and_sheets_does_not_matter(
-        rows in estates(),
+        rows in arbitrary_rolls(),
         orders in proptest::collection::vec(
             Just((0..20).collect::<Vec<usize>>()).prop_shuffle(),
             1..4
@@ -188,7 +188,7 @@ proptest! {
             "2026-01-01",
         ];
 
-        let mut rows = estate(
+        let mut rows = roll_rows(
             &(0..40).map(|n| (n % 17, (n % 7 == 0).then_some(n + 1))).collect::<Vec<_>>()
         );
         for (row, column, text) in cells {
@@ -215,13 +215,13 @@ proptest! {
         let _ = preview_file(&bytes);
 
         // A workbook with some bytes changed.
-        let mut book = xlsx(&lines(&estate(&[(1, None), (2, Some(3))])));
+        let mut book = xlsx(&lines(&roll_rows(&[(1, None), (2, Some(3))])));
         let at = cut.index(book.len());
         let end = (at + bytes.len().min(8)).min(book.len());
         book[at..end].copy_from_slice(&bytes[..end - at]);
         let _ = preview_file(&book);
 
-        let mut text = csv(HEADINGS, &estate(&[(1, None)])).into_bytes();
+        let mut text = csv(HEADINGS, &roll_rows(&[(1, None)])).into_bytes();
         let at = cut.index(text.len());
         text.splice(at..at, bytes.iter().copied());
         let _ = preview_file(&text);
@@ -233,7 +233,7 @@ proptest! {
 fn six_thousand_rows_within_five_seconds() {
     let owners: Vec<(u32, Option<u32>)> =
         (0..6000).map(|n| (n % 5500, (n % 12 == 0).then_some(n + 7000))).collect();
-    let rows = estate(&owners);
+    let rows = roll_rows(&owners);
     assert!(rows.len() >= 6000);
     for bytes in [csv(HEADINGS, &rows).into_bytes(), xlsx(&lines(&rows))] {
         let start = Instant::now();
@@ -246,7 +246,7 @@ fn six_thousand_rows_within_five_seconds() {
 
 #[test]
 fn reads_a_cell_merged_over_a_million_rows() {
-    let rows = estate(&[(1, None), (2, None)]);
+    let rows = roll_rows(&[(1, None), (2, None)]);
     let mut sheet = lines(&rows);
     sheet[2][0].clear();
     let book = merged(&sheet, &[(0, 1, 1_048_000)]);

@@ -11,11 +11,11 @@ fn file(name: &str) -> Preview {
     preview_file(&data_file(&format!("rolls/{name}.xlsx"))).unwrap()
 }
 
-fn of_sketch(text: &str) -> Preview {
+fn preview_sketch(text: &str) -> Preview {
     preview_file(&sketch(text)).unwrap_or_else(|refusal| panic!("{text}: {refusal}"))
 }
 
-/// The lines that wait because the file calls them outdated. No other may wait.
+/// Returns the lines flagged as outdated, and asserts that no others need review.
 fn outdated(preview: &Preview) -> Vec<u32> {
     let is_outdated =
         |code, column| code == Code::OwnerPlaceholder && column == Some(Field::Remark);
@@ -27,7 +27,7 @@ fn outdated(preview: &Preview) -> Vec<u32> {
     preview.waiting.iter().map(|wait| wait.at.line).collect()
 }
 
-/// Three flats with one more column; `odd` stands in line 3.
+/// Three flats with an extra column that contains `odd` on line 3.
 fn with_column(heading: &str, usual: &str, odd: &str) -> String {
     format!(
         "楼栋,房号,面积,业主,身份证,{heading}; 1,101,80,@张,{usual}; 1,102,70,@李,{odd}; 1,103,60,@王,{usual}"
@@ -92,7 +92,7 @@ fn other_layouts_give_the_same_flats() {
     ];
 
     for (headings, [first, second, third]) in layouts {
-        let preview = of_sketch(&format!(
+        let preview = preview_sketch(&format!(
             "{headings},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
         ));
         assert_eq!(
@@ -104,7 +104,7 @@ fn other_layouts_give_the_same_flats() {
 
     for heading in ["身份标识", "客户编号", "证号", "权证号", "纳税人识别号"] {
         let preview =
-            of_sketch(&format!("楼栋,房号,面积,业主,{heading}; 1,101,80,@张; 1,102,70,@张"));
+            preview_sketch(&format!("楼栋,房号,面积,业主,{heading}; 1,101,80,@张; 1,102,70,@张"));
         assert_eq!((waiting(&preview), total(&preview)), (vec![], (1, 15_000)), "{heading}");
     }
 }
@@ -125,14 +125,14 @@ fn implausible_addresses_are_grouped_into_one_question() {
         ("坐落", ["示例村东头老槐树旁第一家", "示例村东头老槐树旁第二家", "示例村西头供销社后面"]),
     ] {
         let [first, second, third] = rooms;
-        let preview = of_sketch(&format!(
+        let preview = preview_sketch(&format!(
             "{heading},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
         ));
         assert_eq!(waiting(&preview), [2, 3, 4].map(|line| (line, Code::UnitMissing)), "{first}");
         assert_eq!(preview.causes().len(), 1);
     }
 
-    let tower = of_sketch("房号,面积,业主,身份证; 101,80,@张; 102,70,@李; 1203,60,@王");
+    let tower = preview_sketch("房号,面积,业主,身份证; 101,80,@张; 102,70,@李; 1203,60,@王");
     assert!(tower.waiting.is_empty() && notes(&tower).contains(&"no_buildings"));
 }
 
@@ -182,22 +182,22 @@ fn rows_marked_as_outdated_need_review() {
         ("结束日期", "9999-12-31", "2024年3月1日"),
         ("备注", "", "Sold"),
     ] {
-        assert_eq!(outdated(&of_sketch(&with_column(heading, usual, odd))), [3], "{heading} {odd}");
+        assert_eq!(outdated(&preview_sketch(&with_column(heading, usual, odd))), [3], "{heading} {odd}");
     }
 
     let headings = "楼栋,房号,面积,业主,身份证";
     assert_eq!(
-        outdated(&of_sketch(&format!("{headings}; 1,101,80,@张; 以下为已迁出业主; 1,102,70,@李"))),
+        outdated(&preview_sketch(&format!("{headings}; 1,101,80,@张; 以下为已迁出业主; 1,102,70,@李"))),
         [4]
     );
     assert_eq!(
-        outdated(&of_sketch(&format!(
+        outdated(&preview_sketch(&format!(
             "[在册]{headings}; 1,101,80,@张[已注销]{headings}; 1,102,70,@李"
         ))),
         [2]
     );
     assert_eq!(
-        waiting(&of_sketch(&with_column("业主状态", "正常", "已故"))),
+        waiting(&preview_sketch(&with_column("业主状态", "正常", "已故"))),
         [(3, Code::OwnerDeceased)]
     );
 }
@@ -241,7 +241,7 @@ fn status_words_unrelated_to_ownership_need_no_review() {
         ("土地使用结束日期", "", "2024-03-01"),
         ("结束日期(物业费)", "", "2024-03-01"),
     ] {
-        let preview = of_sketch(&with_column(heading, usual, odd));
+        let preview = preview_sketch(&with_column(heading, usual, odd));
         assert_eq!((waiting(&preview), total(&preview).0), (vec![], 3), "{heading} {odd}");
     }
 }
@@ -267,7 +267,7 @@ fn a_buyer_does_not_inherit_the_sellers_id_or_phone() {
 
 #[test]
 fn a_seller_is_not_treated_as_a_co_owner_of_joint_buyers() {
-    let preview = of_sketch(
+    let preview = preview_sketch(
         "楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,2025年过户 夫妻共有",
     );
     assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
@@ -275,7 +275,7 @@ fn a_seller_is_not_treated_as_a_co_owner_of_joint_buyers() {
 
 #[test]
 fn remarks_about_a_couple_and_a_buyer_make_nobody_a_tenant() {
-    let preview = of_sketch(
+    let preview = preview_sketch(
         "楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,新业主; 1,102,70,@王,夫妻",
     );
     assert_eq!(waiting(&preview), [(2, Code::UnitTwice), (3, Code::UnitTwice)]);
@@ -285,7 +285,7 @@ fn remarks_about_a_couple_and_a_buyer_make_nobody_a_tenant() {
 fn distinguishes_delivered_from_undelivered_flats() {
     let holding = |word: &str| {
         let preview =
-            of_sketch(&format!("楼栋,房号,面积,业主,身份证,销售状态; 1,101,80,@张,{word}"));
+            preview_sketch(&format!("楼栋,房号,面积,业主,身份证,销售状态; 1,101,80,@张,{word}"));
         assert_eq!(waiting(&preview), [], "{word}");
         preview.taken[0].row.developer.is_some()
     };
@@ -300,7 +300,7 @@ fn distinguishes_delivered_from_undelivered_flats() {
 #[test]
 fn infers_the_stairwell_column_from_adjacent_columns() {
     let read = |headings: &str, [first, second, third]: [&str; 3]| {
-        units(&of_sketch(&format!(
+        units(&preview_sketch(&format!(
             "{headings},面积,业主,身份证; {first},80,@张; {second},70,@李; {third},60,@王"
         )))
         .join(" ")
@@ -324,7 +324,7 @@ fn infers_the_stairwell_column_from_adjacent_columns() {
 #[test]
 fn a_shop_does_not_inherit_the_stairwell_above() {
     let headings = "楼栋,单元,房号,面积,业主,身份证";
-    let preview = of_sketch(&format!("{headings}; 1,2,101,80,@张; 1,,门市1,70,@李; 1,,102,60,@王"));
+    let preview = preview_sketch(&format!("{headings}; 1,2,101,80,@张; 1,,门市1,70,@李; 1,,102,60,@王"));
     let mut found = units(&preview);
     found.sort();
     assert_eq!(found, ["1-2-101", "1-2-102", "1-门市1"]);

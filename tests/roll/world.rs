@@ -16,7 +16,7 @@ pub(crate) const WANG: &str = "99010419781216883X";
 pub(crate) const DEVELOPER: &str = "91990104MA5HE8CLD9";
 pub(crate) const COMPANY: &str = "91990104MAX500N1YJ";
 
-/// A row: place, area, owner, number; the rest as usual.
+/// Builds a residential row with defaults for the other columns.
 pub(crate) fn row(
     building: &str,
     stair: &str,
@@ -53,7 +53,7 @@ pub(crate) fn with(mut row: Vec<String>, heading: &str, text: &str) -> Vec<Strin
     row
 }
 
-/// Flats of two people in one stair.
+/// A flat owned by 张三, in the same stairwell as those from [`li`].
 pub(crate) fn zhang(room: &str) -> Vec<String> {
     row("3", "2", room, "89.56", "张三", ZHANG)
 }
@@ -62,7 +62,7 @@ pub(crate) fn li(room: &str) -> Vec<String> {
     row("3", "2", room, "70", "李四", LI)
 }
 
-/// A flat with something else in one cell.
+/// A valid row with one cell replaced.
 pub(crate) fn cell(heading: &str, text: &str) -> Vec<String> {
     with(zhang("102"), heading, text)
 }
@@ -97,7 +97,8 @@ pub(crate) fn xlsx(lines: &[Vec<String>]) -> Vec<u8> {
     book.save_to_buffer().unwrap()
 }
 
-/// A workbook with vertically merged cells: column, first and last line from 0.
+/// Builds a workbook with vertical merges, each given as a zero-based column, first row and last
+/// row.
 pub(crate) fn merged(lines: &[Vec<String>], merges: &[(u16, u32, u32)]) -> Vec<u8> {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
@@ -111,6 +112,7 @@ pub(crate) fn merged(lines: &[Vec<String>], merges: &[(u16, u32, u32)]) -> Vec<u
             }
         }
     }
+
     for (column, first, last) in merges {
         let text = &lines[*first as usize][usize::from(*column)];
         sheet.merge_range(*first, *column, *last, *column, text, &Format::new()).unwrap();
@@ -139,7 +141,7 @@ pub(crate) fn preview_with(
     preview(&read(bytes)?, mapping, decisions, NO_PARKING, today())
 }
 
-/// A file of these rows below the usual headings, as text.
+/// Previews these rows as a CSV file with the standard headings.
 pub(crate) fn preview_rows(rows: &[Vec<String>]) -> Preview {
     preview_file(csv(HEADINGS, rows).as_bytes()).unwrap()
 }
@@ -156,7 +158,7 @@ pub(crate) fn corrected(preview: &Preview) -> Vec<(u32, Repair)> {
     preview.corrected.iter().map(|correction| (correction.at.line, correction.code)).collect()
 }
 
-/// Voters as people and area.
+/// Returns the number of voters and their total area.
 pub(crate) fn total(preview: &Preview) -> (u64, u64) {
     (roll(preview).total().people, roll(preview).total().area)
 }
@@ -186,13 +188,14 @@ pub(crate) fn workbook(sheets: &[(String, Vec<Vec<String>>)]) -> Vec<u8> {
     book.save_to_buffer().unwrap()
 }
 
-/// A workbook in short: `;` ends a line, `,` a cell, `[name]` begins a sheet, `¸` is a comma in a
-/// cell, and `@张` is a name and its number.
+/// Builds a workbook from shorthand: `;` ends a row, `,` ends a cell, `[name]` starts a sheet, `¸`
+/// is a literal comma, and `@张` expands to a name and an ID number.
 pub(crate) fn sketch(text: &str) -> Vec<u8> {
     let people = [("@张", "张三", ZHANG), ("@李", "李四", LI), ("@王", "王五", WANG)];
     let text = people.iter().fold(text.to_owned(), |text, (mark, name, number)| {
         text.replace(mark, &format!("{name},{number}"))
     });
+
     let sheet = |text: &str| {
         let (name, lines) = text.split_once(']').unwrap_or(("Sheet1", text));
         (

@@ -1,5 +1,5 @@
-//! No visitor harms all: floods of objections and claims, and uploads that are many, large or
-//! stalled.
+//! Checks that one visitor cannot disrupt the service with floods of submissions or with large or
+//! stalled uploads.
 
 use std::io::Write as _;
 use std::net::TcpStream;
@@ -21,7 +21,7 @@ fn series(last: u32) -> String {
     )
 }
 
-/// Adds others like the only objection, up to this number.
+/// Duplicates the only objection until there are `last` of them.
 fn copy_objection(server: &Server, last: u32) {
     let statements = format!(
         "INSERT INTO objections (id, poll_id, number, version, about, state, at, masked_name, \
@@ -55,8 +55,9 @@ fn flood_objections(server: &Server) {
     for _ in 0..3 {
         assert_eq!(object(server, &stage.id, "roll", "面积不对").ok(201)["number"], 1);
     }
+
     copy_objection(server, 1000);
-    // An address is quiet for its first ten.
+    // An IP address is not throttled for its first ten submissions.
     let statuses: Vec<u16> = (0..8)
         .map(|turn| object(server, &stage.id, "roll", &format!("第 {turn} 次")).status)
         .collect();
@@ -77,6 +78,7 @@ fn flood_objections(server: &Server) {
             stage.poll
         )).ok(200)["items"].take()
     };
+
     assert_eq!(answer(vec![2], "第一次").ok(200)["numbers"], json!([2]));
     answer(vec![3, 5000], "重复").problem(422, "field_invalid");
     assert_eq!(waiting()[1]["number"], 3, "nothing is half answered");
@@ -107,13 +109,15 @@ fn flood_claims(server: &Server) {
             512 << 20
         ),
     );
+
     let path = format!("/api/v1/public/communities/{community}/claims");
     let taken = (0..10)
         .filter(|_| server.post(&path, &of("3-2-502", "李四", "13904310002")).status == 201)
         .count();
     assert_eq!(taken, 9);
     held.attaches(server, "application/pdf", PAPER.as_bytes()).problem(409, "claim_files_full");
-    // Another estate has its own quota.
+
+    // Each community has its own quota.
     let other = submit(
         server,
         &server.operator().founds("东风小区"),
@@ -122,21 +126,21 @@ fn flood_claims(server: &Server) {
     other.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
 }
 
-fn a_flood_of_objections_is_merged_and_answered_at_once(server: &Server) {
+fn duplicate_objections_are_merged_and_a_flood_can_be_answered_in_bulk(server: &Server) {
     flood_objections(server);
 }
 
-fn a_flood_of_claims_leaves_room_and_their_files_have_a_quota(server: &Server) {
+fn a_flood_of_claims_does_not_block_new_ones_and_files_have_a_quota(server: &Server) {
     flood_claims(server);
 }
 
 stories!(
-    a_flood_of_objections_is_merged_and_answered_at_once,
-    a_flood_of_claims_leaves_room_and_their_files_have_a_quota
+    duplicate_objections_are_merged_and_a_flood_can_be_answered_in_bulk,
+    a_flood_of_claims_does_not_block_new_ones_and_files_have_a_quota
 );
 
 #[test]
-fn a_flood_of_objections_does_not_lock_out_a_denial() {
+fn a_flood_of_objections_does_not_block_disputing_a_ballot() {
     let server = Server::on_sqlite();
     let poll = Open::new(&server, 2).poll.poll;
     object(&server, &poll, "notice", "公告不对").ok(201);
@@ -146,7 +150,7 @@ fn a_flood_of_objections_does_not_lock_out_a_denial() {
 }
 
 #[test]
-fn a_flood_of_issues_ends_at_the_limit_of_its_own_estate() {
+fn the_issue_limit_applies_per_community() {
     let server = Server::on_sqlite();
     let operator = server.operator();
     let [flooded, other] = ["湖光小区", "东风小区"]
@@ -157,11 +161,13 @@ fn a_flood_of_issues_ends_at_the_limit_of_its_own_estate() {
             &json!({ "name": "王小明", "room": "101", "contact": "13904317788", "text": text }),
         )
     };
+
     raise(&flooded, "漏水").ok(201);
     let copied = "community_id, version, at, person, text, secret_digest, state, due, handling";
     let select =
         format!("{} SELECT id || n, n, '李*', {copied} FROM issues, series", series(9_999));
     execute(&server, &format!("INSERT INTO issues (id, number, masked_name, {copied}) {select};"));
+
     raise(&flooded, "还在漏").ok(201);
     raise(&flooded, "漏得更多了").problem(429, "too_many_issues");
     raise(&other, "漏水").ok(201);
@@ -185,9 +191,11 @@ fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
         stream.write_all(head.as_bytes()).unwrap();
         stream
     };
+
     let _one_visitor: Vec<TcpStream> = (0..32).map(|_| stall("203.0.113.1")).collect();
     held.asks(&server).ok(200);
     held.attaches(&server, "application/pdf", PAPER.as_bytes()).ok(201);
+
     let _many: Vec<TcpStream> = (2..34).map(|last| stall(&format!("203.0.113.{last}"))).collect();
     held.asks(&server).ok(200);
     chair.uploads(&community, ROLL.as_bytes());
@@ -204,11 +212,13 @@ fn large_uploads_are_queued_until_the_address_reaches_its_quota() {
         .iter()
         .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
         .collect();
+
     let community = server.operator().founds("湖光小区");
     let claims: Vec<_> = (0..4)
         .map(|_| submit(&server, &community, &of("3-2-501", "王小明", "13904310001")))
         .collect();
     let paper = large_paper();
+
     // Only Linux reports a peak that can be reset.
     let take_peak = || cfg!(target_os = "linux").then(|| server.memory());
     take_peak();
@@ -220,7 +230,7 @@ fn large_uploads_are_queued_until_the_address_reaches_its_quota() {
         let sent: Vec<_> = claims.iter().cycle().take(24).map(send).collect();
         let mut ballots = ballots.iter();
         let answer = |sent: std::thread::ScopedJoinHandle<'_, Answer>| {
-            // Ballots of another estate are taken while files still wait.
+            // Another community's ballots are accepted while uploads are queued.
             if let Some((token, ballot)) = ballots.next() {
                 open.cast(token, ballot, None).ok(201);
             }
@@ -228,6 +238,7 @@ fn large_uploads_are_queued_until_the_address_reaches_its_quota() {
         };
         sent.into_iter().map(answer).collect()
     });
+
     codes.retain(|code| !code.is_null());
     assert_eq!(codes, ["upload_quota"; 4]);
     if let Some(peak) = take_peak() {

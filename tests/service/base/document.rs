@@ -1,4 +1,4 @@
-//! `openapi.yaml` is what the routes say, no more and no less.
+//! Checks that `openapi.yaml` matches the routes exactly.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -13,7 +13,7 @@ pub(crate) fn document() -> Value {
     DOCUMENT.clone()
 }
 
-/// Every operation: path, method in capitals, what is said about it.
+/// Returns each operation's path, uppercase method and definition.
 pub(crate) fn operations(document: &Value) -> Vec<(String, String, Value)> {
     let mut found = Vec::new();
     for (path, item) in document["paths"].as_object().unwrap() {
@@ -25,7 +25,7 @@ pub(crate) fn operations(document: &Value) -> Vec<(String, String, Value)> {
 }
 
 #[test]
-fn the_file_is_up_to_date() {
+fn openapi_yaml_is_up_to_date() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/openapi.yaml");
     let file = std::fs::read_to_string(path).unwrap_or_default();
     assert!(
@@ -45,6 +45,7 @@ fn every_operation_is_described() {
         .iter()
         .map(|tag| tag["name"].as_str().unwrap())
         .collect();
+
     let mut names = BTreeSet::new();
     for (path, method, operation) in &operations {
         let place = format!("{method} {path}");
@@ -56,6 +57,7 @@ fn every_operation_is_described() {
         assert!(names.insert(name), "{place}: the name {name} is another's");
         let tag = operation["tags"][0].as_str().unwrap();
         assert!(tags.contains(tag), "{place}: the tag {tag} is not explained");
+
         let parameters = operation["parameters"].as_array().cloned().unwrap_or_default();
         let named = |wanted: &str| parameters.iter().any(|parameter| parameter["name"] == wanted);
         for placeholder in path.split('{').skip(1).map(|rest| rest.split('}').next().unwrap()) {
@@ -78,14 +80,15 @@ fn every_operation_is_described() {
                 "{place} {status}"
             );
         }
+
         let json = !operation["requestBody"]["content"]["application/json"].is_null();
         let submitted = json
             && path.starts_with("/api/v1/public/")
             && !KEYLESS.iter().any(|part| path.contains(part));
-        // A dry run changes nothing, however often.
+        // A preview changes nothing, so it needs no idempotency key.
         let changes = method == "POST" && !path.ends_with("/preview");
-        let keeps = changes && (operation["security"].is_null() || submitted);
-        assert_eq!(named("Idempotency-Key"), keeps, "{place}");
+        let takes_key = changes && (operation["security"].is_null() || submitted);
+        assert_eq!(named("Idempotency-Key"), takes_key, "{place}");
     }
 }
 
@@ -99,6 +102,7 @@ fn every_tag_is_used_and_in_one_group() {
     let grouped: Vec<&Value> =
         groups.iter().flat_map(|group| group["tags"].as_array().unwrap()).collect();
     assert_eq!(grouped, tags);
+
     let used: BTreeSet<String> = operations(&document)
         .iter()
         .map(|(_, _, operation)| operation["tags"][0].to_string())
@@ -106,8 +110,8 @@ fn every_tag_is_used_and_in_one_group() {
     assert_eq!(used.len(), tags.len());
 }
 
-/// What visitors post of which no answer is kept: it does no harm a second time, and a token is not
-/// kept for a day.
+/// Public POST routes that take no idempotency key. They are safe to repeat, and responses with
+/// tokens must not be stored for a day.
 const KEYLESS: [&str; 8] = [
     "/owner/check-requests",
     "/trustee/",
@@ -119,13 +123,13 @@ const KEYLESS: [&str; 8] = [
     "/record/",
 ];
 
-/// Two shapes of one name: the document would show one of them for both.
+/// If two types shared a name, the document would use one schema for both.
 #[test]
 fn every_schema_has_a_unique_name() {
-    fn look(folder: &std::path::Path, names: &mut Vec<String>) {
+    fn collect_schema_names(folder: &std::path::Path, names: &mut Vec<String>) {
         for entry in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
             if entry.is_dir() {
-                look(&entry, names);
+                collect_schema_names(&entry, names);
                 continue;
             }
             let text = std::fs::read_to_string(&entry).unwrap();
@@ -145,17 +149,19 @@ fn every_schema_has_a_unique_name() {
             }
         }
     }
+
     let mut names = Vec::new();
     for folder in ["crates/api/src", "crates/api-routes/src"] {
-        look(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut names);
+        collect_schema_names(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut names);
     }
     assert!(names.len() > 100, "the sources are read");
+
     let all = names.len();
     names.sort_unstable();
-    let twice: Vec<String> = names
+    let duplicates: Vec<String> = names
         .chunk_by(PartialEq::eq)
         .filter(|same| same.len() > 1)
         .map(|same| same[0].clone())
         .collect();
-    assert!(twice.is_empty(), "{twice:?} of {all}");
+    assert!(duplicates.is_empty(), "{duplicates:?} of {all}");
 }

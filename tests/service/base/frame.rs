@@ -1,4 +1,4 @@
-//! What holds for every route.
+//! Tests the HTTP behaviour that all routes share.
 
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
@@ -43,21 +43,24 @@ fn responses_have_security_headers_a_request_id_and_the_requested_language(serve
     ] {
         assert_eq!(answer.header(name), Some(value), "{name}");
     }
+
     let number = answer.header("yepiao-request").unwrap();
     assert_eq!(problem["instance"], format!("urn:uuid:{number}"));
     assert_eq!(problem["title"], "请先登录");
+
     let english =
         server.request("GET", "/api/v1/me").header("Accept-Language", "en-GB,en;q=0.9").send();
     assert_eq!(english.problem(401, "not_signed_in")["title"], "Sign in first");
     assert!(answer.header("yepiao-test-clock").is_some(), "a clock that can be set says so");
-    let told = server.get("/api/v1/public/service").ok(200);
-    assert_eq!((&told["demo"], &told["test_clock"]), (&json!(false), &json!(true)));
-    let now: jiff::Timestamp = told["now"].as_str().unwrap().parse().unwrap();
+
+    let description = server.get("/api/v1/public/service").ok(200);
+    assert_eq!((&description["demo"], &description["test_clock"]), (&json!(false), &json!(true)));
+    let now: jiff::Timestamp = description["now"].as_str().unwrap().parse().unwrap();
     assert!((server.now() - now).get_seconds().abs() < 30);
 }
 
 fn cross_site_requests_are_not_allowed(server: &Server) {
-    let closed = |answer: &Answer| {
+    let assert_no_cors = |answer: &Answer| {
         let open = answer
             .headers
             .iter()
@@ -67,18 +70,20 @@ fn cross_site_requests_are_not_allowed(server: &Server) {
     let foreign = |method: &str, path: &str| {
         server.request(method, path).header("Origin", "https://evil.example")
     };
+
     let asked = foreign("OPTIONS", "/api/v1/sessions")
         .header("Access-Control-Request-Method", "POST")
         .send();
     asked.problem(405, "method_not_allowed");
-    closed(&asked);
-    closed(&foreign("GET", "/api/v1/communities").send());
-    // What a form of another site can send is taken by no route.
+    assert_no_cors(&asked);
+    assert_no_cors(&foreign("GET", "/api/v1/communities").send());
+
+    // No route accepts a content type that a cross-site form can send.
     let form = foreign("POST", "/api/v1/sessions")
         .raw("text/plain", b"{\"login\":\"a\",\"password\":\"b\"}")
         .send();
     form.problem(415, "not_json");
-    closed(&form);
+    assert_no_cors(&form);
 }
 
 fn unknown_paths_return_404_and_wrong_methods_405(server: &Server) {
@@ -92,15 +97,16 @@ fn unknown_paths_return_404_and_wrong_methods_405(server: &Server) {
 fn a_repeated_idempotency_key_replays_the_response_without_acting_twice(server: &Server) {
     let operator = server.operator();
     let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
-    let found = |key: &str, about: &serde_json::Value| {
+    let create = |key: &str, about: &serde_json::Value| {
         operator
             .request("POST", "/api/v1/communities")
             .header("Idempotency-Key", key)
             .json(about)
             .send()
     };
-    let first = found("k1", &about);
-    let again = found("k1", &about);
+
+    let first = create("k1", &about);
+    let again = create("k1", &about);
     assert_eq!(
         (first.ok(201), first.etag(), first.header("location")),
         (again.ok(201), again.etag(), again.header("location"))
@@ -109,18 +115,21 @@ fn a_repeated_idempotency_key_replays_the_response_without_acting_twice(server: 
         (first.header("idempotent-replayed"), again.header("idempotent-replayed")),
         (None, Some("true"))
     );
-    found("k2", &about).ok(201);
+
+    create("k2", &about).ok(201);
     let other = json!({ "name": "南湖小区", "address": "湖光路1号", "rules": "national" });
-    found("k1", &other).problem(422, "idempotency_key_reused");
+    create("k1", &other).problem(422, "idempotency_key_reused");
     for bad in ["", "a b", &"x".repeat(101)] {
-        found(bad, &about).problem(400, "bad_idempotency_key");
+        create(bad, &about).problem(400, "bad_idempotency_key");
     }
     assert_eq!(operator.get("/api/v1/communities").ok(200)["items"].as_array().unwrap().len(), 2);
-    // A refusal is not kept: mended, the same key works.
+
+    // Errors are not stored, so the corrected request can reuse the key.
     let unknown = json!({ "name": "x", "address": "y", "rules": "nowhere" });
-    found("k3", &unknown).problem(422, "field_invalid");
-    found("k3", &about).ok(201);
-    // Another's key is another key.
+    create("k3", &unknown).problem(422, "field_invalid");
+    create("k3", &about).ok(201);
+
+    // Keys are scoped to the account.
     server
         .operator()
         .request("POST", "/api/v1/communities")
@@ -128,7 +137,8 @@ fn a_repeated_idempotency_key_replays_the_response_without_acting_twice(server: 
         .json(&other)
         .send()
         .ok(201);
-    // After a day it is forgotten.
+
+    // Keys expire after a day.
     server.wait(24 * 3600);
     let operator = server.signs_in(&operator.login, PASSWORD);
     let later = operator
@@ -146,6 +156,7 @@ fn a_visitor_can_retry_with_an_idempotency_key(server: &Server) {
     let send = |body: &serde_json::Value| {
         server.request("POST", &path).header("Idempotency-Key", "1").json(body).send()
     };
+
     let first = send(&claim("王小明"));
     let again = send(&claim("王小明"));
     assert_eq!(first.ok(201), again.ok(201));
@@ -153,7 +164,8 @@ fn a_visitor_can_retry_with_an_idempotency_key(server: &Server) {
         (first.header("idempotent-replayed"), again.header("idempotent-replayed")),
         (None, Some("true"))
     );
-    // Somebody else's phone chose the same key: neither notices the other.
+
+    // Two visitors who pick the same key do not affect each other.
     let other = send(&claim("李小红"));
     assert_ne!(other.ok(201)["secret"], first.ok(201)["secret"]);
     assert_eq!(other.header("idempotent-replayed"), None);
@@ -175,6 +187,7 @@ fn concurrent_requests_with_one_idempotency_key_act_once(server: &Server) {
             .collect();
         all.into_iter().map(|one| one.join().unwrap()).collect()
     });
+
     assert!(ids.iter().all(|id| *id == ids[0]), "{ids:?}");
     assert_eq!(operator.get("/api/v1/communities").ok(200)["items"].as_array().unwrap().len(), 1);
 }
@@ -184,6 +197,7 @@ fn concurrent_writes_all_succeed(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let path = format!("/api/v1/communities/{community}/invitations");
+
     std::thread::scope(|scope| {
         for _ in 0..8 {
             scope.spawn(|| {
@@ -193,9 +207,11 @@ fn concurrent_writes_all_succeed(server: &Server) {
             });
         }
     });
+
     let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
     let entries = log["items"].as_array().unwrap();
-    // Founded, the chair invited and joined, then eighty.
+    // The community's creation, the chair's invitation and its acceptance precede the 80
+    // invitations.
     assert_eq!(entries.len(), 83);
     for pair in entries.windows(2) {
         assert_eq!(pair[0]["digest"], pair[1]["previous"]);
@@ -207,6 +223,7 @@ fn pagination_is_stable_while_items_are_added(server: &Server) {
     let ids: Vec<String> = (0..5).map(|n| operator.founds(&format!("小区{n}"))).collect();
     let first = operator.get("/api/v1/communities?limit=2").ok(200);
     operator.founds("后来的");
+
     let mut seen: Vec<String> = Vec::new();
     let mut page = first;
     loop {
@@ -220,6 +237,7 @@ fn pagination_is_stable_while_items_are_added(server: &Server) {
         let Some(cursor) = page["next"].as_str() else { break };
         page = operator.get(&format!("/api/v1/communities?limit=2&cursor={cursor}")).ok(200);
     }
+
     assert_eq!(seen[..5], ids);
     assert_eq!(seen.len(), 6);
     for bad in ["cursor=%25%25", "limit=0", "limit=x", "cursor=AAAA", "other=1", "limit=1&limit=2"]
@@ -240,7 +258,7 @@ stories!(
     pagination_is_stable_while_items_are_added
 );
 
-/// What was begun is answered; what comes after is not let in.
+/// New connections are refused while the request is finishing.
 #[test]
 fn a_graceful_shutdown_finishes_requests_in_flight() {
     let server = Server::of_the_program(None);
@@ -249,8 +267,9 @@ fn a_graceful_shutdown_finishes_requests_in_flight() {
     let body = json!({ "login": "nobody", "password": "wrong password" }).to_string();
     let (first, rest) = body.split_at(10);
     let head = "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nConnection: close\r\n";
-    // The service says that it has begun: a request that it has not read yet when it is stopped may
-    // be dropped.
+
+    // Wait for `100 Continue`, because a request that has not been read yet may be dropped on
+    // shutdown.
     stream
         .write_all(
             format!("{head}Expect: 100-continue\r\nContent-Length: {}\r\n\r\n", body.len())
@@ -262,8 +281,10 @@ fn a_graceful_shutdown_finishes_requests_in_flight() {
     assert_eq!(&interim, b"HTTP/1.1 100 Continue\r\n\r\n");
     stream.write_all(first.as_bytes()).unwrap();
     server.get("/health/live").ok(200);
+
     server.told_to_stop();
     wait_for("it takes no more connections", || TcpStream::connect(server.address()).is_err());
+
     stream.write_all(rest.as_bytes()).unwrap();
     let mut answer = String::new();
     stream.read_to_string(&mut answer).unwrap();
@@ -271,22 +292,23 @@ fn a_graceful_shutdown_finishes_requests_in_flight() {
     server.ended();
 }
 
-/// Below all routes the HTTP server itself answers, and knows no problems. That is said in the
-/// document, so that no client waits for one.
+/// The HTTP server rejects these requests before routing, without problem details. The OpenAPI
+/// document must tell clients so.
 #[test]
 fn malformed_http_is_answered_as_documented() {
     let server = Server::on_sqlite();
-    let says = |request: &[u8]| {
+    let send_raw = |request: &[u8]| {
         let mut stream = TcpStream::connect(server.address()).unwrap();
         stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
         stream.write_all(request).unwrap();
         let mut answer = String::new();
-        // It closes by itself.
+        // The server closes the connection.
         stream.read_to_string(&mut answer).unwrap();
         let (head, body) = answer.split_once("\r\n\r\n").unwrap();
         assert_eq!(body, "", "{head}");
         head.split(' ').nth(1).unwrap().parse::<u16>().unwrap()
     };
+
     let many = format!("GET /health/live HTTP/1.1\r\nHost: a\r\n{}\r\n", "X-A: b\r\n".repeat(97));
     // Not a byte more, so that none is left unread when the connection closes.
     let head = "GET /health/live HTTP/1.1\r\nHost: a\r\nX-A: ";
@@ -298,18 +320,19 @@ fn malformed_http_is_answered_as_documented() {
         (large.as_bytes(), 431),
     ] {
         assert_eq!(
-            says(request),
+            send_raw(request),
             status,
             "{}",
             String::from_utf8_lossy(&request[..request.len().min(60)])
         );
     }
+
     let document = super::document::document();
-    let told = document["info"]["description"].as_str().unwrap();
+    let description = document["info"]["description"].as_str().unwrap();
     for what in
         ["answered without a body", "400 ", "431 ", "408 ", "128 KiB", "96 fields", "15 seconds"]
     {
-        assert!(told.contains(what), "{what}: {told}");
+        assert!(description.contains(what), "{what}: {description}");
     }
     server.get("/health/live").ok(200);
 }

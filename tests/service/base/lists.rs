@@ -1,4 +1,4 @@
-//! Lists of the staff: searched, filtered, ordered, counted, and saved as spreadsheets.
+//! Tests searching, filtering, sorting, counting and exporting the staff's lists.
 
 use std::io::Cursor;
 
@@ -18,19 +18,19 @@ const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证
     1,1,101,住宅,89.56,张三,990104194702218134\n1,1,102,住宅,70.10,李四,990104196705178472\n\
     3,2,501,住宅,120.00,王小明,99010419781216883X\n地库,,B001,车位,12.50,张三,990104194702218134\n";
 
-/// Text for an address.
+/// Percent-encodes text for a URL.
 pub(crate) fn escaped(text: &str) -> String {
     text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }
 
-/// A column of a page.
-fn all(page: &Value, field: &str) -> Vec<String> {
+/// Returns one field of every item on a page.
+fn column(page: &Value, field: &str) -> Vec<String> {
     let text =
         |item: &Value| item[field].as_str().map_or_else(|| item[field].to_string(), str::to_owned);
     page["items"].as_array().unwrap().iter().map(text).collect()
 }
 
-/// The rows of a saved list, as texts.
+/// Reads the rows of an exported workbook as strings.
 pub(crate) fn rows(answer: &Answer) -> Vec<Vec<String>> {
     assert_eq!(
         (answer.status, answer.header("content-type")),
@@ -58,22 +58,25 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let teller = operator.brings(&community, "teller");
     chair.takes(&community, ROLL.as_bytes());
+
     let units = format!("/api/v1/communities/{community}/roll/units");
-    let found = |person: &Person<'_>, words: &str| {
-        all(&person.get(&format!("{units}?q={}", escaped(words))).ok(200), "room")
+    let search = |person: &Person<'_>, words: &str| {
+        column(&person.get(&format!("{units}?q={}", escaped(words))).ok(200), "room")
     };
     for words in ["3-2-501", "3栋2单元501", "501", "３号楼", "王小", "5 0 1室"] {
-        assert_eq!(found(&chair, words), ["501"], "{words}");
+        assert_eq!(search(&chair, words), ["501"], "{words}");
     }
-    assert_eq!(found(&chair, "1栋"), ["101", "102"]);
-    assert_eq!(found(&chair, "张三"), ["101", "B001"]);
-    assert_eq!(found(&chair, "小明"), [""; 0]);
-    // Who may not look at owners finds what the list shows.
+    assert_eq!(search(&chair, "1栋"), ["101", "102"]);
+    assert_eq!(search(&chair, "张三"), ["101", "B001"]);
+    assert_eq!(search(&chair, "小明"), [""; 0]);
+
+    // Staff without access to owners' details can only search the masked names.
     assert_eq!(
-        (found(&teller, "张"), found(&teller, "张三")),
+        (search(&teller, "张"), search(&teller, "张三")),
         (vec!["101".into(), "B001".into()], Vec::new())
     );
-    // Only a search for a name that is masked is a look, and what was searched for is nowhere.
+
+    // Only searches for unmasked names are logged, and the log omits the search term.
     let log = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).ok(200);
     let looks: Vec<&Value> = log["items"]
         .as_array()
@@ -86,7 +89,7 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
     assert!(!log.to_string().contains("张三"));
 
     let page = |query: &str| chair.get(&format!("{units}?{query}")).ok(200);
-    assert_eq!(all(&page("order=largest&state=residential"), "room"), ["501", "101", "102"]);
+    assert_eq!(column(&page("order=largest&state=residential"), "room"), ["501", "101", "102"]);
     assert_eq!(
         (
             page("count=true&limit=1")["count"].as_u64(),
@@ -103,29 +106,31 @@ fn searching_voters_by_full_name_requires_permission(server: &Server) {
     let chair = operator.brings(&community, "chair");
     let teller = operator.brings(&community, "teller");
     let version = chair.takes(&community, ROLL.as_bytes());
+
     let voters = format!(
         "/api/v1/communities/{community}/roll/versions/{}/voters",
         version["id"].as_str().unwrap()
     );
-    let found = |person: &Person<'_>, words: &str| {
-        all(&person.get(&format!("{voters}?q={}", escaped(words))).ok(200), "number")
+    let search = |person: &Person<'_>, words: &str| {
+        column(&person.get(&format!("{voters}?q={}", escaped(words))).ok(200), "number")
     };
     // The first of these fills the cache, which has masked names only.
     for (words, by_chair, by_teller) in
         [("501", "3", "3"), ("王小明", "3", ""), ("李", "2", "2"), ("李五", "", "")]
     {
         assert_eq!(
-            [found(&chair, words).concat(), found(&teller, words).concat()],
+            [search(&chair, words).concat(), search(&teller, words).concat()],
             [by_chair, by_teller],
             "{words}"
         );
     }
+
     let first = chair.get(&format!("{voters}?limit=2&count=true")).ok(200);
     let rest = chair
         .get(&format!("{voters}?limit=2&count=true&cursor={}", first["next"].as_str().unwrap()))
         .ok(200);
     assert_eq!(
-        ([all(&first, "number"), all(&rest, "number")].concat().concat(), &rest["count"]),
+        ([column(&first, "number"), column(&rest, "number")].concat().concat(), &rest["count"]),
         ("123".to_owned(), &json!(3))
     );
 }
@@ -145,6 +150,7 @@ fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
             .replace('-', "")
         })
         .into();
+
     let list = format!("/api/v1/communities/{community}/claims");
     let page = |query: &str| chair.get(&format!("{list}?{query}")).ok(200);
     let first = &page("")["items"][0];
@@ -155,38 +161,40 @@ fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
 
     let open = page("state=open&order=newest&limit=2&count=true");
     assert_eq!(
-        (all(&open, "number"), &open["count"]),
+        (column(&open, "number"), &open["count"]),
         (vec![numbers[3].clone(), numbers[2].clone()], &json!(3))
     );
     let next = open["next"].as_str().unwrap();
     let last = page(&format!("state=open&order=newest&limit=2&cursor={next}"));
-    assert_eq!((all(&last, "number"), &last["next"]), (vec![numbers[1].clone()], &Value::Null));
+    assert_eq!((column(&last, "number"), &last["next"]), (vec![numbers[1].clone()], &Value::Null));
     assert_eq!(
-        all(&page("order=address"), "number"),
+        column(&page("order=address"), "number"),
         [1, 2, 3, 0].map(|at: usize| numbers[at].clone())
     );
     assert_eq!(
-        all(&page(&format!("q={}", numbers[2].to_lowercase())), "number"),
+        column(&page(&format!("q={}", numbers[2].to_lowercase())), "number"),
         [numbers[2].clone()]
     );
     assert_eq!(
-        all(&page(&format!("q={}&state=all", escaped("李四"))), "number"),
+        column(&page(&format!("q={}&state=all", escaped("李四"))), "number"),
         [numbers[3].clone()]
     );
-    // Every row comes once, whatever the size of the pages, also with a count on each.
+
+    // Every row appears exactly once, regardless of the page size or of counting.
     for query in ["state=open&order=address", "order=newest", "state=open", "count=true", "q=101"] {
-        let whole = all(&page(query), "number");
+        let whole = column(&page(query), "number");
         let mut seen = Vec::new();
         let mut cursor = String::new();
         loop {
             let one = page(&format!("{query}&limit=1{cursor}"));
-            seen.extend(all(&one, "number"));
+            seen.extend(column(&one, "number"));
             let Some(next) = one["next"].as_str() else { break };
             cursor = format!("&cursor={next}");
         }
         assert_eq!(seen, whole, "{query}");
     }
-    // A cursor is worth nothing elsewhere, and what is wrong is named.
+
+    // A cursor is only valid for its own query, and errors name the invalid parameter.
     let whole = page("limit=1")["next"].as_str().unwrap().to_owned();
     for (query, parameter, code) in [
         (format!("state=open&order=oldest&cursor={next}"), "/cursor", "of_another_list"),
@@ -204,6 +212,7 @@ fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
             "{query}"
         );
     }
+
     for query in ["status=open", "state=open&state=open", "limit=201&q=1", "cursor=AAAA&q=1"] {
         chair.get(&format!("{list}?{query}")).problem(400, "bad_page");
     }
@@ -214,6 +223,7 @@ fn an_export_matches_the_list_and_is_logged(server: &Server) {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     chair.takes(&community, ROLL.as_bytes());
+
     let units = format!("/api/v1/communities/{community}/roll/units");
     let saved = saves(&chair, &format!("{units}?order=largest&state=residential&limit=1"));
     assert_eq!(saved.header("content-disposition"), Some("attachment; filename=\"units.xlsx\""));
@@ -223,6 +233,7 @@ fn an_export_matches_the_list_and_is_logged(server: &Server) {
     assert_eq!(table[1], ["3", "2", "501", "王**", "120", "住宅"]);
     assert_eq!(table[2], ["1", "1", "101", "张**", "89.56", "住宅"]);
     assert_eq!(table.len(), 4);
+
     let english = chair
         .request("GET", &units)
         .header("Accept", WORKBOOK)
@@ -274,8 +285,9 @@ fn objections_and_nominations_are_listed_as_open_until_handled(server: &Server) 
         "answer": "已按房产证改正，名册将重新公示"
     });
     stage.answers(1, "\"1\"", &answer).ok(200);
+
     let list = format!("{}/objections", stage.poll);
-    let page = |query: &str| all(&stage.chair.get(&format!("{list}?{query}")).ok(200), "number");
+    let page = |query: &str| column(&stage.chair.get(&format!("{list}?{query}")).ok(200), "number");
     assert_eq!(
         (page("state=open"), page("state=answered"), page("order=newest")),
         (vec!["2".into(), "3".into()], vec!["1".into()], vec!["3".into(), "2".into(), "1".into()])
@@ -288,18 +300,19 @@ fn objections_and_nominations_are_listed_as_open_until_handled(server: &Server) 
         ),
         (vec!["3".into()], vec!["2".into()], vec!["1".into()])
     );
+
     let saved = rows(&saves(&stage.chair, &format!("{list}?state=answered")));
     assert_eq!(
         (&saved[1][2], &saved[1][6], saved.len()),
         (&"张**".to_owned(), &"成立".to_owned(), 2)
     );
-    // What looks like a formula is a text.
+    // Text that looks like a formula is exported as plain text.
     assert!(saved[1].contains(&"=某户面积与证不符".to_owned()), "{saved:?}");
 
     let election = Election::nominating(server);
     let nominee = election.nominates("103", &form());
     let list = format!("{}/nominations", election.path());
-    let page = |query: &str| all(&election.chair.get(&format!("{list}?{query}")).ok(200), "id");
+    let page = |query: &str| column(&election.chair.get(&format!("{list}?{query}")).ok(200), "id");
     assert_eq!(
         (page("state=open"), page("state=accepted")),
         (vec![nominee.id.clone()], Vec::new())

@@ -1,4 +1,4 @@
-//! Tests of what holds for all routes: access, privacy, lists, pages and the OpenAPI document.
+//! Tests that apply to all routes: access, privacy, lists, pages and the OpenAPI document.
 
 pub(crate) mod cors;
 pub(crate) mod crowds;

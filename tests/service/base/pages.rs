@@ -1,4 +1,4 @@
-//! What browsers open: the pages, where the program has them.
+//! Tests how the web app is served.
 
 use std::path::Path;
 
@@ -44,22 +44,25 @@ fn pages_send_their_security_policy_or_report_that_they_were_not_built(server: &
                 policy.contains("script-src 'self'") && policy.contains("connect-src 'self'"),
                 "{policy}"
             );
-            // Safari before 15.5 knows no `worker-src`.
+            // Safari before 15.5 does not support `worker-src`.
             assert!(policy.contains("child-src 'self'"), "{policy}");
-            // A page that shows a roll is in no search engine.
+
+            // Search engines must not index a page that shows the roll.
             assert!(
                 file == "verify.html" || answer.text.contains("noindex, nofollow, noarchive"),
                 "{}",
                 answer.text
             );
+
             let tag = answer.header("etag").unwrap();
             assert_eq!(
                 server.request("GET", address).header("If-None-Match", tag).send().status,
                 304,
                 "{address}"
             );
-            // Nothing is loaded from another host, and nothing runs that stands in the page. The
-            // icon's namespace is only a name.
+
+            // The page has no external resources or inline code. The icon's XML namespace is never
+            // fetched.
             let text = answer.text.replace("xmlns='http://www.w3.org/2000/svg'", "");
             assert!(!text.contains("http://") && !text.contains("https://"), "{text}");
             assert!(
@@ -73,6 +76,7 @@ fn pages_send_their_security_policy_or_report_that_they_were_not_built(server: &
         }
         server.request("POST", address).send().problem(405, "method_not_allowed");
     }
+
     if !built("public.html") {
         server.get("/favicon.ico").problem(404, "not_found");
     }
@@ -84,6 +88,7 @@ fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
     let unknown = server.get("/p/111111111111111111111a");
     let poll = election.chair.get(&election.path()).ok(200);
     let title = format!("湖光小区 · {}", poll["title"].as_str().unwrap());
+
     let page = server.get(&address);
     protected(&page);
     for tag in [
@@ -92,6 +97,7 @@ fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
     ] {
         assert!(page.text.contains(&tag), "{}", page.text);
     }
+
     let again =
         |etag: &str| server.request("GET", &address).header("If-None-Match", etag).send().status;
     assert_eq!((again(&page.etag()), again(&unknown.etag())), (304, 200));
@@ -118,7 +124,7 @@ fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
     assert_eq!(server.get(&format!("/p/{}", draft["id"].as_str().unwrap())).text, unknown.text);
 }
 
-fn only_the_page_for_doors_may_use_the_camera(server: &Server) {
+fn the_camera_is_allowed_on_staff_pages_but_not_the_receipt_page(server: &Server) {
     for (address, camera) in [
         ("/doors", "camera=(self),"),
         ("/desk", "camera=(self),"),
@@ -149,7 +155,8 @@ fn urls_entered_by_hand_return_an_html_page(server: &Server) {
         assert_eq!(answer.status, if built("start.html") { 200 } else { 503 }, "{address}");
         assert!(answer.header("content-type").unwrap().starts_with("text/html"), "{address}");
     }
-    // Browsers get a page that leads on, programs a problem.
+
+    // Browsers get a helpful page, and API clients get problem details.
     for address in ["/vote%EF%BC%8C", "/vote", "/p/1/2", "//example.cn"] {
         server.get(address).problem(404, "not_found");
         let answer = server.request("GET", address).header("Accept", "text/html,*/*;q=0.8").send();
@@ -157,6 +164,7 @@ fn urls_entered_by_hand_return_an_html_page(server: &Server) {
         assert_eq!(answer.status, if built("start.html") { 404 } else { 503 }, "{address}");
         assert!(answer.header("content-type").unwrap().starts_with("text/html"), "{address}");
     }
+
     server
         .request("GET", "/api/v1/nothing")
         .header("Accept", "text/html")
@@ -166,7 +174,7 @@ fn urls_entered_by_hand_return_an_html_page(server: &Server) {
 }
 
 #[test]
-fn a_link_leads_to_its_page_when_text_is_stuck_to_its_end() {
+fn a_link_with_trailing_text_redirects_to_its_page() {
     let server = Server::on_sqlite();
     let client: ureq::Agent = ureq::Agent::config_builder().max_redirects(0).build().into();
 
@@ -184,6 +192,7 @@ fn a_link_leads_to_its_page_when_text_is_stuck_to_its_end() {
 fn hashed_assets_are_cached_as_immutable(server: &Server) {
     server.get("/assets/nothing-0123abcd.js").problem(404, "not_found");
     server.get("/assets/..%2Fvote.html").problem(404, "not_found");
+
     let page = server.get("/v/111111111111111111111a");
     let named: Vec<&str> =
         page.text.split('"').filter(|part| part.starts_with("/assets/")).collect();
@@ -282,7 +291,7 @@ fn the_api_viewer_is_served_with_its_licences_and_may_only_add_style_attributes(
 stories!(
     the_service_serves_its_openapi_document,
     pages_send_their_security_policy_or_report_that_they_were_not_built,
-    only_the_page_for_doors_may_use_the_camera,
+    the_camera_is_allowed_on_staff_pages_but_not_the_receipt_page,
     urls_entered_by_hand_return_an_html_page,
 );
 

@@ -1,8 +1,8 @@
-//! Nothing personal and nothing secret leaves by a back door.
+//! Checks that personal data and secrets do not leak through errors, logs, metrics or the database.
 
 use serde_json::json;
 
-use crate::owners::claims;
+use crate::assert_no_owner_data_leaks::claims;
 use crate::support::cluster::Database;
 use crate::support::election::{Election, codes, form};
 use crate::support::pictures::{GPS, photo};
@@ -13,10 +13,10 @@ const NAME: &str = "刘美如今住七栋";
 const PHONE: &str = "13904317788";
 const PASSWORD: &str = "谁也猜不到的密码7788";
 
-/// What must be nowhere: what people are called, how they are reached, what they know.
-pub(crate) fn nowhere(where_: &str, text: &str, what: &[(&str, &str)]) {
+/// Asserts that `text` contains none of the labelled values.
+pub(crate) fn nowhere(location: &str, text: &str, what: &[(&str, &str)]) {
     for (name, value) in what {
-        assert!(!text.contains(value), "{where_} holds the {name}");
+        assert!(!text.contains(value), "{location} holds the {name}");
     }
 }
 
@@ -35,10 +35,11 @@ fn a_code_is_distinguished_from_similar_digits() {
     assert!(!has_code("2026-03-02T09:00:07.123456Z 01a123456f", "123456"));
 }
 
-fn story(server: Server) {
+fn assert_no_staff_data_leaks(server: Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let invitations = format!("/api/v1/communities/{community}/invitations");
     let link = chair
         .request("POST", &invitations)
@@ -55,9 +56,9 @@ fn story(server: Server) {
             "password": PASSWORD
         })
     };
+
     let mut errors = Vec::new();
-    // Everything that goes wrong on the way: fields of the wrong kind, the wrong place, too long,
-    // unknown.
+    // Provoke errors with fields that have the wrong type, are too long or are unknown.
     for body in [
         json!({
             "secret": link,
@@ -78,6 +79,7 @@ fn story(server: Server) {
     ] {
         errors.push(server.post("/api/v1/invitations/accept", &body));
     }
+
     server.post("/api/v1/invitations/accept", &accept(LOGIN, PHONE)).ok(201);
     errors.push(server.post("/api/v1/invitations/accept", &accept(LOGIN, PHONE)));
     errors.push(server.try_sign_in(LOGIN, &format!("{PASSWORD}x")));
@@ -90,6 +92,7 @@ fn story(server: Server) {
             )
             .send(),
     );
+
     let member = server.signs_in(LOGIN, PASSWORD);
     errors.push(member.post(
         &format!("/api/v1/communities/{community}/staff/{}/contact", chair.id),
@@ -97,6 +100,7 @@ fn story(server: Server) {
     ));
     errors.push(server.get(&format!("/api/v1/communities/{community}/staff?cursor={PHONE}")));
     errors.push(server.get(&format!("/{PHONE}")));
+
     let looked = chair.post(
         &format!("/api/v1/communities/{community}/staff/{}/contact", member.id),
         &json!({ "purpose": "call" }),
@@ -114,6 +118,7 @@ fn story(server: Server) {
         ("refresh token", refresh.as_str()),
     ];
     let person = [("phone", PHONE), ("name", NAME), ("login", LOGIN)];
+
     for (at, error) in errors.iter().enumerate() {
         assert!(error.status >= 400, "{at}: {}", error.text);
         nowhere(&format!("error {at}"), &error.text, &secrets);
@@ -121,27 +126,29 @@ fn story(server: Server) {
     }
     nowhere("the list of staff", &staff, &secrets);
     nowhere("the list of staff", &staff, &[("phone", PHONE)]);
-    for (where_, text) in [("the audit log", &audit), ("the figures", &metrics)] {
-        nowhere(where_, text, &secrets);
-        nowhere(where_, text, &person);
+    for (location, text) in [("the audit log", &audit), ("the figures", &metrics)] {
+        nowhere(location, text, &secrets);
+        nowhere(location, text, &person);
     }
-    // What lies on the disk of a database that is stolen.
+
+    // Check what a stolen database file would reveal.
     if let Some(text) = server.stolen() {
         nowhere("the database", &text, &secrets);
         nowhere("the database", &text, &[("phone", PHONE)]);
     }
-    let said = server.stopped();
+
+    let log = server.stopped();
     assert!(
-        said.lines().filter(|line| line.contains("\"answered\"")).count() > 15,
-        "requests are logged: {said}"
+        log.lines().filter(|line| line.contains("\"answered\"")).count() > 15,
+        "requests are logged: {log}"
     );
-    nowhere("the log", &said, &secrets);
-    nowhere("the log", &said, &person);
-    assert!(!said.contains("fault"), "{said}");
+    nowhere("the log", &log, &secrets);
+    nowhere("the log", &log, &person);
+    assert!(!log.contains("fault"), "{log}");
 }
 
-/// The same for those who have no account: a claimant, who also raises an issue, and a nominee.
-fn owners(server: Server) {
+/// Covers people without an account: a claimant, who also raises an issue, and a nominee.
+fn assert_no_owner_data_leaks(server: Server) {
     let name = "慕容晓月";
     let phone = "13904319911";
     let note = "我家的门铃坏了";
@@ -151,6 +158,7 @@ fn owners(server: Server) {
     claim["note"] = note.into();
     let held = claims::submit(&server, &election.community, &claim);
     held.attaches(&server, "image/jpeg", &photo(60, 40)).ok(201);
+
     let mut errors =
         vec![held.attaches(&server, "image/jpeg", format!("<svg>{note}</svg>").as_bytes())];
     for (field, value) in [
@@ -163,6 +171,7 @@ fn owners(server: Server) {
         spoiled[field] = value;
         errors.push(server.post(&claims, &spoiled));
     }
+
     let issue = json!({ "name": name, "room": "1-1-108", "contact": phone, "text": note });
     crate::governance::issues::Raised::new(&server, &election.community, &issue)
         .add_photo(&server, 60)
@@ -172,10 +181,11 @@ fn owners(server: Server) {
         &issues,
         &json!({ "name": name, "room": "", "contact": phone, "text": note, "shares": [phone] }),
     ));
+
     let mut form = form();
     form["occupation"] = note.into();
-    // Not somebody who is called as the staff of these stories are: accounts have their names in
-    // clear.
+    // The nominee must not share a name with the test staff, because account names are stored in
+    // plain text.
     let nominee = election.nominates("104", &form);
     let code = codes(&server, "13900000004").remove(0);
     let sent = election.asks_for_code("101", "张三").ok(202);
@@ -195,9 +205,11 @@ fn owners(server: Server) {
             .header("Yepiao-Secret", &format!("{}x", nominee.secret))
             .send(),
     );
+
     let estate = crate::governance::named_lists::Estate::new(&server);
     let (pass, answered) = estate.sign_survey(name, note);
     drop(estate);
+
     let path = election.path();
     let listed = [
         format!("/api/v1/communities/{}/audit?limit=200", election.community),
@@ -209,6 +221,7 @@ fn owners(server: Server) {
     let listed = listed.map(|path| election.chair.get(&path).text);
     let open = ["/metrics".to_owned(), format!("/api/v1/public/polls/{}", election.poll)]
         .map(|path| server.get(&path).text);
+
     let held = held.secret;
     let nominee = nominee.secret;
     let secrets = [
@@ -224,6 +237,7 @@ fn owners(server: Server) {
         ("nominee's phone", "13900000004"),
         ("GPS", GPS),
     ];
+
     for (at, error) in errors.iter().enumerate() {
         assert!(error.status >= 400, "{at}: {}", error.text);
         nowhere(&format!("error {at}"), &error.text, &people);
@@ -237,31 +251,32 @@ fn owners(server: Server) {
         nowhere("the database", &text, &people);
         nowhere("the database", &text, &secrets[..2]);
     }
-    let said = server.stopped();
-    nowhere("the log", &said, &people);
-    nowhere("the log", &said, &secrets);
-    assert!(!has_code(&said, &code), "the log holds the code");
-    assert!(!said.contains("fault"), "{said}");
+
+    let log = server.stopped();
+    nowhere("the log", &log, &people);
+    nowhere("the log", &log, &secrets);
+    assert!(!has_code(&log, &code), "the log holds the code");
+    assert!(!log.contains("fault"), "{log}");
 }
 
 #[test]
 fn no_owner_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
-    owners(Server::of_the_program(None));
+    assert_no_owner_data_leaks(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_owner_data_leaks_into_logs_errors_or_metrics_postgres() {
-    owners(Server::of_the_program(Some(Database::new())));
+    assert_no_owner_data_leaks(Server::of_the_program(Some(Database::new())));
 }
 
 #[test]
 fn no_personal_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
-    story(Server::of_the_program(None));
+    assert_no_staff_data_leaks(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_personal_data_leaks_into_logs_errors_or_metrics_postgres() {
-    story(Server::of_the_program(Some(Database::new())));
+    assert_no_staff_data_leaks(Server::of_the_program(Some(Database::new())));
 }

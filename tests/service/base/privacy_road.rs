@@ -1,6 +1,5 @@
-//! The whole road from a messy roll to an announced poll, and nothing personal or secret at its
-//! edges: not in the log, however much is logged, not in figures, not in an address, not in a list,
-//! not in the database's file.
+//! Runs a poll from a messy roll to the announcement, and checks that no personal data or secret
+//! leaks into logs, metrics, URLs, lists or the database file.
 
 use serde_json::json;
 
@@ -22,19 +21,19 @@ const OBJECTOR: [(&str, &str); 3] = [
     ("objector's phone", "13904318822"),
     ("objection", "隔壁多算了半间"),
 ];
-const SPOILED: &str = "990104197812168000";
-const TYPED: &str = "99010419781216883X";
+const INVALID_ID: &str = "990104197812168000";
+const CORRECTED_ID: &str = "99010419781216883X";
 const NOMINEE: &str = "欧阳春";
 
-/// A file of the office with a row that somebody has to mend by hand: a version that is never
-/// published.
-fn mended(election: &Election<'_>) -> Vec<Answer> {
+/// Imports a file with a row that needs a manual correction. This version is never published.
+fn import_with_correction(election: &Election<'_>) -> Vec<Answer> {
     let file =
-        format!("{}2,1,201,77.00,上官云,{SPOILED},13904317788\n", crate::support::election::roll());
+        format!("{}2,1,201,77.00,上官云,{INVALID_ID},13904317788\n", crate::support::election::roll());
     let import = election.chair.uploads(&election.community, file.as_bytes());
     let row = election.chair.get(&format!("{import}/rows?state=waiting"));
     let line = row.ok(200)["items"][0]["line"].clone();
-    let fix = json!({ "line": line, "action": "fix", "column": "id_number", "text": TYPED });
+
+    let fix = json!({ "line": line, "action": "fix", "column": "id_number", "text": CORRECTED_ID });
     let decided = election
         .chair
         .request("POST", &format!("{import}/decisions"))
@@ -42,6 +41,7 @@ fn mended(election: &Election<'_>) -> Vec<Answer> {
         .json(&fix)
         .send();
     decided.ok(201);
+
     let corrections = election.chair.get(&format!("{import}/corrections"));
     let take = election
         .chair
@@ -52,13 +52,14 @@ fn mended(election: &Election<'_>) -> Vec<Answer> {
     vec![row, corrections, decided, taken]
 }
 
-/// Somebody registers, with a photo, and somebody objects; both are answered.
-fn heard(server: &Server, election: &Election<'_>) -> Vec<Answer> {
+/// Submits a registration with a photo and an objection, and rejects both.
+fn submit_claim_and_objection(server: &Server, election: &Election<'_>) -> Vec<Answer> {
     let [(_, name), (_, phone), (_, note)] = CLAIMANT;
     let mut claim = claims::of("1-1-108", name, phone);
     claim["note"] = note.into();
     let held = claims::submit(server, &election.community, &claim);
     held.attaches(server, "image/jpeg", &photo(60, 40)).ok(201);
+
     let listed = election.chair.get(&format!("/api/v1/communities/{}/claims", election.community));
     let path = format!(
         "/api/v1/communities/{}/claims/{}",
@@ -67,6 +68,7 @@ fn heard(server: &Server, election: &Election<'_>) -> Vec<Answer> {
     );
     let looked = election.chair.request("POST", &format!("{path}/look")).send();
     assert!(looked.text.contains(phone), "the test looks for the right thing");
+
     let body = json!({ "reason": "not_proven", "answer": "请带原件到居委会。" });
     let rejected = election
         .chair
@@ -87,6 +89,7 @@ fn heard(server: &Server, election: &Election<'_>) -> Vec<Answer> {
     let made =
         server.post(&format!("/api/v1/public/polls/{}/objections", election.poll), &objection);
     let number = made.ok(201)["number"].as_i64().unwrap();
+
     let answer = json!({ "decision": "rejected", "summary": "某户面积", "answer": "已核对登记簿" });
     let answered = election.chair.put(
         &format!("{}/objections/{number}/answer", election.path()),
@@ -103,19 +106,21 @@ fn heard(server: &Server, election: &Election<'_>) -> Vec<Answer> {
     ]
 }
 
-/// Somebody stands and is published, a notice hangs, and the meeting is announced.
-fn announced(server: &Server, election: &Election<'_>) -> (String, Vec<Answer>) {
+/// Publishes a candidate, posts a notice and announces the meeting.
+fn announce_election(server: &Server, election: &Election<'_>) -> (String, Vec<Answer>) {
     let nominee = election.nominates("104", &form());
     let shown = nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(60, 40)).send();
     shown.ok(200);
     election.accept(&nominee);
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
+
     let (notice, made) = frozen(&election.chair, &election.path(), &json!(["1号楼公告栏"]));
     seen(&election.chair, &notice, &format!("place={}&seen=hangs", encoded("1号楼公告栏"))).ok(201);
     let at = |days: i64| {
         jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string()
     };
-    // The version with the mended row was taken since, and is not for this vote.
+
+    // The corrected roll was imported later, but this poll keeps the published version.
     let digest = election.chair.get(&election.path()).ok(200)["roll"]["digest"].clone();
     let versions = election
         .chair
@@ -127,6 +132,7 @@ fn announced(server: &Server, election: &Election<'_>) -> (String, Vec<Answer>) 
         .iter()
         .find(|version| version["digest"] == digest)
         .unwrap();
+
     let meeting = json!({
         "opens": at(20),
         "closes": at(40),
@@ -134,6 +140,7 @@ fn announced(server: &Server, election: &Election<'_>) -> (String, Vec<Answer>) 
         "keep_roll": published["id"]
     });
     election.step("announce", &meeting).ok(200);
+
     let public = ["", "/steps", "/roll", "/objections", "/package.json", "/candidates", "/notices"];
     let mut seen: Vec<Answer> = public
         .iter()
@@ -147,11 +154,11 @@ fn announced(server: &Server, election: &Election<'_>) -> (String, Vec<Answer>) 
     (nominee.secret, seen)
 }
 
-fn story(server: Server) {
+fn assert_no_leaks(server: Server) {
     let election = Election::nominating(&server);
-    let mut answers = mended(&election);
-    answers.extend(heard(&server, &election));
-    let (secret, seen) = announced(&server, &election);
+    let mut answers = import_with_correction(&election);
+    answers.extend(submit_claim_and_objection(&server, &election));
+    let (secret, seen) = announce_election(&server, &election);
     answers.extend(seen);
     let community = format!("/api/v1/communities/{}", election.community);
     answers.extend(
@@ -163,7 +170,7 @@ fn story(server: Server) {
     let numbers: Vec<String> = (1..=OWNERS.len()).map(id_number).collect();
     let code = codes(&server, "13900000004").remove(0);
     let mut personal: Vec<(&str, &str)> =
-        vec![("spoiled number", SPOILED), ("typed number", TYPED), ("GPS", GPS)];
+        vec![("spoiled number", INVALID_ID), ("typed number", CORRECTED_ID), ("GPS", GPS)];
     personal.extend(numbers.iter().map(|number| ("number of a card", number.as_str())));
     personal.extend(
         OWNERS
@@ -175,6 +182,7 @@ fn story(server: Server) {
     let token = election.chair.token.clone();
     let secrets =
         [("nominee's secret", secret.as_str()), ("token", token.as_str()), ("password", PASSWORD)];
+
     for (at, answer) in answers.iter().enumerate() {
         assert!(answer.status < 300, "{at}: {}", answer.text);
         nowhere(&format!("answer {at}, {}", answer.text), &answer.text, &personal);
@@ -184,8 +192,9 @@ fn story(server: Server) {
             nowhere(&format!("header {name}"), value, &secrets);
         }
     }
-    // Whoever is published under the own name is so by consent, and still in no address and no line
-    // of the log.
+
+    // Candidates consent to having their names published, but names must still stay out of URLs and
+    // logs.
     personal.extend(
         OWNERS.iter().map(|(_, name, _)| ("owner", *name)).filter(|(_, name)| *name != "王小明"),
     );
@@ -197,25 +206,27 @@ fn story(server: Server) {
         nowhere(&format!("the address {path}"), &readable, &secrets);
         assert!(!has_code(&readable, &code), "the address {path} holds the code");
     }
+
     if let Some(text) = server.stolen() {
-        // What was published stands there as it was published.
+        // The published candidate's name is stored in plain text.
         let stolen: Vec<_> =
             personal.iter().copied().filter(|(_, value)| *value != NOMINEE).collect();
         nowhere("the database", &text, &stolen);
         nowhere("the database", &text, &secrets);
     }
-    let said = server.stopped();
+
+    let log = server.stopped();
     assert!(
-        said.lines().filter(|line| line.contains("\"answered\"")).count() > 60,
-        "requests are logged: {said}"
+        log.lines().filter(|line| line.contains("\"answered\"")).count() > 60,
+        "requests are logged: {log}"
     );
-    nowhere("the log", &said, &personal);
-    nowhere("the log", &said, &secrets);
-    assert!(!has_code(&said, &code), "the log holds the code");
-    assert!(!said.contains("fault"), "{said}");
+    nowhere("the log", &log, &personal);
+    nowhere("the log", &log, &secrets);
+    assert!(!has_code(&log, &code), "the log holds the code");
+    assert!(!log.contains("fault"), "{log}");
 }
 
-/// An address as a person reads it: `%E6%A5%BC` is 楼.
+/// Percent-decodes a path, so that `%E6%A5%BC` becomes 楼.
 fn readable(path: &str) -> String {
     let mut bytes = Vec::new();
     let mut rest = path.as_bytes();
@@ -240,11 +251,11 @@ fn readable(path: &str) -> String {
 #[test]
 fn no_personal_data_leaks_during_a_whole_poll_sqlite() {
     assert_eq!(readable("a%E6%A5%BC%2"), "a楼%2");
-    story(Server::of_the_program(None));
+    assert_no_leaks(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_personal_data_leaks_during_a_whole_poll_postgres() {
-    story(Server::of_the_program(Some(Database::new())));
+    assert_no_leaks(Server::of_the_program(Some(Database::new())));
 }

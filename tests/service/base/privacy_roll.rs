@@ -1,5 +1,4 @@
-//! Nothing of whom a roll is about leaves by a back door: names, numbers of cards, phones, what was
-//! written about them.
+//! Checks that the names, ID numbers, phone numbers and remarks in a roll do not leak.
 
 use serde_json::{Value, json};
 
@@ -18,7 +17,7 @@ const TYPED: &str = "99010419781216883X";
 const REASON: &str = "两张房产证都看过了，是她婚前买的";
 const CERTIFICATE: &str = "长房权证朝字第778899号";
 
-/// Everything that somebody must not come by.
+/// The values that must not leak.
 const PERSONAL: [(&str, &str); 11] = [
     ("name", OWNER),
     ("number", NUMBER),
@@ -48,13 +47,14 @@ fn file() -> String {
     text
 }
 
-fn story(server: Server) {
+fn assert_no_leaks(server: Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let auditor = operator.brings(&community, "auditor");
     let rolls = format!("/api/v1/communities/{community}/roll");
-    let mut seen: Vec<Answer> = Vec::new();
+
+    let mut responses: Vec<Answer> = Vec::new();
     let import = chair.uploads(&community, file().as_bytes());
     let decide = |etag: &str, decision: Value| {
         chair
@@ -65,7 +65,8 @@ fn story(server: Server) {
     };
     let fix =
         |text: &str| json!({ "line": 5, "action": "fix", "column": "id_number", "text": text });
-    // Everything that goes wrong on the way.
+
+    // Provoke errors with requests that contain personal data.
     for answer in [
         decide("\"1\"", json!({ "line": 5, "action": "fix", "column": NUMBER, "text": NUMBER })),
         decide("\"1\"", json!({ "line": 5, "action": OWNER, "reason": REASON, "extra": PHONE })),
@@ -86,81 +87,89 @@ fn story(server: Server) {
             .send(),
     ] {
         assert!(answer.status >= 400, "{}", answer.text);
-        seen.push(answer);
+        responses.push(answer);
     }
+
     let looked = chair.post(&format!("{import}/rows/look"), &json!({ "line": 2 }));
     assert!(looked.ok(200).to_string().contains(NUMBER), "the test looks for the right thing");
     for state in ["waiting", "held", "left_out", "skipped"] {
-        seen.push(chair.get(&format!("{import}/rows?state={state}")));
+        responses.push(chair.get(&format!("{import}/rows?state={state}")));
     }
-    seen.push(chair.get(&import));
-    seen.push(chair.get(&format!("{import}/corrections")));
+    responses.push(chair.get(&import));
+    responses.push(chair.get(&format!("{import}/corrections")));
+
     let fixed = decide("\"1\"", fix(TYPED));
     fixed.ok(201);
     let confirmed =
         decide(&fixed.etag(), json!({ "line": 6, "action": "confirm", "code": "owner_deceased" }));
     confirmed.ok(201);
-    // 103 is another person of the same name now: the number decides.
+    // With a different ID number, the owner of flat 103 is now a different person.
     let named = decide(
         &confirmed.etag(),
         json!({ "line": 5, "action": "fix", "column": "name", "text": "诸葛亮" }),
     );
     named.ok(201);
-    seen.push(chair.get(&format!("{import}/rows?state=waiting")));
+    responses.push(chair.get(&format!("{import}/rows?state=waiting")));
+
     let taken = chair
         .request("POST", &format!("{import}/take"))
         .header("If-Match", &named.etag())
         .json(&json!({}))
         .send();
     let version = taken.ok(201)["version"]["id"].as_str().unwrap().to_owned();
-    seen.push(taken);
+    responses.push(taken);
+
     let path = format!("{rolls}/versions/{version}");
     let overlaps = chair.get(&format!("{path}/overlaps"));
     let pair = overlaps.ok(200)["items"][0]["pair"].as_str().unwrap().to_owned();
     let recorded = chair.post(&format!("{path}/overlaps/{pair}"), &json!({ "reason": REASON }));
     assert_eq!(recorded.ok(201)["decision"]["reason"], REASON);
-    seen.push(overlaps);
+    responses.push(overlaps);
     for view in ["", "/voters", "/changes"] {
-        seen.push(auditor.get(&format!("{path}{view}")));
+        responses.push(auditor.get(&format!("{path}{view}")));
     }
+
     let units = chair.get(&format!("{rolls}/units"));
     let unit = units.ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
-    seen.push(units);
+    responses.push(units);
     let owners = chair.post(&format!("{rolls}/units/{unit}/look"), &json!({ "purpose": "call" }));
     assert!(owners.ok(200).to_string().contains(PHONE), "the test looks for the right thing");
     assert!(!owners.text.contains(NUMBER), "nobody sees a number again");
-    seen.push(chair.post(&format!("{rolls}/units/{unit}/look"), &json!({ "purpose": PHONE })));
-    seen.push(chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")));
-    seen.push(server.get("/metrics"));
-    for (at, answer) in seen.iter().enumerate() {
+    responses.push(chair.post(&format!("{rolls}/units/{unit}/look"), &json!({ "purpose": PHONE })));
+    responses.push(chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")));
+    responses.push(server.get("/metrics"));
+
+    for (at, answer) in responses.iter().enumerate() {
         nowhere(&format!("answer {at}, {}", answer.text), &answer.text, &PERSONAL);
         for (name, value) in &answer.headers {
             nowhere(&format!("header {name}"), value, &PERSONAL);
         }
     }
-    // What lies on the disk of a database that is stolen.
+
+    // Check what a stolen database file would reveal.
     if let Some(path) = server.database().strip_prefix("sqlite:") {
         for end in ["", "-wal"] {
             let bytes = std::fs::read(format!("{path}{end}")).unwrap_or_default();
             nowhere("the database", &String::from_utf8_lossy(&bytes), &PERSONAL);
         }
     }
-    let said = server.stopped();
+
+    let log = server.stopped();
     assert!(
-        said.lines().filter(|line| line.contains("\"answered\"")).count() > 30,
-        "requests are logged: {said}"
+        log.lines().filter(|line| line.contains("\"answered\"")).count() > 30,
+        "requests are logged: {log}"
     );
-    nowhere("the log", &said, &PERSONAL);
-    assert!(!said.contains("fault"), "{said}");
+    nowhere("the log", &log, &PERSONAL);
+    assert!(!log.contains("fault"), "{log}");
 }
 
 #[test]
 fn no_roll_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
-    story(Server::of_the_program(None));
+    assert_no_leaks(Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_roll_data_leaks_into_logs_errors_or_metrics_postgres() {
-    story(Server::of_the_program(Some(Database::new())));
+    assert_no_leaks(Server::of_the_program(Some(Database::new())));
 }

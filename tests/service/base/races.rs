@@ -1,6 +1,5 @@
-//! Two at once on PostgreSQL, where transactions run beside one another. A story that must not
-//! depend on luck holds a row itself, lets a request run into it, and changes meanwhile what the
-//! request relies on.
+//! Tests concurrent transactions on PostgreSQL. To be deterministic, a test locks a row, waits for
+//! a request to block on it, and then changes the data that the request relies on.
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::BigInt;
@@ -28,40 +27,41 @@ fn changes(server: &Server, text: &str) {
     PgConnection::establish(server.database()).unwrap().batch_execute(text).unwrap();
 }
 
-/// What those answer who ask while the test holds something in a transaction of its own: it changes
-/// something before it lets go. It lets go once all of them wait, or have answered without.
+/// Sends concurrent requests while a transaction holds the locks taken by `lock_sql`. Once every
+/// request is blocked or finished, runs `change_sql`, commits and returns the results.
 pub(crate) fn meet<T: Send>(
     server: &Server,
-    holds: &str,
-    asking: usize,
+    lock_sql: &str,
+    request_count: usize,
     ask: impl Fn() -> T + Sync,
-    meanwhile: &str,
+    change_sql: &str,
 ) -> Vec<T> {
     let mut connection = PgConnection::establish(server.database()).unwrap();
-    connection.batch_execute(&format!("BEGIN; {holds}")).unwrap();
+    connection.batch_execute(&format!("BEGIN; {lock_sql}")).unwrap();
+
     std::thread::scope(|scope| {
-        let asked: Vec<_> = (0..asking).map(|_| scope.spawn(&ask)).collect();
+        let asked: Vec<_> = (0..request_count).map(|_| scope.spawn(&ask)).collect();
         let waiting = "SELECT count(*) AS count FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
         wait_for("each request is blocked or answered", || {
             let answered = asked.iter().filter(|one| one.is_finished()).count();
-            usize::try_from(count(server, waiting)).unwrap() + answered >= asking
+            usize::try_from(count(server, waiting)).unwrap() + answered >= request_count
         });
-        connection.batch_execute(&format!("{meanwhile}; COMMIT")).unwrap();
+        connection.batch_execute(&format!("{change_sql}; COMMIT")).unwrap();
         asked.into_iter().map(|one| one.join().unwrap()).collect()
     })
 }
 
-/// The same of one.
+/// Like [`meet`], for a single request.
 pub(crate) fn meets<T: Send>(
     server: &Server,
-    holds: &str,
+    lock_sql: &str,
     ask: impl Fn() -> T + Sync,
-    meanwhile: &str,
+    change_sql: &str,
 ) -> T {
-    meet(server, holds, 1, ask, meanwhile).pop().unwrap()
+    meet(server, lock_sql, 1, ask, change_sql).pop().unwrap()
 }
 
-/// Needs the program: its slow hashes keep the guesses under way together.
+/// Needs the real binary, whose slow password hashing makes the guesses overlap.
 fn only_five_concurrent_password_guesses_are_checked(server: &Server) {
     let operator = server.operator();
     for login in [operator.login.as_str(), "nobody-of-this-name"] {
@@ -117,12 +117,13 @@ fn only_the_newer_of_two_reset_links_is_valid() {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let makes = || {
+    let create_link = || {
         operator
             .request("POST", &format!("/api/v1/communities/{community}/staff/{}/reset", chair.id))
             .send()
     };
-    makes().ok(201);
+    create_link().ok(201);
+
     // Somebody else makes one at the same moment.
     let another = format!(
         "UPDATE accounts SET version = version WHERE id = '{}'; INSERT INTO invitations SELECT \
@@ -130,7 +131,7 @@ fn only_the_newer_of_two_reset_links_is_valid() {
          invited_by, created_at, expires_at, NULL FROM invitations WHERE role = 'reset'",
         chair.id
     );
-    meets(&server, &another, makes, "").ok(201);
+    meets(&server, &another, create_link, "").ok(201);
     let good = "SELECT count(*) AS count FROM invitations WHERE role = 'reset' AND ended IS NULL";
     assert_eq!(count(&server, good), 1);
 }
@@ -145,6 +146,7 @@ fn a_request_reads_one_consistent_snapshot() {
         "UPDATE accounts SET name = '别人' WHERE id = '{}'; DELETE FROM memberships WHERE account_id = '{}'",
         chair.id, chair.id
     );
+
     // The name is read before the roles.
     let lock = "LOCK TABLE memberships IN ACCESS EXCLUSIVE MODE";
     let me = meets(&server, lock, || chair.get("/api/v1/me").ok(200), &leaves);
@@ -153,6 +155,7 @@ fn a_request_reads_one_consistent_snapshot() {
         (Some("王小明"), Some(1)),
         "{me}"
     );
+
     let me = chair.get("/api/v1/me").ok(200);
     assert_eq!(
         (me["name"].as_str(), me["roles"].as_array().map(Vec::len)),
@@ -163,11 +166,12 @@ fn a_request_reads_one_consistent_snapshot() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn the_doctor_finds_nothing_wrong_with_a_log_that_grows_meanwhile() {
+fn doctor_accepts_an_audit_log_that_grows_during_the_check() {
     let server = Server::on_postgres();
     let community = server.operator().founds("湖光小区");
     let last = format!("chain = '{community}' AND seq = 0");
-    // The entry that will come is taken out beforehand.
+
+    // Remove the entry first, so that it can be added during the check.
     changes(
         &server,
         &format!(
@@ -177,13 +181,14 @@ fn the_doctor_finds_nothing_wrong_with_a_log_that_grows_meanwhile() {
              UPDATE chains SET next_seq = 0, head = '' WHERE id = '{community}'"
         ),
     );
-    let comes = format!(
+    let append_entry = format!(
         "INSERT INTO audit_entries SELECT * FROM later; \
          UPDATE chains SET next_seq = 1, head = (SELECT digest FROM later) WHERE id = '{community}'"
     );
+
     let doctor = || program(&["doctor", "--database", server.database()]).out;
-    let said = meets(&server, "LOCK TABLE audit_entries IN ACCESS EXCLUSIVE MODE", doctor, &comes);
-    assert!(said.contains(&format!("good  audit log {community}: 0 entries")), "{said}");
+    let output = meets(&server, "LOCK TABLE audit_entries IN ACCESS EXCLUSIVE MODE", doctor, &append_entry);
+    assert!(output.contains(&format!("good  audit log {community}: 0 entries")), "{output}");
     assert!(doctor().contains(&format!("good  audit log {community}: 1 entries")), "{}", doctor());
 }
 
@@ -200,6 +205,7 @@ fn two_concurrent_requests_with_one_key_get_the_same_response() {
             chair.request("POST", "/api/v1/invitations/join").header("Idempotency-Key", "once");
         request.json(&link).send()
     };
+
     let held = "UPDATE invitations SET ended = ended WHERE role = 'auditor'";
     let both: Vec<Answer> = meet(&server, held, 2, joins, "");
     for one in &both {
@@ -207,6 +213,7 @@ fn two_concurrent_requests_with_one_key_get_the_same_response() {
     }
     let replayed = both.iter().filter(|one| one.header("idempotent-replayed").is_some()).count();
     assert_eq!(replayed, 1, "{both:?}");
-    // Without a key the link is worth nothing any more.
+
+    // Without the key, the used invitation is rejected.
     chair.post("/api/v1/invitations/join", &link).problem(410, "invitation_worthless");
 }

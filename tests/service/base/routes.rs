@@ -1,6 +1,5 @@
-//! Every route of the document, asked by everybody: nobody signed in, every role, another
-//! community, with spoiled bodies and old versions. A route that is not in the table below fails
-//! the test, so none is forgotten.
+//! Calls every documented route anonymously, in every role, from another community, with malformed
+//! bodies and with stale versions. A route that is missing from the tables fails the tests.
 
 mod across;
 mod annexes;
@@ -47,23 +46,23 @@ use crate::support::gateway::GatewayKey;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Person, Server};
 
-/// Everybody who can be signed in, and what there is to be asked for.
+/// The users and resources that the route tests need.
 struct World<'s> {
     server: &'s Server,
     community: String,
     /// Another community of the same operator.
     other: String,
-    /// By role; also `operator`, and `street` of the office's staff.
+    /// Users by role, including `operator` and `street` (subdistrict office staff).
     people: BTreeMap<&'static str, Person<'s>>,
     /// Chair of another community.
     stranger: Person<'s>,
     office: offices::Office,
     /// An open invitation.
     invitation: String,
-    /// Claims of owners: what the claimant holds, and the claim's id. The second is there to be
-    /// decided.
+    /// Two owner registrations, each with its credentials and ID. Routes that decide a claim use
+    /// the second.
     claims: [(Held, String); 2],
-    /// A paper of the first.
+    /// The ID of a file attached to the first claim.
     paper: String,
     polls: Polls,
     nominations: Nominations,
@@ -72,7 +71,7 @@ struct World<'s> {
     meetings: Meetings,
     /// A petition's id, and its initiator's pass.
     petition: (String, String),
-    /// An import that nobody has ended; a fresh one where one is used up.
+    /// An open import, which is replaced after a route consumes it.
     import: RefCell<String>,
     /// A decision about one of its rows.
     decision: RefCell<String>,
@@ -82,12 +81,12 @@ struct World<'s> {
     version: String,
     unit: String,
     pair: String,
-    /// Notices: a draft, one that is ready to be frozen, a frozen one; the digest of that, and an
-    /// entry of where it hangs.
+    /// Three notices: a draft, one that is ready to be frozen, and a frozen one. The next two
+    /// fields refer to the frozen one.
     notices: [String; 3],
     notice_digest: String,
     posting: String,
-    /// An entry of the board, with an annex.
+    /// A board entry with an attachment.
     entry: String,
     /// The committee's term.
     term: Value,
@@ -111,6 +110,7 @@ impl<'s> World<'s> {
         for role in &ROLES[1..] {
             people.insert(*role, operator.brings(&community, role));
         }
+
         let made = operator
             .post(
                 &format!("/api/v1/communities/{community}/invitations"),
@@ -119,6 +119,7 @@ impl<'s> World<'s> {
             .ok(201);
         let (office, street) = offices::Office::new(server, &operator, &community);
         people.extend([("operator", operator), ("street", street)]);
+
         let chair = &people["chair"];
         let version = chair.takes(&community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
         let rolls = format!("/api/v1/communities/{community}/roll");
@@ -126,12 +127,14 @@ impl<'s> World<'s> {
         let overlaps = chair.get(&format!("{rolls}/versions/{version}/overlaps")).ok(200);
         let text = |value: &Value| value.as_str().unwrap().to_owned();
         let pair = text(&overlaps["items"][0]["pair"]);
+
         let polls =
             Polls::new(server, chair, &format!("/api/v1/communities/{community}"), &version, &pair);
         let nominations =
             Nominations::new(chair, &format!("/api/v1/communities/{community}"), &version);
         let lists = named_lists::Lists::new(chair, &format!("/api/v1/communities/{community}"));
         let petition = petitions::open(server, &community);
+
         let claims = ["3-2-501", "3-2-502"].map(|unit| {
             crate::owners::claims::submit(
                 server,
@@ -141,6 +144,7 @@ impl<'s> World<'s> {
         });
         let paper =
             text(&claims[0].attaches(server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]);
+
         let annex = crate::voting::annexes::attach(
             chair,
             &format!("/api/v1/communities/{community}"),
@@ -151,9 +155,11 @@ impl<'s> World<'s> {
         let entry = text(
             &chair.post(&format!("/api/v1/communities/{community}/board"), &entry).ok(201)["id"],
         );
+
         let listed = chair.get(&format!("/api/v1/communities/{community}/claims")).ok(200);
         let mut ids = listed["items"].as_array().unwrap().iter().map(|claim| text(&claim["id"]));
         let claims = claims.map(|held| (held, ids.next().unwrap()));
+
         let poll = format!("/api/v1/communities/{community}/polls/{}", polls.of(""));
         let (draft, _) =
             crate::voting::notices::begun(chair, &poll, &json!({ "kind": "group_formed" }));
@@ -167,8 +173,10 @@ impl<'s> World<'s> {
             text(&crate::voting::notices::seen(chair, &frozen, "place=A&seen=hangs").ok(201)["id"]);
         let notices =
             [draft, ready, frozen].map(|path| path.rsplit('/').next().unwrap().to_owned());
+
         let issues = issues::Issues::new(server, chair, &community);
         let term = terms::enter(server, chair, &community);
+
         let world = Self {
             server,
             term,
@@ -204,7 +212,7 @@ impl<'s> World<'s> {
         world
     }
 
-    /// What a route uses up, anew.
+    /// Recreates the resources that a route consumes.
     fn refresh(&self, template: &str) {
         self.nominations.refresh(&self.people["member"], template);
         self.meetings.refresh(self.server, &self.people["chair"], &self.community, template);
@@ -237,6 +245,7 @@ impl<'s> World<'s> {
             let discarded = chair.request("DELETE", &path).header("If-Match", &version).send();
             assert!([204, 409].contains(&discarded.status), "{}", discarded.text);
         }
+
         let import = chair.uploads(&self.community, file.as_bytes());
         if template.contains("{decision}") {
             let decision = json!({ "line": 2, "action": "confirm", "code": "id_missing" });
@@ -250,12 +259,12 @@ impl<'s> World<'s> {
         *self.import.borrow_mut() = import.rsplit('/').next().unwrap().into();
     }
 
-    /// The version of what a route changes.
+    /// The ETag of the resource that a route changes.
     fn etag(template: &str) -> &'static str {
         if template.contains("{issue}") {
             return issues::Issues::ETAG;
         }
-        // The community has been put into its office.
+        // Assigning the community to its office increased its version.
         if template.contains("{decision}")
             || template == "/api/v1/communities/{community}"
             || [
@@ -283,6 +292,7 @@ impl<'s> World<'s> {
         let template = &self.lists.fill(template);
         let template = &self.meetings.fill(template);
         let template = &self.nominations.fill(template).replace("/voters/{number}", "/voters/1");
+
         let role = match template {
             _ if template.ends_with("}/buildings") => "canvasser",
             _ if template.contains("{poll}") => "teller",
@@ -337,7 +347,7 @@ impl<'s> World<'s> {
             .replace("{entry}", &self.entry)
             .replace("{take_down}", "none")
             .replace("{token}", "none")
-            // Nothing was handed over.
+            // No slip has been delivered.
             .replace("{delivery}", "none")
             .replace("{visit}", "none")
             .replace("{request}", "none")
@@ -347,28 +357,28 @@ impl<'s> World<'s> {
     }
 }
 
-/// Somebody owns one flat alone and one with another.
+/// A roll in which one person owns a flat and co-owns another.
 pub(crate) const OVERLAPPING: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号,份额\n\
     1,1,101,89.56,张三,990104194702218134,13904317788,50%\n1,1,101,89.56,李四,990104196705178472,,50%\n\
     1,1,102,70.10,张三,990104194702218134,,\n";
 
-/// Lists that can be searched, ordered, counted and saved.
+/// The minimum number of lists that support searching, sorting, counting and export.
 const LISTS: usize = 9;
 
-/// One row without a number.
+/// A roll in which one row has no ID number.
 const WAITING: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,\n1,1,102,70.10,李四,990104196705178472\n";
 
 /// Who may use a route.
 enum Who {
-    /// Nobody has to be signed in.
+    /// No sign-in is required.
     Anybody,
-    /// Whoever is signed in.
+    /// Any signed-in user.
     SignedIn,
     /// These roles.
     Roles(&'static [&'static str]),
 }
 
-/// What is known of a route: who may use it, a body that is taken, and the status then.
+/// A route's test case: who may call it, a valid body and the expected status.
 struct Known {
     method: &'static str,
     path: &'static str,
@@ -389,12 +399,12 @@ const NOTICES: &str = "/api/v1/communities/{community}/polls/{poll}/notices";
 const NOTICE: &str = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}";
 const POSTINGS: &str = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings";
 
-/// A proof of possession, of nothing.
+/// A well-formed but invalid proof of possession.
 fn possession() -> Value {
     json!({ "challenge": "1", "response": "1" })
 }
 
-/// In the order in which they are tried; what takes something away comes last.
+/// All test cases in the order in which they run. Destructive routes come last.
 fn table() -> impl Iterator<Item = &'static Known> {
     let tables = [
         polls::TABLE,
@@ -425,24 +435,24 @@ fn table() -> impl Iterator<Item = &'static Known> {
     tables.into_iter().flatten()
 }
 
-/// A route of the document, with what is known of it.
+/// A documented route and its test case.
 struct Route {
     known: &'static Known,
     place: String,
     takes_body: bool,
-    /// The body is a file, whatever is in it.
+    /// Whether the body is a raw file.
     takes_file: bool,
     versioned: bool,
     credential: Credential,
 }
 
 impl Route {
-    /// A body that it takes.
+    /// Returns a valid request body.
     fn body(&self, world: &World<'_>) -> Value {
         if self.takes_body { (self.known.body)(world) } else { Value::Null }
     }
 
-    /// With the version and the body that it asks for.
+    /// Adds the `If-Match` header and the body if the route needs them.
     fn complete<'s>(
         &self,
         mut request: crate::support::server::Request<'s>,
@@ -472,6 +482,7 @@ fn routes() -> Vec<Route> {
             "{method} {path}: who may use it? Add it to a table in tests/service/base/routes/"
         );
     }
+
     table()
         .map(|known| {
             let place = format!("{} {}", known.method, known.path);
@@ -518,7 +529,7 @@ fn request<'s>(
     request_as(world, person, known, |path| path)
 }
 
-/// The same at another address.
+/// Builds a request whose path is rewritten by `at`.
 fn request_as<'s>(
     world: &World<'s>,
     person: Option<&Person<'s>>,
@@ -526,7 +537,7 @@ fn request_as<'s>(
     at: impl FnOnce(String) -> String,
 ) -> crate::support::server::Request<'s> {
     let path = world.path(known.path);
-    // What a new posting is told in its address, the list of them does not know.
+    // The query parameters for creating a posting are not valid for listing postings.
     let path = if known.method == "GET" && known.path == POSTINGS {
         path.split('?').next().unwrap()
     } else {
@@ -537,6 +548,7 @@ fn request_as<'s>(
         Some(person) => person.request(known.method, &path),
         None => world.server.request(known.method, &path),
     };
+
     match known.path {
         "/api/v1/sessions/refresh" => request.header("Yepiao-Session", "refresh"),
         "/api/v1/messages/reports" => request.signed(&GatewayKey::of_the_demo()),
@@ -560,8 +572,7 @@ fn code(answer: &crate::support::server::Answer) -> (u16, String) {
     (answer.status, body["code"].as_str().unwrap_or("").to_owned())
 }
 
-/// Whatever list it is: each order and each state that the document names works, also for a
-/// spreadsheet.
+/// Tries every documented sort order and state filter, and the spreadsheet export.
 fn every_list_with_a_count_can_be_searched_sorted_and_exported(server: &Server) {
     let world = World::new(server);
     let document = document();
@@ -571,6 +582,7 @@ fn every_list_with_a_count_can_be_searched_sorted_and_exported(server: &Server) 
     });
     let lists: Vec<_> = lists.collect();
     assert!(lists.len() >= LISTS, "{}", lists.len());
+
     for (path, parameters) in lists {
         let known = table().find(|known| known.method == "GET" && known.path == path).unwrap();
         let ask = |query: &str| {
@@ -579,15 +591,16 @@ fn every_list_with_a_count_can_be_searched_sorted_and_exported(server: &Server) 
         if known.done != 200 {
             continue;
         }
+
         let whole = ask("count=true&limit=200").send().ok(200);
         assert_eq!(whole["count"], json!(whole["items"].as_array().unwrap().len()), "{path}");
         ask("q=%E5%BC%A0%E4%B8%89&count=true").send().ok(200);
         for name in ["state", "order"] {
-            let told = parameters
+            let description = parameters
                 .iter()
                 .find(|one| one["name"] == name)
                 .map_or("", |one| one["description"].as_str().unwrap());
-            for value in told.split('`').skip(1).step_by(2) {
+            for value in description.split('`').skip(1).step_by(2) {
                 let some = ask(&format!("{name}={value}&count=true")).send().ok(200);
                 assert!(name == "state" || some["count"] == whole["count"], "{path} {value}");
             }
@@ -597,6 +610,7 @@ fn every_list_with_a_count_can_be_searched_sorted_and_exported(server: &Server) 
                 "{path} {name}"
             );
         }
+
         let saved = ask("").header("Accept", crate::base::lists::WORKBOOK).send();
         assert_eq!(
             (saved.status, saved.header("content-type")),
@@ -607,13 +621,13 @@ fn every_list_with_a_count_can_be_searched_sorted_and_exported(server: &Server) 
     }
 }
 
-fn nobody_gets_in_without_a_session(server: &Server) {
+fn staff_routes_require_a_session(server: &Server) {
     let world = World::new(server);
     for Route { known, place, .. } in routes() {
         if matches!(known.who, Who::Anybody) {
             continue;
         }
-        // Bodies are not looked at before: even a spoiled one says nothing else.
+        // Authentication is checked first, so a malformed body gets the same response.
         for request in [
             request(&world, None, known),
             request(&world, None, known).header("Authorization", "Bearer nonsense"),
@@ -646,12 +660,12 @@ fn every_route_reports_another_community_as_not_found(server: &Server) {
 fn each_role_has_exactly_the_permissions_in_the_table(server: &Server) {
     let world = World::new(server);
     for Route { known, place, takes_body, takes_file, versioned, .. } in routes() {
-        let Who::Roles(may) = known.who else { continue };
+        let Who::Roles(roles_allowed) = known.who else { continue };
         for role in ROLES {
             let asked = request(&world, Some(&world.people[role]), known);
-            if may.contains(&role) {
-                // Let in as far as the version or the body, which are missing. Where there is
-                // neither, success is tried below.
+            if roles_allowed.contains(&role) {
+                // An authorised request fails only on its missing version or invalid body.
+                // `every_route_works` covers the routes that take neither.
                 if takes_body || versioned {
                     let answer = asked.raw("application/json", b"{").send();
                     let expected = match (versioned, takes_file) {
@@ -687,8 +701,8 @@ fn each_role_has_exactly_the_permissions_in_the_table(server: &Server) {
     }
 }
 
-/// They see what an auditor sees too, but for the papers.
-fn whoever_is_dismissed_from_a_poll_can_use_none_of_its_routes(server: &Server) {
+/// Dismissed staff can still use the routes that an auditor can, except those for paper ballots.
+fn dismissed_staff_cannot_use_the_polls_routes(server: &Server) {
     let world = World::new(server);
     let mut tried = 0;
     for role in ["teller", "canvasser"] {
@@ -705,11 +719,11 @@ fn whoever_is_dismissed_from_a_poll_can_use_none_of_its_routes(server: &Server) 
         for route in routes() {
             let known = route.known;
             let place = &route.place;
-            let Who::Roles(may) = known.who else { continue };
-            let is_for_all = may.contains(&"auditor") && !known.path.contains("/papers");
+            let Who::Roles(roles_allowed) = known.who else { continue };
+            let is_for_all = roles_allowed.contains(&"auditor") && !known.path.contains("/papers");
             // In-person checks need an open poll, so `doors.rs` and `without_ids.rs` try them.
             if !known.path.contains("{poll}")
-                || !may.contains(&role)
+                || !roles_allowed.contains(&role)
                 || is_for_all
                 || known.path.contains("/attestations")
             {
@@ -733,6 +747,7 @@ fn every_route_refuses_malformed_bodies(server: &Server) {
         let person = allowed(&world, known);
         world.refresh(known.path);
         let asked = || request(&world, person, known).header("If-Match", World::etag(known.path));
+
         let deep = "[".repeat(20_000);
         let bad = [
             b"".as_slice(),
@@ -753,6 +768,7 @@ fn every_route_refuses_malformed_bodies(server: &Server) {
                 String::from_utf8_lossy(&body[..body.len().min(20)])
             );
         }
+
         let text = asked().raw("text/plain", b"{}").send();
         assert_eq!(code(&text), (415, "not_json".into()), "{place}");
         // A roll may be as large in JSON as in a file.
@@ -787,7 +803,7 @@ fn updates_with_a_missing_or_stale_version_are_refused(server: &Server) {
 }
 
 fn a_nul_character_causes_no_server_error(server: &Server) {
-    // PostgreSQL takes none in a text, and would call it an error of ours.
+    // PostgreSQL rejects NUL in text, which would otherwise cause a 500.
     let world = World::new(server);
     for Route { known, place, takes_body, takes_file, versioned, .. } in routes() {
         let person = allowed(&world, known);
@@ -811,14 +827,14 @@ fn a_nul_character_causes_no_server_error(server: &Server) {
                 panic!("{place}: a body is an object")
             };
             for name in fields.keys().filter(|name| fields[*name].is_string()) {
-                let mut spoiled = fields.clone();
-                spoiled[name] = json!("a\0b");
+                let mut with_nul = fields.clone();
+                with_nul[name] = json!("a\0b");
                 let mut asked = request(&world, person, known);
                 if versioned {
                     asked = asked.header("If-Match", World::etag(known.path));
                 }
                 assert_eq!(
-                    code(&asked.json(&Value::Object(spoiled)).send()),
+                    code(&asked.json(&Value::Object(with_nul)).send()),
                     (400, "bad_body".into()),
                     "{place} {name}"
                 );
@@ -841,10 +857,10 @@ fn every_route_works(server: &Server) {
 
 stories!(
     every_list_with_a_count_can_be_searched_sorted_and_exported,
-    nobody_gets_in_without_a_session,
+    staff_routes_require_a_session,
     every_route_reports_another_community_as_not_found,
     each_role_has_exactly_the_permissions_in_the_table,
-    whoever_is_dismissed_from_a_poll_can_use_none_of_its_routes,
+    dismissed_staff_cannot_use_the_polls_routes,
     every_route_refuses_malformed_bodies,
     updates_with_a_missing_or_stale_version_are_refused,
     a_nul_character_causes_no_server_error,

@@ -1,4 +1,4 @@
-//! What somebody tries who has something, and wants more: another's vote, a code, the roll.
+//! Checks that limited access cannot be extended to another voter's ballot, a code or the roll.
 
 use std::time::{Duration, Instant};
 
@@ -15,52 +15,52 @@ use crate::support::server::{Answer, PASSWORD, Server};
 use crate::voting::casting::world::{ORIGIN, Open, Voter};
 
 /// A token with another header, and without a signature unless one is given.
-fn dressed(token: &str, header: &Value, signature: Option<&str>) -> String {
+fn with_header(token: &str, header: &Value, signature: Option<&str>) -> String {
     let claims = token.split('.').nth(1).unwrap();
     format!("{}.{claims}.{}", BASE64.encode(header.to_string()), signature.unwrap_or_default())
 }
 
-/// A token that says something else, under the old signature.
-fn altered(token: &str, field: &str, value: &Value) -> String {
+/// Changes one claim of a token while keeping its signature.
+fn with_claim(token: &str, field: &str, value: &Value) -> String {
     let [header, claims, signature] = token.split('.').collect::<Vec<_>>().try_into().unwrap();
     let mut claims: Value = serde_json::from_slice(&BASE64.decode(claims).unwrap()).unwrap();
     claims[field] = value.clone();
     format!("{header}.{}.{signature}", BASE64.encode(claims.to_string()))
 }
 
-/// Whatever can be made of a token without its key.
+/// Returns forgeries of a token that can be made without the signing key.
 fn forgeries(token: &str, jwks: &Value) -> Vec<(&'static str, String)> {
     let key = &jwks["keys"][0];
     let kid = key["kid"].clone();
     let public = BASE64.decode(key["x"].as_str().unwrap()).unwrap();
     let signature = token.split('.').nth(2).unwrap();
-    let hmac = dressed(token, &json!({ "alg": "HS256", "kid": kid }), None);
+    let hmac = with_header(token, &json!({ "alg": "HS256", "kid": kid }), None);
     let tag = ring::hmac::sign(
         &ring::hmac::Key::new(ring::hmac::HMAC_SHA256, &public),
         hmac.trim_end_matches('.').as_bytes(),
     );
     vec![
-        ("algorithm none", dressed(token, &json!({ "alg": "none", "kid": kid }), None)),
+        ("algorithm none", with_header(token, &json!({ "alg": "none", "kid": kid }), None)),
         (
             "algorithm NONE, signed",
-            dressed(token, &json!({ "alg": "NONE", "kid": kid }), Some(signature)),
+            with_header(token, &json!({ "alg": "NONE", "kid": kid }), Some(signature)),
         ),
         ("HMAC with the public key", format!("{hmac}{}", BASE64.encode(tag))),
         (
             "another key's name",
-            dressed(token, &json!({ "alg": "EdDSA", "kid": "other" }), Some(signature)),
+            with_header(token, &json!({ "alg": "EdDSA", "kid": "other" }), Some(signature)),
         ),
         (
             "a file as key",
-            dressed(token, &json!({ "alg": "EdDSA", "kid": "../../../dev/null" }), Some(signature)),
+            with_header(token, &json!({ "alg": "EdDSA", "kid": "../../../dev/null" }), Some(signature)),
         ),
         (
             "a key of its own",
-            dressed(token, &json!({ "alg": "EdDSA", "kid": kid, "jwk": key }), Some(signature)),
+            with_header(token, &json!({ "alg": "EdDSA", "kid": kid, "jwk": key }), Some(signature)),
         ),
         (
             "a key from elsewhere",
-            dressed(
+            with_header(
                 token,
                 &json!({ "alg": "EdDSA", "kid": kid, "jku": "http://127.0.0.1/k" }),
                 Some(signature),
@@ -68,53 +68,56 @@ fn forgeries(token: &str, jwks: &Value) -> Vec<(&'static str, String)> {
         ),
         ("no signature", token.rsplit_once('.').unwrap().0.to_owned() + "."),
         ("two parts", token.rsplit_once('.').unwrap().0.to_owned()),
-        ("another audience", altered(token, "aud", &json!("staff"))),
-        ("a later end", altered(token, "exp", &json!(4_000_000_000_u64))),
-        ("another's name", altered(token, "sub", &json!("somebody"))),
+        ("another audience", with_claim(token, "aud", &json!("staff"))),
+        ("a later end", with_claim(token, "exp", &json!(4_000_000_000_u64))),
+        ("another's name", with_claim(token, "sub", &json!("somebody"))),
     ]
 }
 
 /// Begins a session with a serial that is not on the slip.
-fn begins_with(open: &Open<'_>, voter: &Voter, serial: &str) -> Answer {
+fn begin_with_serial(open: &Open<'_>, voter: &Voter, serial: &str) -> Answer {
     let nonce = open.nonce();
     let body = json!({ "credential": voter.credential.to_string(), "serial": serial, "nonce": nonce,
         "proof": open.proof(voter, &nonce, ORIGIN) });
     open.server.post(&open.path("cast-sessions"), &body)
 }
 
-/// A problem without what differs at every request.
-fn said(answer: &Answer) -> (u16, Value) {
+/// Returns the status and problem details without the request ID.
+fn normalize_problem(answer: &Answer) -> (u16, Value) {
     let mut problem: Value = serde_json::from_str(&answer.text).unwrap();
     problem["instance"] = Value::Null;
     (answer.status, problem)
 }
 
-fn forged_tokens_open_nothing(server: &Server) {
+fn forged_tokens_are_rejected(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
     let token = open.token(&teller, voter);
     let ballot = open.ballot(voter, 0, 1);
     let jwks = server.get("/.well-known/jwks.json").ok(200);
+
     for (name, forged) in forgeries(&token, &jwks) {
         let answer = open.cast(&forged, &ballot, None);
-        assert_eq!(said(&answer).1["code"], "cast_session_ended", "{name}");
+        assert_eq!(normalize_problem(&answer).1["code"], "cast_session_ended", "{name}");
     }
-    let elsewhere = altered(&token, "poll", &json!("1".repeat(22)));
+    let elsewhere = with_claim(&token, "poll", &json!("1".repeat(22)));
     open.cast(&elsewhere, &ballot, None).problem(401, "cast_session_ended");
+
     for (name, forged) in forgeries(&teller.token, &jwks) {
         let asked = server
             .request("GET", "/api/v1/me")
             .header("Authorization", &format!("Bearer {forged}"))
             .send();
-        assert_eq!(said(&asked).1["code"], "not_signed_in", "{name}");
+        assert_eq!(normalize_problem(&asked).1["code"], "not_signed_in", "{name}");
     }
-    // The true ones still work.
+
+    // The genuine tokens still work.
     open.cast(&token, &ballot, None).ok(201);
     teller.get("/api/v1/me").ok(200);
 }
 
-fn two_polls_of_one_service_share_nothing(server: &Server) {
+fn credentials_from_one_poll_are_rejected_by_another(server: &Server) {
     let operator = server.operator();
     let first = Open::by(server, &operator, 0, 2);
     let operator = server.signs_in(&operator.login, PASSWORD);
@@ -125,7 +128,8 @@ fn two_polls_of_one_service_share_nothing(server: &Server) {
     let page = second.page(own);
     second.attest(&teller, own, &page.pairing).ok(204);
     let token = second.renew(own, &page).ok(200)["access_token"].as_str().unwrap().to_owned();
-    // A token, a session and a credential of the one are worth nothing in the other.
+
+    // One poll's tokens, sessions and credentials are invalid in the other.
     first.cast(&token, &first.ballot(other, 0, 1), None).problem(401, "cast_session_ended");
     first.cast(&token, &second.ballot(own, 0, 1), None).problem(401, "cast_session_ended");
     let nonce = first.nonce();
@@ -133,7 +137,8 @@ fn two_polls_of_one_service_share_nothing(server: &Server) {
             "proof": first.proof(other, &nonce, ORIGIN) });
     server.post(&first.path("cast-sessions/token"), &renewal).problem(401, "cast_session_ended");
     second.begin(other).problem(403, "not_proven");
-    // A proof is for one poll: the very same credential and nonce, but another φ.
+
+    // A proof is bound to its poll. This one has the right credential and nonce but the wrong φ.
     let nonce = second.nonce();
     let proof = first.proof(own, &nonce, ORIGIN);
     let body = json!({
@@ -143,8 +148,9 @@ fn two_polls_of_one_service_share_nothing(server: &Server) {
         "proof": proof
     });
     server.post(&second.path("cast-sessions"), &body).problem(403, "not_proven");
-    // So is a slip's serial, a ballot, and a teller.
-    begins_with(&second, own, &other.serial).problem(403, "slip_unknown");
+
+    // Serials, ballots and tellers are also bound to their poll.
+    begin_with_serial(&second, own, &other.serial).problem(403, "slip_unknown");
     second.cast(&token, &first.ballot(own, 0, 1), None).problem(422, "ballot_false");
     let attestation = json!({ "serial": other.serial, "pairing": "0000" });
     teller
@@ -159,15 +165,17 @@ fn serials_cannot_be_found_by_guessing(server: &Server) {
     let voter = &open.voters[0];
     let mut rng = ChaCha20Rng::from_seed([7; 32]);
     let other = open.voters[1].serial.clone();
-    let mut said_so = Vec::new();
-    // Correct by their check characters; the slip of another voter among them is not told apart
-    // from one that was never printed.
+    let mut problems = Vec::new();
+
+    // These serials have valid check characters. Another voter's serial gets the same response as
+    // one that was never printed.
     for serial in (0..30).map(|_| Serial::random(&mut rng).to_string()).chain([other]) {
-        said_so.push(said(&begins_with(&open, voter, &serial)));
+        problems.push(normalize_problem(&begin_with_serial(&open, voter, &serial)));
     }
-    assert!(said_so.iter().all(|one| *one == said_so[0]), "{said_so:?}");
-    assert_eq!((said_so[0].0, &said_so[0].1["code"]), (403, &json!("slip_unknown")));
-    // A credential that nobody has, and one whose proof fails, are the same as well.
+    assert!(problems.iter().all(|one| *one == problems[0]), "{problems:?}");
+    assert_eq!((problems[0].0, &problems[0].1["code"]), (403, &json!("slip_unknown")));
+
+    // An unknown credential and an invalid proof also get the same response.
     let nonce = open.nonce();
     let nobody = json!({ "credential": yepiao::crypto::group::Point::generator_times(
                 &yepiao::crypto::group::Scalar::random(&mut rng)).encode().to_string(),
@@ -175,13 +183,14 @@ fn serials_cannot_be_found_by_guessing(server: &Server) {
     let wrong = json!({ "credential": voter.credential.to_string(), "serial": voter.serial, "nonce": nonce,
             "proof": open.proof(&open.voters[1], &nonce, ORIGIN) });
     let [nobody, wrong] =
-        [nobody, wrong].map(|body| said(&server.post(&open.path("cast-sessions"), &body)));
+        [nobody, wrong].map(|body| normalize_problem(&server.post(&open.path("cast-sessions"), &body)));
     assert_eq!(nobody, wrong);
-    // Nothing of it hinders the voter.
+
+    // The failed attempts do not lock the voter out.
     let token = open.token(&teller, voter);
     open.cast(&token, &open.ballot(voter, 0, 1), None).ok(201);
-    // Receipts are found by trackers that are hashes, and polls by ids: what is not there says
-    // nothing more.
+
+    // Unknown trackers and poll IDs return a plain 404.
     server.get(&open.path(&format!("receipts/{}", "A".repeat(43)))).problem(404, "not_found");
     server
         .get(&format!("/api/v1/public/polls/{}/turnout", "2".repeat(22)))
@@ -204,7 +213,8 @@ fn codes_and_id_digits_cannot_be_found_by_guessing(server: &Server) {
             json!({ "session": session, "level": level, "challenge": challenge, "typed": typed });
         server.post(&open.path("cast-sessions/confirm"), &body)
     };
-    // The first voter with a phone; the code that was sent is none of those tried.
+
+    // Use the first voter who has a phone. None of the guesses matches the code.
     let sent = open.voters.iter().find_map(|voter| {
         let page = open.page(voter);
         let answer =
@@ -222,7 +232,8 @@ fn codes_and_id_digits_cannot_be_found_by_guessing(server: &Server) {
         .post(&open.path("cast-sessions/code"), &json!({ "session": page.session }))
         .problem(429, "code_too_soon");
     assert!(soon["code"].is_string());
-    // Digits: five of a session, ten of a voter in a day, however many sessions there are.
+
+    // ID digits allow five attempts per session and ten per voter per day.
     let digits = |page: &str, guess: u32| {
         confirm(page, "digits", &json!(""), &format!("{guess:03}#")).status
     };
@@ -233,7 +244,8 @@ fn codes_and_id_digits_cannot_be_found_by_guessing(server: &Server) {
     }
     assert_eq!(tried.iter().filter(|status| **status == 422).count(), 9, "{tried:?}");
     assert_eq!(tried.last(), Some(&429), "{tried:?}");
-    // Whoever tried so much keeps neither another voter from it nor this one from voting with a
+
+    // After the limit is reached, other voters are unaffected and this voter can still use a
     // witness.
     let other = open.voters.iter().find(|other| other.number != voter.number).unwrap();
     assert_eq!(digits(&open.page(other).session, 1), 422);
@@ -251,6 +263,7 @@ fn neither_responses_nor_timing_reveal_who_is_on_the_roll(server: &Server) {
         let fields: Vec<String> = answer.ok(202).as_object().unwrap().keys().cloned().collect();
         (took, fields)
     };
+
     let mut on_roll = Duration::MAX;
     let mut off_roll = [Duration::MAX; 2];
     ask("199", "没有此人");
@@ -260,7 +273,7 @@ fn neither_responses_nor_timing_reveal_who_is_on_the_roll(server: &Server) {
         }
         let (took, fields) = ask(room, name);
         on_roll = on_roll.min(took);
-        // A wrong name, and a room that there is not.
+        // Try a wrong name and a flat that does not exist.
         for (fastest, (room, name)) in off_roll.iter_mut().zip([(room, "没有此人"), ("999", name)])
         {
             let (took, same) = ask(room, name);
@@ -269,8 +282,8 @@ fn neither_responses_nor_timing_reveal_who_is_on_the_roll(server: &Server) {
         }
     }
 
-    // The fastest answers are compared, because a busy machine can only add time. This finds a
-    // message that is sent while somebody waits, or a roll that is opened for some requests only.
+    // Compare the fastest responses, because load can only add time. This detects an SMS that is
+    // sent synchronously, or a roll that is decrypted for only some requests.
     let bound = |time: Duration| time * 3 + Duration::from_millis(40);
     for off_roll in off_roll {
         assert!(
@@ -281,8 +294,8 @@ fn neither_responses_nor_timing_reveal_who_is_on_the_roll(server: &Server) {
 }
 
 stories!(
-    forged_tokens_open_nothing,
-    two_polls_of_one_service_share_nothing,
+    forged_tokens_are_rejected,
+    credentials_from_one_poll_are_rejected_by_another,
     serials_cannot_be_found_by_guessing,
     codes_and_id_digits_cannot_be_found_by_guessing,
     neither_responses_nor_timing_reveal_who_is_on_the_roll

@@ -1,4 +1,4 @@
-//! What the law asks the website to show: its filing numbers, and the notice on personal data.
+//! Tests the legally required filing numbers and privacy notice.
 
 use yepiao::crypto::hash::Digest;
 
@@ -25,6 +25,7 @@ fn pages_show_the_filing_numbers_and_offline_pages_are_unchanged() {
     let poll = "111111111111111111111a";
     let vote = format!("/v/{poll}");
     let public = format!("/p/{poll}");
+
     for path in [
         "/",
         &vote,
@@ -49,6 +50,7 @@ fn pages_show_the_filing_numbers_and_offline_pages_are_unchanged() {
         ] {
             assert!(footer.contains(link), "{path}: {footer}");
         }
+
         let without = plain.get(path);
         assert!(
             without.text.contains("href=\"/privacy\"") && !without.text.contains("beian"),
@@ -57,11 +59,13 @@ fn pages_show_the_filing_numbers_and_offline_pages_are_unchanged() {
         );
         assert_ne!(without.etag(), page.etag(), "{path}");
     }
+
     // Only the verifier differs from the build: it has the version, inserted as docs/develop/web.md
     // says.
     let version = program(&["--version"]).ok();
     let mark = format!("name=\"generator\" content=\"{}\"", version.trim_end());
     assert!(filed.get("/verify").text.contains(&mark));
+
     let digests = program(&["pages"]).ok();
     for name in ["yepiao-verify.html", "yepiao-trustee.html", "yepiao-credentials.html"] {
         let built =
@@ -85,6 +89,7 @@ fn the_privacy_notice_reflects_the_settings_and_the_retention_table() {
         include_str!("../../../docs/manual/security.md"),
         include_str!("../../../docs/reference/privacy.md")
     );
+
     for (path, head, sms) in [
         ("/privacy", "| 内容 | 为什么 |", "短信公司"),
         ("/privacy/en", "| what | why |", "SMS company"),
@@ -94,6 +99,7 @@ fn the_privacy_notice_reflects_the_settings_and_the_retention_table() {
         for text in ["湖西街道&lt;办事处&gt;", "0431-88880000", sms] {
             assert!(page.text.contains(text), "{text}: {}", page.text);
         }
+
         // A unit test keeps this copy of the table equal to the one that erasure follows.
         let rows = security
             .lines()
@@ -112,13 +118,14 @@ fn the_privacy_notice_reflects_the_settings_and_the_retention_table() {
         }
     }
     assert_eq!(server.get("/privacy.css").header("content-type"), Some("text/css; charset=utf-8"));
-    // It names no recipient that there is not, and says what the operator has left out.
+
+    // The notice omits recipients that are not configured and points out missing settings.
     let bare = Server::on_sqlite().get("/privacy/").text;
     assert!(!bare.contains("短信公司") && bare.contains("还没有填写"), "{bare}");
 }
 
 #[test]
-fn doctor_notes_what_is_missing_and_a_signature_that_carriers_refuse() {
+fn doctor_reports_missing_site_settings_and_an_invalid_sms_signature() {
     let folder = tempfile::tempdir().unwrap();
     let secrets = folder.path().join("secrets.toml");
     program(&["secrets", "--out", secrets.to_str().unwrap()]).ok();
@@ -130,10 +137,12 @@ fn doctor_notes_what_is_missing_and_a_signature_that_carriers_refuse() {
             ["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap()];
         program(&[&common[..], &["--sms-url", &gateway.url], more].concat()).ok()
     };
+
     let bare = doctor(&[]);
     for text in ["YEPIAO_OPERATOR_CONTACT", "YEPIAO_ICP", "names no organisation"] {
         assert!(bare.contains(text), "{text}: {bare}");
     }
+
     let mistyped = doctor(&[
         "--icp",
         "2026000001",
@@ -145,6 +154,7 @@ fn doctor_notes_what_is_missing_and_a_signature_that_carriers_refuse() {
     for text in ["like an ICP number", "like a police filing number", "no brackets"] {
         assert!(mistyped.contains(text), "{text}: {mistyped}");
     }
+
     let complete = doctor(&[&SETTINGS[..], &["--sms-signature", "湖光社区"]].concat());
     for text in ["YEPIAO_OPERATOR", "ICP number is", "does not look like", "carriers refuse"] {
         assert!(!complete.contains(text), "{text}: {complete}");

@@ -1,5 +1,5 @@
-//! PostgreSQL for tests: one cluster for the whole run, one database for each story. Its disk is
-//! not waited for, except in the cluster for what is measured.
+//! PostgreSQL for tests: one cluster per run and one database per test. `fsync` is off, except in
+//! the cluster that benchmarks use.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
@@ -10,16 +10,16 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
 
-/// What PostgreSQL copies for a new database by default.
+/// PostgreSQL's default template for new databases.
 const EMPTY: &str = "template1";
 
 /// Starts a cluster, and removes it when its standard input ends.
-const KEEPER: &str = include_str!("../../tools/keep-postgres");
+const CLUSTER_SCRIPT: &str = include_str!("../../tools/keep-postgres");
 
-/// The same cluster on a disk of its own, in memory and of so many MiB, that is filled, emptied and
-/// filled again by order: one line on the standard input for each, answered by one. Nobody else
-/// sees the disk, and it goes with the last process that does. The socket stays outside, and so
-/// does what PostgreSQL says.
+/// Starts a cluster on a private tmpfs of the given size in MiB.
+///
+/// The script reads one command per line from standard input and acknowledges each. The tmpfs
+/// disappears with the last process that uses it. The socket and the logs are stored outside it.
 const SMALL_DISK: &str = r#"
 set -eu
 bin=$1 dir=$2 size=$3
@@ -49,7 +49,7 @@ rm -rf "$dir"
 
 struct Cluster {
     url: String,
-    /// Its standard input keeps the cluster.
+    /// The cluster runs until this process's standard input is closed.
     _keeper: Option<Child>,
 }
 
@@ -57,7 +57,7 @@ static CLUSTER: OnceLock<Option<Cluster>> = OnceLock::new();
 static DURABLE: OnceLock<Option<Cluster>> = OnceLock::new();
 static NEXT: AtomicU32 = AtomicU32::new(0);
 
-/// The folder of the programs of PostgreSQL.
+/// Finds the folder that contains the PostgreSQL binaries.
 pub(crate) fn programs() -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let mut folders: Vec<PathBuf> = std::env::split_paths(&path).collect();
@@ -80,6 +80,7 @@ fn start(fsync: &str) -> Option<Cluster> {
     if let Ok(url) = std::env::var("TEST_DATABASE_URL") {
         return Some(Cluster { url, _keeper: None });
     }
+
     let bin = programs()?;
     let dir = tempfile::Builder::new().prefix("yepiao-pg-").tempdir().unwrap().keep();
     let mut keeper = if is_root() {
@@ -92,15 +93,16 @@ fn start(fsync: &str) -> Option<Cluster> {
             "--clear-groups",
             "sh",
             "-c",
-            KEEPER,
+            CLUSTER_SCRIPT,
             "keeper",
         ]);
         command
     } else {
         let mut command = Command::new("sh");
-        command.args(["-c", KEEPER, "keeper"]);
+        command.args(["-c", CLUSTER_SCRIPT, "keeper"]);
         command
     };
+
     keeper
         .arg(&bin)
         .arg(&dir)
@@ -109,10 +111,11 @@ fn start(fsync: &str) -> Option<Cluster> {
         .stdin(Stdio::piped())
         .stdout(Stdio::piped());
     let mut keeper = keeper.spawn().ok()?;
-    let mut said = String::new();
-    BufReader::new(keeper.stdout.take().unwrap()).read_line(&mut said).unwrap();
-    if said.trim() != "ready" {
-        return fail(&dir);
+
+    let mut output = String::new();
+    BufReader::new(keeper.stdout.take().unwrap()).read_line(&mut output).unwrap();
+    if output.trim() != "ready" {
+        return print_logs(&dir);
     }
     Some(Cluster {
         url: format!("postgresql:///DATABASE?host={}&user=yepiao", dir.display()),
@@ -120,7 +123,7 @@ fn start(fsync: &str) -> Option<Cluster> {
     })
 }
 
-fn fail(dir: &Path) -> Option<Cluster> {
+fn print_logs(dir: &Path) -> Option<Cluster> {
     for log in ["initdb.log", "start.log", "postgres.log"] {
         let text = std::fs::read_to_string(dir.join(log)).unwrap_or_default();
         let _ = writeln!(std::io::stderr(), "{log}: {text}");
@@ -128,7 +131,7 @@ fn fail(dir: &Path) -> Option<Cluster> {
     None
 }
 
-/// A database of its own on the cluster; dropped with it.
+/// A test database, which is deleted on drop.
 pub(crate) struct Database {
     url: String,
     name: String,
@@ -140,26 +143,27 @@ impl Database {
         Self::on(CLUSTER.get_or_init(|| start("off")).as_ref(), EMPTY)
     }
 
-    /// The same with the tables, which are copied sooner than the migrations make them.
+    /// Creates a migrated database from a template, which is faster than running the migrations.
     pub(crate) fn migrated() -> Self {
         static TEMPLATE: OnceLock<Database> = OnceLock::new();
         // The template is never dropped, so it would stay behind on a server that is not ours.
         if std::env::var_os("TEST_DATABASE_URL").is_some() {
             return Self::new();
         }
+
         let template = TEMPLATE.get_or_init(|| {
             let database = Self::new();
-            let said = Command::new(env!("CARGO_BIN_EXE_yepiao"))
+            let output = Command::new(env!("CARGO_BIN_EXE_yepiao"))
                 .args(["migrate", "--database", database.url()])
                 .output()
                 .unwrap();
-            assert!(said.status.success(), "{said:?}");
+            assert!(output.status.success(), "{output:?}");
             database
         });
         Self::on(CLUSTER.get().unwrap().as_ref(), &template.name)
     }
 
-    /// The same, where a commit waits for the disk as it does by default.
+    /// Creates an empty database on a cluster with `fsync` on.
     pub(crate) fn durable() -> Self {
         Self::on(DURABLE.get_or_init(|| start("on")).as_ref(), EMPTY)
     }
@@ -176,6 +180,7 @@ impl Database {
             ),
             None => (cluster.url.clone(), with_database(&cluster.url, &name)),
         };
+
         let mut connection = PgConnection::establish(&admin).unwrap();
         connection.batch_execute(&format!("CREATE DATABASE {name} TEMPLATE {template}")).unwrap();
         Self { url, name, admin }
@@ -185,8 +190,8 @@ impl Database {
         &self.url
     }
 
-    /// Ends all connections, as a restart of the server does; until [`Self::comes_back`] it takes
-    /// no new ones.
+    /// Closes all connections, as a server restart would, and refuses new ones until
+    /// [`Self::comes_back`] is called.
     pub(crate) fn goes_away(&self) {
         let name = &self.name;
         let mut connection = PgConnection::establish(&self.admin).unwrap();
@@ -199,7 +204,7 @@ impl Database {
         connection.batch_execute(&end).unwrap();
     }
 
-    /// It takes connections again.
+    /// Accepts connections again.
     pub(crate) fn comes_back(&self) {
         let mut connection = PgConnection::establish(&self.admin).unwrap();
         connection
@@ -208,18 +213,19 @@ impl Database {
     }
 }
 
-/// A cluster of its own on a disk that can be full.
+/// A separate cluster on a small disk that tests can fill up.
 pub(crate) struct SmallDisk {
     keeper: Child,
-    said: BufReader<ChildStdout>,
+    output: BufReader<ChildStdout>,
     url: String,
 }
 
 impl SmallDisk {
-    /// Of so many MiB.
+    /// Starts a cluster on a disk of `size` MiB.
     pub(crate) fn new(size: u32) -> Self {
         let bin = programs().expect("there is no initdb");
         let dir = tempfile::Builder::new().prefix("yepiao-full-").tempdir().unwrap().keep();
+
         let mut keeper = Command::new("unshare");
         if is_root() {
             std::os::unix::fs::chown(&dir, Some(65534), Some(65534)).unwrap();
@@ -228,59 +234,60 @@ impl SmallDisk {
             keeper.args(["--user", "--map-current-user", "--keep-caps", "--mount"]);
         }
         keeper.args(["sh", "-c", SMALL_DISK, "keeper"]).arg(&bin).arg(&dir).arg(size.to_string());
+
         let mut keeper =
             keeper.current_dir("/").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-        let mut said = BufReader::new(keeper.stdout.take().unwrap());
+        let mut output = BufReader::new(keeper.stdout.take().unwrap());
         let mut first = String::new();
-        said.read_line(&mut first).unwrap();
+        output.read_line(&mut first).unwrap();
         if first.trim() == "ready" {
             let url = format!("postgresql:///postgres?host={}&user=yepiao", dir.display());
-            return Self { keeper, said, url };
+            return Self { keeper, output, url };
         }
+
         let _ = keeper.wait();
-        let _: Option<Cluster> = fail(&dir);
+        let _: Option<Cluster> = print_logs(&dir);
         panic!("no cluster on a small disk: {first}");
     }
 
-    /// The database on it; no other one is made.
+    /// The URL of the cluster's only database.
     pub(crate) fn url(&self) -> &str {
         &self.url
     }
 
-    /// Says something to its keeper, and waits until it is done.
-    fn order(&mut self, order: &str) {
+    /// Sends a command to the script and waits for it to finish.
+    fn send_command(&mut self, command: &str) {
         let input = self.keeper.stdin.as_mut().unwrap();
-        input.write_all(format!("{order}\n").as_bytes()).unwrap();
-        let mut said = String::new();
-        self.said.read_line(&mut said).unwrap();
-        assert_eq!(said.trim(), "done");
+        input.write_all(format!("{command}\n").as_bytes()).unwrap();
+        let mut output = String::new();
+        self.output.read_line(&mut output).unwrap();
+        assert_eq!(output.trim(), "done");
     }
 
-    /// Not one byte more goes onto the disk.
+    /// Fills the disk completely.
     pub(crate) fn fill(&mut self) {
-        self.order("fill");
+        self.send_command("fill");
     }
 
-    /// There is room again.
+    /// Frees the space that [`Self::fill`] used.
     pub(crate) fn free(&mut self) {
-        self.order("free");
+        self.send_command("free");
     }
 
-    /// Starts the server again, as an operator does where it gave up.
+    /// Restarts the server, as an operator would after a crash.
     pub(crate) fn start(&mut self) {
-        self.order("start");
+        self.send_command("start");
     }
 
-    /// From now on PostgreSQL's own log is written into a segment that has its place on the disk
-    /// already: 16 MiB.
+    /// Switches to a new WAL segment, so that the next 16 MiB of WAL are already allocated.
     pub(crate) fn with_a_fresh_segment(&self) {
         let mut connection = PgConnection::establish(&self.url).unwrap();
         connection.batch_execute("SELECT pg_switch_wal()").unwrap();
         connection.batch_execute("SELECT pg_logical_emit_message(true, 'test', 'x')").unwrap();
     }
 
-    /// Writes its log on until it needs a segment that finds no room: it ends every connection
-    /// then, this one too.
+    /// Writes WAL until no new segment fits on the disk, which makes PostgreSQL close every
+    /// connection.
     pub(crate) fn needs_another_segment(&self) {
         let mut connection = PgConnection::establish(&self.url).unwrap();
         let next = "SELECT pg_switch_wal(), pg_logical_emit_message(true, 'test', 'x')";
@@ -296,7 +303,7 @@ impl Drop for SmallDisk {
     }
 }
 
-/// The same server, another database: what stands behind the last slash of the path.
+/// Replaces the database name in a connection URL.
 fn with_database(url: &str, name: &str) -> String {
     let (base, query) =
         url.split_once('?').map_or((url, None), |(base, query)| (base, Some(query)));
@@ -317,7 +324,7 @@ impl Drop for Database {
 }
 
 #[test]
-fn another_database_of_the_same_server() {
+fn with_database_replaces_only_the_database_name() {
     assert_eq!(
         with_database("postgres://u:p@h:5432/a?sslmode=disable", "b"),
         "postgres://u:p@h:5432/b?sslmode=disable"

@@ -1,4 +1,4 @@
-//! A poll that elects, brought as far as a story needs it.
+//! A committee election fixture that tests advance to the stage they need.
 
 use serde_json::{Value, json};
 
@@ -13,12 +13,12 @@ pub(crate) const OWNERS: [(&str, &str, &str); 7] = [
     ("103", "王小明", "13900000003"),
     ("104", "欧阳春", "13900000004"),
     ("105", "丁一", "13900000005"),
-    // The phone of everybody whom `Server::accepts` lets in.
+    // `Server::accepts` gives this phone number to every staff account.
     ("106", "赵六", "13804312345"),
     ("107", "孙七", ""),
 ];
 
-/// An ID number that nobody has, with its check digit.
+/// A fictitious ID number with a valid check digit.
 pub(crate) fn id_number(serial: usize) -> String {
     let digits =
         format!("990104{}01{:02}{:03}", 1960 + serial / 1000, serial % 28 + 1, serial % 1000);
@@ -40,7 +40,7 @@ pub(crate) fn roll() -> String {
     text
 }
 
-/// A community with its group, and a poll.
+/// A community with its preparatory group and a poll.
 pub(crate) struct Election<'s> {
     pub(crate) server: &'s Server,
     pub(crate) community: String,
@@ -50,7 +50,7 @@ pub(crate) struct Election<'s> {
     pub(crate) poll: String,
 }
 
-/// What a nominee holds.
+/// A nomination's identifiers and secret.
 #[derive(Clone)]
 pub(crate) struct Nominee {
     pub(crate) id: String,
@@ -58,7 +58,7 @@ pub(crate) struct Nominee {
     pub(crate) secret: String,
 }
 
-/// A form that lacks nothing.
+/// A complete nomination form.
 pub(crate) fn form() -> Value {
     json!({
         "sex": "female",
@@ -81,25 +81,26 @@ pub(crate) fn unit(room: &str) -> Value {
 }
 
 impl<'s> Election<'s> {
-    /// While people nominate themselves.
+    /// Creates an election that is open for nominations.
     pub(crate) fn nominating(server: &'s Server) -> Self {
         Self::nominating_on(server, &roll())
     }
 
-    /// The same with this roll, which may lack ID numbers.
+    /// Opens nominations with a custom roll, in which ID numbers are optional.
     pub(crate) fn nominating_on(server: &'s Server, roll: &str) -> Self {
         let election = Self::with_published_roll(server, roll);
         election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
         election
     }
 
-    /// While this roll is on display.
+    /// Creates an election whose roll has been published.
     pub(crate) fn with_published_roll(server: &'s Server, roll: &str) -> Self {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
         let chair = operator.brings(&community, "chair");
         let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
         let version = import_without_ids(&chair, &community, roll.as_bytes());
+
         let item = json!({
             "type": "committee",
             "title": "选举业主委员会委员",
@@ -109,6 +110,7 @@ impl<'s> Election<'s> {
         });
         let polls = format!("/api/v1/communities/{community}/polls");
         let poll = chair.post(&polls, &json!({ "title": "首次业主大会", "items": [item] })).ok(201);
+
         let election =
             Self { server, community, chair, members, poll: poll["id"].as_str().unwrap().into() };
         election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
@@ -119,7 +121,7 @@ impl<'s> Election<'s> {
         format!("/api/v1/communities/{}/polls/{}", self.community, self.poll)
     }
 
-    /// The chair takes a step.
+    /// Performs a poll transition as the chair.
     #[track_caller]
     pub(crate) fn step(&self, step: &str, body: &Value) -> Answer {
         let etag = self.chair.get(&self.path()).etag();
@@ -141,7 +143,7 @@ impl<'s> Election<'s> {
 
     pub(crate) fn tries(
         &self,
-        (room, name): (&str, &str),
+        room: &str, name: &str,
         challenge: &Value,
         code: &str,
         form: &Value,
@@ -166,7 +168,7 @@ impl<'s> Election<'s> {
         Nominee::of(&self.tries((room, name), &sent["challenge"], &code, form).ok(201))
     }
 
-    /// Looks at a nomination; its ETag.
+    /// Returns a nomination's current ETag.
     #[track_caller]
     pub(crate) fn etag(&self, nominee: &Nominee) -> String {
         self.chair
@@ -175,21 +177,21 @@ impl<'s> Election<'s> {
             .etag()
     }
 
-    /// Somebody of the staff does something to a nomination.
+    /// Performs a staff action on a nomination.
     #[track_caller]
     pub(crate) fn does(
         &self,
         person: &Person<'s>,
         nominee: &Nominee,
-        what: &str,
+        action: &str,
         body: &Value,
     ) -> Answer {
         let request =
-            person.request("POST", &format!("{}/nominations/{}/{what}", self.path(), nominee.id));
+            person.request("POST", &format!("{}/nominations/{}/{action}", self.path(), nominee.id));
         request.header("If-Match", &self.etag(nominee)).json(body).send()
     }
 
-    /// Both members accept.
+    /// Has both members approve the nomination.
     #[track_caller]
     pub(crate) fn accept(&self, nominee: &Nominee) {
         for member in &self.members {
@@ -242,25 +244,26 @@ impl Nominee {
     }
 }
 
-/// Codes that went to a phone, from the first on.
+/// Returns the verification codes sent to a phone, oldest first.
 pub(crate) fn codes(server: &Server, phone: &str) -> Vec<String> {
-    let kept = server.get("/api/test-outbox").ok(200);
+    let outbox = server.get("/api/test-outbox").ok(200);
     let is_code = |message: &Value| {
         matches!(message["template"].as_str(), Some("code" | "otp_vote" | "otp_owner"))
     };
-    let to = kept
+    let messages = outbox
         .as_array()
         .unwrap()
         .iter()
         .filter(|message| message["phone"] == phone && is_code(message));
+
     let digits = |message: &Value| {
         let text = message["text"].as_str().unwrap();
         text.split(|c: char| !c.is_ascii_digit()).find(|part| part.len() == 6).unwrap().to_owned()
     };
-    to.map(digits).collect()
+    messages.map(digits).collect()
 }
 
-/// Waits for the code that comes after those before.
+/// Waits until the phone has received more than `before` codes and returns the next one.
 #[track_caller]
 pub(crate) fn next_code(server: &Server, phone: &str, before: usize) -> String {
     wait_for_some(&format!("a code for {phone}"), || codes(server, phone).get(before).cloned())

@@ -1,5 +1,4 @@
-//! A gateway of messages, as an operator would run one: it takes what the service posts, checks the
-//! signature, and answers as it is told.
+//! A mock SMS gateway that records the service's requests and sends scripted replies.
 
 use std::collections::VecDeque;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -18,50 +17,50 @@ use crate::support::wait::HANG_LIMIT;
 pub(crate) struct GatewayKey {
     pub(crate) name: String,
     key: Vec<u8>,
-    /// What is said with it to the service.
-    says: &'static str,
+    /// The domain separator for signing callbacks to the service.
+    subject: &'static str,
 }
 
 impl GatewayKey {
     pub(crate) fn of_the_demo() -> Self {
         let key =
             digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/gateway").as_ref().to_vec();
-        Self { name: "demo".into(), key, says: "gateway/v1|report" }
+        Self { name: "demo".into(), key, subject: "gateway/v1|report" }
     }
 
-    /// Of a real-name service.
+    /// The demo key of the real-name service.
     pub(crate) fn of_real_names() -> Self {
         let key =
             digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/identity").as_ref().to_vec();
-        Self { name: "demo".into(), key, says: "identity/v1|confirm" }
+        Self { name: "demo".into(), key, subject: "identity/v1|confirm" }
     }
 
-    /// The gateway's in a file of `yepiao secrets`.
+    /// Reads the gateway's key from a secrets file.
     pub(crate) fn of_the_file(secrets: &Path) -> Self {
         Self::of_ring(secrets, "gateway", "gateway/v1|report")
     }
 
-    /// A real-name service's in such a file.
+    /// Reads the real-name service's key from a secrets file.
     pub(crate) fn of_real_names_in(secrets: &Path) -> Self {
         Self::of_ring(secrets, "identity", "identity/v1|confirm")
     }
 
-    fn of_ring(secrets: &Path, ring: &str, says: &'static str) -> Self {
+    fn of_ring(secrets: &Path, ring: &str, subject: &'static str) -> Self {
         use base64::Engine as _;
         let text = std::fs::read_to_string(secrets).unwrap();
         let ring = text.split(&format!("[{ring}.keys]\n")).nth(1).unwrap();
         let mut quoted = ring.split('"').skip(1).step_by(2);
         let name = quoted.next().unwrap().to_owned();
         let key = base64::engine::general_purpose::STANDARD.decode(quoted.next().unwrap()).unwrap();
-        Self { name, key, says }
+        Self { name, key, subject }
     }
 
-    /// What whoever has it says to the service. Hexadecimal.
+    /// Signs a callback to the service and returns the signature in hex.
     pub(crate) fn says(&self, seconds: i64, body: &[u8]) -> String {
-        self.sign(self.says, seconds, body)
+        self.sign(self.subject, seconds, body)
     }
 
-    /// Hexadecimal.
+    /// Returns the HMAC of a message in hex.
     pub(crate) fn sign(&self, subject: &str, seconds: i64, body: &[u8]) -> String {
         let key = hmac::Key::new(hmac::HMAC_SHA256, &self.key);
         let text = [format!("yepiao/{subject}|{seconds}|").as_bytes(), body].concat();
@@ -71,19 +70,19 @@ impl GatewayKey {
 
 /// How the gateway answers.
 pub(crate) enum Reply {
-    /// With this status.
+    /// Responds with this status.
     Status(u16),
-    /// 429, and after how many seconds it can be asked again.
+    /// Responds with 429 and this many seconds in `Retry-After`.
     TooMany(u32),
-    /// Not at all, but it keeps the connection.
+    /// Keeps the connection open without responding.
     Nothing,
-    /// By closing the connection.
+    /// Closes the connection without responding.
     HangUp,
-    /// With 200, once all who share the barrier have come to it.
+    /// Waits at the barrier, then responds with 200.
     Together(Arc<Barrier>),
 }
 
-/// What came in.
+/// A request that the gateway received.
 #[derive(Debug)]
 pub(crate) struct Received {
     pub(crate) head: Vec<String>,
@@ -116,7 +115,7 @@ impl Received {
         self.header("yepiao-timestamp").parse().unwrap()
     }
 
-    /// It has to be signed with this key.
+    /// Asserts that the request was signed with this key.
     #[track_caller]
     pub(crate) fn is_signed(&self, key: &GatewayKey) {
         assert_eq!(self.header("yepiao-key"), key.name);
@@ -127,7 +126,7 @@ impl Received {
     }
 }
 
-/// A gateway that listens.
+/// A running mock gateway.
 pub(crate) struct Gateway {
     pub(crate) url: String,
     replies: Arc<Mutex<VecDeque<Reply>>>,
@@ -135,37 +134,38 @@ pub(crate) struct Gateway {
 }
 
 impl Gateway {
-    /// It takes everything, unless it is told otherwise.
+    /// Starts a gateway that accepts every message by default.
     pub(crate) fn new() -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}/send?app=湖光", listener.local_addr().unwrap())
             .replace("湖光", "hg");
+
         let replies: Arc<Mutex<VecDeque<Reply>>> = Arc::default();
-        let (tell, received) = channel();
+        let (sender, received) = channel();
         let script = replies.clone();
         // Ends with the test's process.
         std::thread::spawn(move || {
             for stream in listener.incoming() {
                 let script = script.clone();
-                let tell = tell.clone();
-                std::thread::spawn(move || take(stream.unwrap(), &script, &tell));
+                let sender = sender.clone();
+                std::thread::spawn(move || handle_connection(stream.unwrap(), &script, &sender));
             }
         });
         Self { url, replies, received }
     }
 
-    /// How it answers next, in this order.
+    /// Queues the replies to the next requests.
     pub(crate) fn answers(&self, replies: impl IntoIterator<Item = Reply>) {
         self.replies.lock().unwrap().extend(replies);
     }
 
-    /// What comes next.
+    /// Waits for the next request.
     #[track_caller]
     pub(crate) fn next(&self) -> Received {
         self.received.recv_timeout(HANG_LIMIT).expect("a message")
     }
 
-    /// Nothing came that was not looked at.
+    /// Asserts that there are no unread requests.
     #[track_caller]
     pub(crate) fn is_quiet(&self) {
         if let Ok(more) = self.received.try_recv() {
@@ -174,7 +174,7 @@ impl Gateway {
     }
 }
 
-fn take(stream: TcpStream, replies: &Mutex<VecDeque<Reply>>, tell: &Sender<Received>) {
+fn handle_connection(stream: TcpStream, replies: &Mutex<VecDeque<Reply>>, sender: &Sender<Received>) {
     let mut reader = BufReader::new(stream.try_clone().unwrap());
     let mut head = Vec::new();
     let mut length = 0;
@@ -192,27 +192,30 @@ fn take(stream: TcpStream, replies: &Mutex<VecDeque<Reply>>, tell: &Sender<Recei
         }
         head.push(line);
     }
+
     let mut body = vec![0; length];
     reader.read_exact(&mut body).unwrap();
+
     let reply = replies.lock().unwrap().pop_front().unwrap_or(Reply::Status(200));
     // The test may be over.
-    let _ = tell.send(Received { head, body });
+    let _ = sender.send(Received { head, body });
+
     let mut stream = stream;
-    let mut answers = |status: u16, header: &str| {
+    let mut respond = |status: u16, header: &str| {
         let answer = format!(
             "HTTP/1.1 {status} x\r\n{header}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
         );
         let _ = stream.write_all(answer.as_bytes());
     };
     match reply {
-        Reply::Status(status) => answers(status, "Location: /elsewhere"),
-        Reply::TooMany(seconds) => answers(429, &format!("Retry-After: {seconds}")),
-        // Until the other end is gone.
+        Reply::Status(status) => respond(status, "Location: /elsewhere"),
+        Reply::TooMany(seconds) => respond(429, &format!("Retry-After: {seconds}")),
+        // Blocks until the client disconnects.
         Reply::Nothing => drop(reader.read(&mut [0])),
         Reply::HangUp => {}
         Reply::Together(barrier) => {
             barrier.wait();
-            answers(200, "Location: /elsewhere");
+            respond(200, "Location: /elsewhere");
         }
     }
 }

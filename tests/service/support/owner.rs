@@ -1,4 +1,4 @@
-//! An owner's browser, which keeps the cookie of one estate.
+//! An owner's browser, which stores the cookie for one community.
 
 use std::cell::RefCell;
 
@@ -37,7 +37,8 @@ impl<'s> Browser<'s> {
         answer
     }
 
-    /// Enters the code that comes to `phone`. If the phone has had one before, a minute passes.
+    /// Enters the code sent to `phone`. Skips a minute first if the phone has already received a
+    /// code.
     pub(crate) fn enter_code(
         &self,
         unit: &Value,

@@ -1,4 +1,4 @@
-//! A service for one story, in the words of those who use it.
+//! A test server, with helpers for sending requests as its users.
 
 use std::io::{BufRead as _, BufReader};
 use std::path::Path;
@@ -18,63 +18,63 @@ use crate::support::lock_order;
 use crate::support::sqlite::create_sqlite_database;
 use crate::support::wait::HANG_LIMIT;
 
-/// A password that is taken.
+/// A password that meets the password rules.
 pub(crate) const PASSWORD: &str = "春天的湖光很好看2020";
 
-/// Whatever runs.
-enum Runs {
+/// How the service is run.
+enum Runtime {
     /// In this process.
-    Here {
+    InProcess {
         running: Option<Running>,
         /// The secret of an operator's invitation that nobody has used yet. It saves opening the
         /// service a second time.
         invitation: Mutex<Option<String>>,
     },
-    /// The program itself, with what it says on standard error.
-    Program { child: Child, said: Arc<Mutex<String>>, reader: Option<std::thread::JoinHandle<()>> },
+    /// As a child process whose standard error is captured.
+    Program { child: Child, output: Arc<Mutex<String>>, reader: Option<std::thread::JoinHandle<()>> },
 }
 
-/// A running service with a database of its own. Dropped, it stops.
+/// A running service with its own database. It stops when dropped.
 pub(crate) struct Server {
-    runs: Runs,
+    runtime: Runtime,
     url: String,
     database: String,
     people: AtomicU32,
-    /// By how many seconds the clock has been set forward.
+    /// The number of seconds by which the clock has been advanced.
     skipped: AtomicU32,
-    /// Every address that was asked for, so that a story can look for what must not stand in one.
+    /// Every requested path, so that tests can check URLs for leaked data.
     asked: Mutex<Vec<String>>,
     folder: Option<TempDir>,
-    /// What the program was started with beside what it always is.
-    more: Vec<String>,
+    /// Extra command-line arguments for the child process.
+    extra_args: Vec<String>,
     postgres: Option<Database>,
 }
 
 /// The bridge to a real-name service.
 pub(crate) const REAL_NAMES: &str = "https://id.example.cn/yepiao?reference={reference}";
 
-/// No limits: stories ask more often than people.
-const FREELY: Rates = Rates { address: 1_000_000, attempts: 1_000_000, account: 1_000_000 };
+/// Rate limits that are too high for any test to reach.
+const UNLIMITED_RATES: Rates = Rates { address: 1_000_000, attempts: 1_000_000, account: 1_000_000 };
 
-/// What came back.
+/// An HTTP response.
 #[derive(Debug)]
 pub(crate) struct Answer {
     pub(crate) status: u16,
     pub(crate) headers: Vec<(String, String)>,
     pub(crate) text: String,
-    /// Of files.
+    /// The raw body, for binary downloads.
     pub(crate) bytes: Vec<u8>,
 }
 
 impl Answer {
-    /// It has to be this status; the body.
+    /// Asserts the status and returns the JSON body.
     #[track_caller]
     pub(crate) fn ok(&self, status: u16) -> Value {
         assert_eq!(self.status, status, "{}", self.text);
         if self.text.is_empty() { Value::Null } else { serde_json::from_str(&self.text).unwrap() }
     }
 
-    /// It has to be this problem; the body.
+    /// Asserts the status and error code, and returns the problem details.
     #[track_caller]
     pub(crate) fn problem(&self, status: u16, code: &str) -> Value {
         let body: Value = serde_json::from_str(&self.text)
@@ -98,7 +98,7 @@ impl Answer {
     }
 }
 
-/// A request, not sent yet.
+/// A request builder.
 pub(crate) struct Request<'s> {
     server: &'s Server,
     method: String,
@@ -109,7 +109,7 @@ pub(crate) struct Request<'s> {
 }
 
 impl Request<'_> {
-    /// Signed by whoever has this key, now.
+    /// Signs the request with this key when it is sent.
     pub(crate) fn signed(mut self, key: &GatewayKey) -> Self {
         self.signer = Some(key.clone());
         self
@@ -133,7 +133,7 @@ impl Request<'_> {
         self.try_send().expect("an answer")
     }
 
-    /// None where nobody answers.
+    /// Returns `None` if the server does not respond.
     pub(crate) fn try_send(mut self) -> Option<Answer> {
         if let Some(key) = self.signer.take() {
             let seconds = self.server.now().as_second();
@@ -141,12 +141,14 @@ impl Request<'_> {
             self = self.header("Yepiao-Timestamp", &seconds.to_string());
             self = self.header("Yepiao-Key", &key.name).header("Yepiao-Signature", &signature);
         }
+
         self.server.asked.lock().unwrap().push(self.path.clone());
-        // minreq waits for the body that a HEAD's Content-Length speaks of, until the connection
-        // ends.
+        // After a HEAD request, minreq waits for `Content-Length` bytes of body until the
+        // connection closes.
         if self.method == "HEAD" {
             self = self.header("Connection", "close");
         }
+
         let method = minreq::Method::Custom(self.method);
         let mut request = minreq::Request::new(method, format!("{}{}", self.server.url, self.path))
             .with_timeout(HANG_LIMIT.as_secs());
@@ -156,6 +158,7 @@ impl Request<'_> {
         if let Some(body) = self.body {
             request = request.with_body(body);
         }
+
         let answer = request.send().ok()?;
         let bytes = answer.as_bytes().to_vec();
         let text = String::from_utf8_lossy(&bytes).into_owned();
@@ -166,7 +169,7 @@ impl Request<'_> {
     }
 }
 
-/// Somebody who is signed in.
+/// A signed-in user.
 #[derive(Clone)]
 pub(crate) struct Person<'s> {
     server: &'s Server,
@@ -179,20 +182,20 @@ pub(crate) struct Person<'s> {
 
 impl Server {
     pub(crate) fn on_sqlite() -> Self {
-        Self::with(None, FREELY)
+        Self::with(None, UNLIMITED_RATES)
     }
 
     pub(crate) fn on_postgres() -> Self {
-        Self::with(Some(Database::migrated()), FREELY)
+        Self::with(Some(Database::migrated()), UNLIMITED_RATES)
     }
 
     pub(crate) fn with(postgres: Option<Database>, rates: Rates) -> Self {
         Self::set_up(postgres, rates, None)
     }
 
-    /// With a gateway for messages.
+    /// Starts a server that uses an SMS gateway.
     pub(crate) fn with_gateway(postgres: Option<Database>, gateway: &str) -> Self {
-        Self::set_up(postgres, FREELY, Some(gateway))
+        Self::set_up(postgres, UNLIMITED_RATES, Some(gateway))
     }
 
     fn set_up(postgres: Option<Database>, rates: Rates, gateway: Option<&str>) -> Self {
@@ -207,85 +210,85 @@ impl Server {
         let invitation = secret(&service.invite_operator().unwrap());
 
         let (running, url) = start(service);
-        let runs = Runs::Here { running: Some(running), invitation: Mutex::new(Some(invitation)) };
+        let runtime = Runtime::InProcess { running: Some(running), invitation: Mutex::new(Some(invitation)) };
         Self {
-            runs,
+            runtime,
             url,
             database,
             people: AtomicU32::new(0),
             skipped: AtomicU32::new(0),
             asked: Mutex::default(),
             folder: Some(folder),
-            more: Vec::new(),
+            extra_args: Vec::new(),
             postgres,
         }
     }
 
     /// Another instance on the same database.
     pub(crate) fn beside(&self) -> Self {
-        self.next_to(settings(&self.database, FREELY, None))
+        self.start_peer(settings(&self.database, UNLIMITED_RATES, None))
     }
 
-    /// The same, with a gateway for messages.
+    /// Starts another instance that uses an SMS gateway.
     pub(crate) fn beside_with_gateway(&self, gateway: &str) -> Self {
-        self.next_to(settings(&self.database, FREELY, Some(gateway)))
+        self.start_peer(settings(&self.database, UNLIMITED_RATES, Some(gateway)))
     }
 
-    /// The same, with another public URL and this instance's time.
+    /// Starts another instance with a different public URL and the same clock.
     pub(crate) fn beside_at(&self, public_url: &str) -> Self {
         let public_url = public_url.to_owned();
-        let other = self.next_to(Settings { public_url, ..settings(&self.database, FREELY, None) });
+        let other = self.start_peer(Settings { public_url, ..settings(&self.database, UNLIMITED_RATES, None) });
         other.catch_up(self.skipped.load(Ordering::Relaxed));
         other
     }
 
-    /// The same, without a real-name service.
+    /// Starts another instance without a real-name service.
     pub(crate) fn beside_without_real_names(&self) -> Self {
-        self.next_to(Settings { identity_url: None, ..settings(&self.database, FREELY, None) })
+        self.start_peer(Settings { identity_url: None, ..settings(&self.database, UNLIMITED_RATES, None) })
     }
 
-    /// The same, with the machine's clock, as in production.
+    /// Starts another instance that uses the system clock, as in production.
     pub(crate) fn beside_with_real_clock(&self) -> Self {
-        self.next_to(Settings { time: Time::Machine, ..settings(&self.database, FREELY, None) })
+        self.start_peer(Settings { time: Time::Machine, ..settings(&self.database, UNLIMITED_RATES, None) })
     }
 
-    /// The same, with so many bytes for its caches.
+    /// Starts another instance with the given cache size.
     pub(crate) fn beside_with_cache(&self, bytes: u64) -> Self {
-        self.next_to_service(
-            Service::open(settings(&self.database, FREELY, None)).unwrap().with_cache_bytes(bytes),
+        self.start_peer_service(
+            Service::open(settings(&self.database, UNLIMITED_RATES, None)).unwrap().with_cache_bytes(bytes),
         )
     }
 
-    fn next_to(&self, settings: Settings) -> Self {
-        self.next_to_service(Service::open(settings).unwrap())
+    fn start_peer(&self, settings: Settings) -> Self {
+        self.start_peer_service(Service::open(settings).unwrap())
     }
 
-    fn next_to_service(&self, service: Service) -> Self {
+    fn start_peer_service(&self, service: Service) -> Self {
         let (running, url) = start(service);
-        let runs = Runs::Here { running: Some(running), invitation: Mutex::default() };
+        let runtime = Runtime::InProcess { running: Some(running), invitation: Mutex::default() };
         let database = self.database.clone();
-        // Its people have other names.
+        // Logins are numbered from 1000 to avoid clashing with the first instance's.
         Self {
-            runs,
+            runtime,
             url,
             database,
             people: AtomicU32::new(1000),
             skipped: AtomicU32::new(0),
             asked: Mutex::default(),
             folder: None,
-            more: Vec::new(),
+            extra_args: Vec::new(),
             postgres: None,
         }
     }
 
-    /// The program, with everything logged. On SQLite where no database is given.
+    /// Runs the binary with trace logging. Uses SQLite unless a database is given.
     pub(crate) fn of_the_program(postgres: Option<Database>) -> Self {
         Self::of_the_program_with(postgres, &[])
     }
 
-    /// The same, with more arguments.
-    pub(crate) fn of_the_program_with(postgres: Option<Database>, more: &[&str]) -> Self {
-        let more: Vec<String> = more.iter().map(|&argument| argument.to_owned()).collect();
+    /// Runs the binary with extra arguments.
+    pub(crate) fn of_the_program_with(postgres: Option<Database>, extra_args: &[&str]) -> Self {
+        let extra_args: Vec<String> = extra_args.iter().map(|&argument| argument.to_owned()).collect();
         let folder = tempfile::tempdir().unwrap();
         let secrets = folder.path().join("secrets.toml");
         program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
@@ -293,36 +296,36 @@ impl Server {
             Some(database) => database.url().to_owned(),
             None => create_sqlite_database(folder.path()),
         };
-        let (runs, url) = run(&database, &secrets, &more, 0);
+
+        let (runtime, url) = run(&database, &secrets, &extra_args, 0);
         Self {
-            runs,
+            runtime,
             url,
             database,
             people: AtomicU32::new(0),
             skipped: AtomicU32::new(0),
             asked: Mutex::default(),
             folder: Some(folder),
-            more,
+            extra_args,
             postgres,
         }
     }
 
-    /// The largest memory that the program has used, in MiB, since this was asked for the last
-    /// time.
+    /// Returns the process's peak memory use since the previous call, in MiB.
     pub(crate) fn memory(&self) -> u64 {
-        let Runs::Program { child, .. } = &self.runs else {
+        let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program has memory of its own")
         };
         let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).unwrap();
-        // Linux's proc(5): 5 begins a new peak.
+        // Writing 5 resets the peak. See proc(5).
         std::fs::write(format!("/proc/{}/clear_refs", child.id()), "5").unwrap();
         let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap();
         line.split_whitespace().next().unwrap().parse::<u64>().unwrap() / 1024
     }
 
-    /// The processor's time that the program's living threads have used.
+    /// Returns the CPU time of the threads that are still running.
     pub(crate) fn processor(&self) -> Duration {
-        let Runs::Program { child, .. } = &self.runs else {
+        let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program has time of its own")
         };
         let threads = std::fs::read_dir(format!("/proc/{}/task", child.id())).unwrap();
@@ -335,9 +338,9 @@ impl Server {
         Duration::from_nanos(threads.map(of_thread).sum())
     }
 
-    /// The same to 10 ms, with the threads that have ended.
+    /// Returns the CPU time including finished threads, with a resolution of 10 ms.
     pub(crate) fn total_processor(&self) -> Duration {
-        let Runs::Program { child, .. } = &self.runs else {
+        let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program has time of its own")
         };
         let stat = std::fs::read_to_string(format!("/proc/{}/stat", child.id())).unwrap();
@@ -347,38 +350,37 @@ impl Server {
         )
     }
 
-    /// The program once more, with the same database, secrets and time.
+    /// Starts a second process with the same database, secrets and clock.
     pub(crate) fn program_beside(&self) -> Self {
         let skipped = self.skipped.load(Ordering::Relaxed);
-        let (runs, url) =
-            run(&self.database, &self.folder().join("secrets.toml"), &self.more, skipped);
+        let (runtime, url) =
+            run(&self.database, &self.folder().join("secrets.toml"), &self.extra_args, skipped);
         let database = self.database.clone();
-        let more = self.more.clone();
+        let extra_args = self.extra_args.clone();
         Self {
-            runs,
+            runtime,
             url,
             database,
             people: AtomicU32::new(1000),
             skipped: skipped.into(),
             asked: Mutex::default(),
             folder: None,
-            more,
+            extra_args,
             postgres: None,
         }
     }
 
     /// Ends the program at once, as a power cut would.
     pub(crate) fn kill(&self) {
-        let Runs::Program { child, .. } = &self.runs else {
+        let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program can be killed")
         };
         kill_process(Pid::from_child(child), Signal::KILL).unwrap();
     }
 
-    /// From now on no file of the program grows beyond so many bytes; `None`: the disk has room
-    /// again.
+    /// Simulates a full disk by limiting file sizes to `at` bytes. `None` lifts the limit.
     pub(crate) fn full_disk(&self, at: Option<u64>) {
-        let Runs::Program { child, .. } = &self.runs else {
+        let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program has limits of its own")
         };
         let most = at.map_or("unlimited".to_owned(), |bytes| bytes.to_string());
@@ -397,96 +399,96 @@ impl Server {
         self.restart(&database, skipped)
     }
 
-    /// The program again, on the same database. Its clock loses the time that was skipped.
+    /// Restarts the process on the same database, discarding any skipped time.
     pub(crate) fn started_again(self) -> Self {
         let database = self.database.clone();
         self.serving(&database)
     }
 
-    /// The same, with these arguments from now on.
-    pub(crate) fn started_again_with(mut self, more: &[&str]) -> Self {
-        self.more = more.iter().map(|&argument| argument.to_owned()).collect();
+    /// Restarts the process with different extra arguments.
+    pub(crate) fn started_again_with(mut self, extra_args: &[&str]) -> Self {
+        self.extra_args = extra_args.iter().map(|&argument| argument.to_owned()).collect();
         self.started_again()
     }
 
-    /// The program again, on another database.
+    /// Restarts the process on another database.
     pub(crate) fn serving(self, database: &str) -> Self {
         self.restart(database, 0)
     }
 
     fn restart(mut self, database: &str, skipped: u32) -> Self {
-        if let Runs::Program { child, .. } = &mut self.runs {
+        if let Runtime::Program { child, .. } = &mut self.runtime {
             let _ = child.kill();
             child.wait().unwrap();
         }
-        let (runs, url) = run(database, &self.folder().join("secrets.toml"), &self.more, skipped);
+        let (runtime, url) = run(database, &self.folder().join("secrets.toml"), &self.extra_args, skipped);
         self.skipped = skipped.into();
-        self.runs = runs;
+        self.runtime = runtime;
         self.url = url;
         self.database = database.to_owned();
         self
     }
 
-    /// Asks the program to end, as an operator does, and does not wait.
+    /// Sends SIGTERM without waiting for the process to exit.
     pub(crate) fn told_to_stop(&self) {
-        let Runs::Program { child, .. } = &self.runs else {
+        let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program can be told")
         };
         kill_process(Pid::from_child(child), Signal::TERM).unwrap();
     }
 
-    /// Where it listens: `HOST:PORT`.
+    /// The listening address, as `HOST:PORT`.
     pub(crate) fn address(&self) -> &str {
         self.url.strip_prefix("http://").unwrap()
     }
 
-    /// Ends the program as an operator does; what it said on standard error until then.
+    /// Stops the process gracefully and returns its standard error.
     pub(crate) fn stopped(self) -> String {
         self.told_to_stop();
         self.ended()
     }
 
-    /// Waits for the program that was told to stop; what it said on standard error until then.
+    /// Waits for the process to exit and returns its standard error.
     pub(crate) fn ended(mut self) -> String {
-        let Runs::Program { child, said, reader } = &mut self.runs else {
+        let Runtime::Program { child, output, reader } = &mut self.runtime else {
             panic!("only the program says something")
         };
         assert!(child.wait().unwrap().success(), "a graceful stop");
         reader.take().unwrap().join().unwrap();
-        said.lock().unwrap().clone()
+        output.lock().unwrap().clone()
     }
 
-    /// Every address that was asked for.
+    /// Every path that has been requested.
     pub(crate) fn asked(&self) -> Vec<String> {
         self.asked.lock().unwrap().clone()
     }
 
-    /// Where it answers.
+    /// The server's base URL.
     pub(crate) fn url(&self) -> &str {
         &self.url
     }
 
-    /// Where its files are.
+    /// The server's data folder.
     pub(crate) fn folder(&self) -> &Path {
         self.folder.as_ref().unwrap().path()
     }
 
-    /// The database's address, for looking at it behind the service's back.
+    /// The database URL, for direct access.
     pub(crate) fn database(&self) -> &str {
         &self.database
     }
 
-    /// What a thief of the disk would read: the files of the database. None on PostgreSQL, whose
-    /// files are not in our hands.
+    /// Returns the raw contents of the SQLite files, as someone who stole the disk would see them.
+    /// Returns `None` on PostgreSQL.
     pub(crate) fn stolen(&self) -> Option<String> {
         let path = self.database.strip_prefix("sqlite:")?;
         let mut bytes = std::fs::read(path).unwrap();
-        // Not always there.
+        // The WAL file may not exist.
         bytes.extend(std::fs::read(format!("{path}-wal")).unwrap_or_default());
         Some(String::from_utf8_lossy(&bytes).into_owned())
     }
 
-    /// The database on PostgreSQL, for disturbing it.
+    /// The PostgreSQL database, for simulating outages.
     pub(crate) fn postgres(&self) -> &Database {
         self.postgres.as_ref().unwrap()
     }
@@ -510,13 +512,13 @@ impl Server {
         self.request("POST", path).json(body).send()
     }
 
-    /// Lets time pass.
+    /// Advances the test clock.
     pub(crate) fn wait(&self, seconds: u32) {
         self.post("/api/test-clock", &json!({ "seconds": seconds })).ok(204);
         self.skipped.fetch_add(seconds, Ordering::Relaxed);
     }
 
-    /// Sets the clock forward until it has skipped so many seconds in all.
+    /// Advances the clock until `total` seconds have been skipped.
     pub(crate) fn catch_up(&self, total: u32) {
         // One request moves the clock by 49 days at most.
         const LONGEST_STEP: u32 = 40 * 86_400;
@@ -526,7 +528,7 @@ impl Server {
         }
     }
 
-    /// The time that the service tells.
+    /// The current time on the service's clock.
     pub(crate) fn now(&self) -> jiff::Timestamp {
         self.get("/health/live")
             .header("yepiao-test-clock")
@@ -535,22 +537,22 @@ impl Server {
             .unwrap()
     }
 
-    /// Lets time pass until the clocks in China show this hour.
+    /// Advances the clock to this hour, China time.
     pub(crate) fn wait_until(&self, hour: i64) {
         let of_day = (self.now().as_second() + 8 * 3600).rem_euclid(86_400);
         let wait = (hour * 3600 - of_day).rem_euclid(86_400);
         self.wait(u32::try_from(wait).unwrap());
     }
 
-    /// What `yepiao admin invite --role operator` prints, without the command.
+    /// Returns the secret of an unused operator invitation.
     fn operator_secret(&self) -> String {
-        if let Runs::Here { invitation, .. } = &self.runs
+        if let Runtime::InProcess { invitation, .. } = &self.runtime
             && let Some(secret) = invitation.lock().unwrap().take()
         {
             return secret;
         }
 
-        if matches!(self.runs, Runs::Program { .. }) {
+        if matches!(self.runtime, Runtime::Program { .. }) {
             let secrets = self.folder().join("secrets.toml");
             let secrets = secrets.to_str().unwrap();
             let arguments = [
@@ -564,11 +566,11 @@ impl Server {
                 secrets,
                 "--public-url",
             ];
-            let said = program(&[arguments.as_slice(), &["https://vote.example.cn"]].concat()).ok();
-            return secret(said.trim());
+            let output = program(&[arguments.as_slice(), &["https://vote.example.cn"]].concat()).ok();
+            return secret(output.trim());
         }
         secret(
-            &Service::open(settings(&self.database, FREELY, None))
+            &Service::open(settings(&self.database, UNLIMITED_RATES, None))
                 .unwrap()
                 .invite_operator()
                 .unwrap(),
@@ -580,7 +582,7 @@ impl Server {
         self.accepts(&self.operator_secret())
     }
 
-    /// Somebody uses a link to make an account, and signs in.
+    /// Accepts an invitation with a new account and signs in.
     pub(crate) fn accepts(&self, secret: &str) -> Person<'_> {
         let login = format!("person-{}", self.people.fetch_add(1, Ordering::Relaxed));
         let body = json!({
@@ -618,7 +620,7 @@ impl Server {
         }
     }
 
-    /// Continues the session of a cookie.
+    /// Refreshes a session with its cookie.
     pub(crate) fn refresh(&self, cookie: &str) -> Answer {
         self.request("POST", "/api/v1/sessions/refresh")
             .header("Cookie", cookie)
@@ -629,15 +631,15 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        match &mut self.runs {
-            Runs::Here { running, .. } => {
+        match &mut self.runtime {
+            Runtime::InProcess { running, .. } => {
                 let stopped = running.take().map(Running::stop);
                 if !std::thread::panicking() {
                     stopped.unwrap().unwrap();
                     lock_order::assert_kept();
                 }
             }
-            Runs::Program { child, .. } => {
+            Runtime::Program { child, .. } => {
                 let _ = child.kill();
                 let _ = child.wait();
             }
@@ -645,27 +647,27 @@ impl Drop for Server {
     }
 }
 
-/// When the stories begin to be told: a working day of a year whose holidays are known, so that
-/// they are the same on every day.
-const MORNING: &str = "2026-03-02T01:00:00Z";
+/// The start time of every test. It is a working day in a year with known holidays, so results do
+/// not depend on today's date.
+const START_TIME: &str = "2026-03-02T01:00:00Z";
 
-fn machine() -> i64 {
+fn system_time_ms() -> i64 {
     i64::try_from(
         std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_millis(),
     )
     .unwrap()
 }
 
-/// How far all clocks are ahead that nobody has set: one number, so that instances beside one
-/// another and the program that is started again tell the same time.
-fn ahead() -> i64 {
+/// The initial offset of the test clock in milliseconds. It is computed once, so that parallel and
+/// restarted instances agree on the time.
+fn clock_offset_ms() -> i64 {
     static AHEAD: std::sync::OnceLock<i64> = std::sync::OnceLock::new();
-    *AHEAD.get_or_init(|| MORNING.parse::<jiff::Timestamp>().unwrap().as_millisecond() - machine())
+    *AHEAD.get_or_init(|| START_TIME.parse::<jiff::Timestamp>().unwrap().as_millisecond() - system_time_ms())
 }
 
-/// What a clock tells that nobody has set.
+/// The time on a test clock that has not been advanced.
 pub(crate) fn unset_clock() -> jiff::Timestamp {
-    jiff::Timestamp::from_millisecond(machine() + ahead()).unwrap()
+    jiff::Timestamp::from_millisecond(system_time_ms() + clock_offset_ms()).unwrap()
 }
 
 fn settings(database: &str, rates: Rates, gateway: Option<&str>) -> Settings {
@@ -674,7 +676,7 @@ fn settings(database: &str, rates: Rates, gateway: Option<&str>) -> Settings {
         connections: 4,
         public_url: "https://vote.example.cn".into(),
         keys: Keys::Demo,
-        time: Time::Movable(ahead()),
+        time: Time::Movable(clock_offset_ms()),
         holidays: None,
         proxies: 0,
         rates,
@@ -691,9 +693,9 @@ fn start(service: Service) -> (Running, String) {
     (running, url)
 }
 
-fn run(database: &str, secrets: &Path, more: &[String], skipped: u32) -> (Runs, String) {
-    // Where a file may not grow any more the program shall be told so, not ended
-    // ([`Server::full_disk`]).
+fn run(database: &str, secrets: &Path, extra_args: &[String], skipped: u32) -> (Runtime, String) {
+    // Ignoring SIGXFSZ makes a write beyond the file size limit fail instead of killing the
+    // process. See [`Server::full_disk`].
     let mut command = Command::new("sh");
     command.args(["-c", "trap '' XFSZ; exec \"$@\"", "sh"]).arg(binary());
     command.args([
@@ -706,7 +708,7 @@ fn run(database: &str, secrets: &Path, more: &[String], skipped: u32) -> (Runs, 
         "json",
         "--test-clock",
     ]);
-    // Everything, unless `more` asks for less.
+    // Log everything, unless `extra_args` sets another level.
     command.env("YEPIAO_LOG", "trace");
     let now = unset_clock() + Duration::from_secs(skipped.into());
     command.args(["--test-clock-from", &now.to_string()]);
@@ -716,10 +718,11 @@ fn run(database: &str, secrets: &Path, more: &[String], skipped: u32) -> (Runs, 
     for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
         command.args([rate, "1000000"]);
     }
-    command.args(more);
+    command.args(extra_args);
+
     let mut child = command.stdin(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
     let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
-    let said = Arc::new(Mutex::new(String::new()));
+    let output = Arc::new(Mutex::new(String::new()));
     let mut url = None;
     for line in lines.by_ref() {
         let line = line.unwrap();
@@ -727,19 +730,21 @@ fn run(database: &str, secrets: &Path, more: &[String], skipped: u32) -> (Runs, 
             url = Some(found.to_owned());
             break;
         }
-        said.lock().unwrap().push_str(&(line + "\n"));
+        output.lock().unwrap().push_str(&(line + "\n"));
     }
-    let heard = said.clone();
+
+    let captured = output.clone();
     let reader = std::thread::spawn(move || {
         for line in lines.map_while(Result::ok) {
-            heard.lock().unwrap().push_str(&(line + "\n"));
+            captured.lock().unwrap().push_str(&(line + "\n"));
         }
     });
-    let url = url.unwrap_or_else(|| panic!("it did not start: {}", said.lock().unwrap()));
-    (Runs::Program { child, said, reader: Some(reader) }, url)
+
+    let url = url.unwrap_or_else(|| panic!("it did not start: {}", output.lock().unwrap()));
+    (Runtime::Program { child, output, reader: Some(reader) }, url)
 }
 
-/// What a command said.
+/// A command's exit code and output.
 #[derive(Debug)]
 pub(crate) struct Said {
     pub(crate) code: Option<i32>,
@@ -748,14 +753,14 @@ pub(crate) struct Said {
 }
 
 impl Said {
-    /// It has to have worked; what it printed.
+    /// Asserts that the command succeeded and returns its standard output.
     #[track_caller]
     pub(crate) fn ok(&self) -> String {
         assert_eq!(self.code, Some(0), "{self:?}");
         self.out.clone()
     }
 
-    /// It has to have been impossible; why.
+    /// Asserts exit code 2 and returns the standard error.
     #[track_caller]
     pub(crate) fn impossible(&self) -> String {
         assert_eq!(self.code, Some(2), "{self:?}");
@@ -763,12 +768,12 @@ impl Said {
     }
 }
 
-/// The program: the one just compiled, or another one that is measured.
+/// The path of the binary under test, which `YEPIAO_PROGRAM` can override.
 pub(crate) fn binary() -> std::ffi::OsString {
     std::env::var_os("YEPIAO_PROGRAM").unwrap_or_else(|| env!("CARGO_BIN_EXE_yepiao").into())
 }
 
-/// Runs a command of the program, in English, with nothing in its environment.
+/// Runs the binary in English with an empty environment.
 pub(crate) fn program(arguments: &[&str]) -> Said {
     let mut command = Command::new(binary());
     let out = command
@@ -782,7 +787,7 @@ pub(crate) fn program(arguments: &[&str]) -> Said {
     Said { code: out.status.code(), out: text(out.stdout), err: text(out.stderr) }
 }
 
-/// What stands behind `#` in a link.
+/// Extracts the secret from an invitation link.
 #[track_caller]
 pub(crate) fn secret(link: &str) -> String {
     let (page, secret) = link.split_once('#').expect("a link with a secret");
@@ -807,18 +812,18 @@ impl<'s> Person<'s> {
         self.request("PUT", path).header("If-Match", etag).json(body).send()
     }
 
-    /// The operator enters a community; its id.
+    /// Creates a community and returns its ID.
     pub(crate) fn founds(&self, name: &str) -> String {
         self.founds_under(name, "jilin-changchun")
     }
 
-    /// The same under the rule set of another place.
+    /// Creates a community with the given rule set.
     pub(crate) fn founds_under(&self, name: &str, rules: &str) -> String {
         let body = json!({ "name": name, "address": "长春市朝阳区湖光路", "rules": rules });
         self.post("/api/v1/communities", &body).ok(201)["id"].as_str().unwrap().to_owned()
     }
 
-    /// Uploads a file with a roll; the import's path.
+    /// Uploads a roll file and returns the path of the import.
     #[track_caller]
     pub(crate) fn uploads(&self, community: &str, file: &[u8]) -> String {
         let path = format!("/api/v1/communities/{community}/roll/imports");
@@ -826,7 +831,7 @@ impl<'s> Person<'s> {
         format!("{path}/{}", answer.ok(201)["id"].as_str().unwrap())
     }
 
-    /// Uploads a file in which nothing waits, and takes it; the version.
+    /// Imports a roll file that needs no review and returns the new roll version.
     #[track_caller]
     pub(crate) fn takes(&self, community: &str, file: &[u8]) -> Value {
         let import = self.uploads(community, file);
@@ -839,15 +844,15 @@ impl<'s> Person<'s> {
         serde_json::from_str::<Value>(&taken.text).unwrap()["version"].clone()
     }
 
-    /// Posts to all of these at once, each as it was read first: exactly one is done, and taken
-    /// off; the others are refused. What it answered.
+    /// Posts to all paths concurrently with version 1 and asserts that exactly one succeeds.
+    /// Removes that path from `waiting` and returns its response body.
     #[track_caller]
     pub(crate) fn of_all_at_once_one(
         &self,
         waiting: &mut Vec<String>,
         body: &Value,
         done: u16,
-        (status, code): (u16, &str),
+        status: u16, code: &str,
     ) -> Value {
         let answers: Vec<Answer> = std::thread::scope(|scope| {
             let sent = waiting
@@ -856,6 +861,7 @@ impl<'s> Person<'s> {
             let all: Vec<_> = sent.map(|request| scope.spawn(|| request.send())).collect();
             all.into_iter().map(|one| one.join().unwrap()).collect()
         });
+
         let first = answers.iter().position(|answer| answer.status == done).expect("one is done");
         for (_, other) in answers.iter().enumerate().filter(|(position, _)| *position != first) {
             other.problem(status, code);
@@ -864,7 +870,7 @@ impl<'s> Person<'s> {
         answers[first].ok(done)
     }
 
-    /// A link into a role; its secret.
+    /// Creates an invitation for a role and returns its secret.
     #[track_caller]
     pub(crate) fn invites(&self, community: &str, role: &str) -> String {
         let answer = self.post(
@@ -874,7 +880,7 @@ impl<'s> Person<'s> {
         secret(answer.ok(201)["link"].as_str().unwrap())
     }
 
-    /// Somebody new in a role.
+    /// Creates a signed-in user with the given role.
     #[track_caller]
     pub(crate) fn brings(&self, community: &str, role: &str) -> Person<'s> {
         let secret = self.invites(community, role);

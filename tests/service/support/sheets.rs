@@ -1,11 +1,11 @@
-//! Holds every printable page that any story fetches to the one frame, so that a new kind of sheet
-//! cannot do without it.
+//! Checks that every printable page that a test fetches uses the shared frame, which also covers
+//! printouts that are added later.
 
 use crate::support::server::Answer;
 
 pub(crate) const REHEARSAL_MARK: &str = "【彩排，不作数】";
 
-/// Does nothing unless the answer is a sheet.
+/// Ignores responses that are not printable pages.
 pub(crate) fn assert_framed(path: &str, answer: &Answer) {
     let is_html = answer.header("content-type").is_some_and(|media| media.starts_with("text/html"));
     if answer.status != 200
@@ -15,6 +15,7 @@ pub(crate) fn assert_framed(path: &str, answer: &Answer) {
     {
         return;
     }
+
     let count = |part: &str| answer.text.matches(part).count();
     let letterheads = count("<div class=\"letterhead\"><p class=\"issuer");
     assert!(count(".letterhead .rule") > 0, "{path} lacks the frame's style");
@@ -22,6 +23,7 @@ pub(crate) fn assert_framed(path: &str, answer: &Answer) {
         letterheads >= count("<h1"),
         "{path} has a title without a letterhead: render it with `Frame`"
     );
+
     if answer.text.contains(REHEARSAL_MARK) {
         assert_eq!(
             count(&format!("{REHEARSAL_MARK}</b></p></div>")),

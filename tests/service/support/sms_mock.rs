@@ -1,5 +1,4 @@
-//! The mock of the SMS providers, `tests/tools/sms-mock`, in which the makers' SDKs judge each
-//! request.
+//! Runs `tests/tools/sms-mock`, which validates each request with the SMS providers' own SDKs.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::Path;
@@ -7,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 use serde_json::Value;
 
-/// A running mock. Dropped, it stops.
+/// A running mock. It stops when dropped.
 pub(crate) struct SmsMock {
     child: Child,
     pub(crate) url: String,
@@ -34,6 +33,7 @@ impl SmsMock {
             .stdout(Stdio::piped())
             .spawn()
             .expect("there is no python3");
+
         let mut line = String::new();
         BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
         let url = line.trim().strip_prefix("listening on ").expect("the mock did not start");
@@ -47,7 +47,7 @@ impl SmsMock {
         .unwrap()
     }
 
-    /// The messages that were taken, oldest first. The SDKs must have found nothing wrong so far.
+    /// Returns the accepted messages, oldest first, and asserts that no request was invalid.
     #[track_caller]
     pub(crate) fn messages(&self) -> Vec<Value> {
         assert_eq!(self.list("/faults"), Vec::<Value>::new());
@@ -59,7 +59,7 @@ impl SmsMock {
         self.list("/actions")
     }
 
-    /// Says how it answers from now on.
+    /// Sets the mock's future responses.
     pub(crate) fn script(&self, script: &Value) {
         let reply = minreq::post(format!("{}/script", self.url))
             .with_body(script.to_string())

@@ -25,15 +25,15 @@ done > tsa.cnf";
 pub(crate) enum Mood {
     #[default]
     Grants,
-    /// With HTTP 503.
+    /// Responds with HTTP 503.
     IsDown,
-    /// With a reply whose status is `rejection`.
+    /// Sends a reply whose status is `rejection`.
     Rejects,
-    /// With a stamp for a digest that it was not asked for.
+    /// Returns a timestamp for the wrong digest.
     StampsAnotherDigest,
-    /// With HTTP 401, unless the request has the example credentials from RFC 7617.
+    /// Responds with HTTP 401 unless the request has the example credentials from RFC 7617.
     WantsPassword,
-    /// With a web page.
+    /// Returns an HTML page.
     Chats,
 }
 
@@ -60,6 +60,7 @@ impl StampAuthority {
         let state = Arc::<Mutex<State>>::default();
         let made = run(folder.path(), SET_UP);
         assert!(made.status.success(), "{made:?}");
+
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}/tsa?key=customer-key", listener.local_addr().unwrap());
         let weak_folder = Arc::downgrade(&folder);
@@ -108,6 +109,7 @@ fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
         head.iter().any(|line| line == "content-type: application/timestamp-query"),
         "{head:?}"
     );
+
     let mut query = vec![
         0;
         head.iter()
@@ -117,11 +119,13 @@ fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
             .unwrap()
     ];
     reader.read_exact(&mut query).unwrap();
+
     let mut state = state.lock().unwrap();
     state.asked.push(hex::encode(&query[24..56]));
     if matches!(state.mood, Mood::StampsAnotherDigest) {
         query[24] ^= 1;
     }
+
     std::fs::write(folder.join("query.tsq"), query).unwrap();
     let reply = |section: &str| {
         run(
@@ -137,6 +141,7 @@ fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
         Mood::IsDown => (503, Vec::new()),
         Mood::Chats => (200, b"<html>Please sign in</html>".to_vec()),
     };
+
     let head = format!(
         "HTTP/1.1 {status} X\r\nContent-Length: {}\r\nConnection: close\r\n\r\n",
         body.len()

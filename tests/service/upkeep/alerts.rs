@@ -1,4 +1,4 @@
-//! How the operator hears of trouble: alerts, metrics, the log, and backups that cannot be made.
+//! Tests how problems reach the operator: alerts, metrics, logs and backup errors.
 
 use std::fs;
 use std::io::{Read as _, Write as _};
@@ -18,8 +18,8 @@ pub(super) fn read_metric(server: &Server, name: &str) -> Option<i64> {
     text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
 }
 
-fn next_text(robot: &Gateway) -> String {
-    let body = robot.next().json();
+fn next_text(webhook: &Gateway) -> String {
+    let body = webhook.next().json();
     assert_eq!(body["msgtype"], "text");
     body["text"]["content"].as_str().unwrap().to_owned()
 }
@@ -44,16 +44,17 @@ fn count_alerts(server: &Server) -> usize {
         .count()
 }
 
-fn a_finding_is_posted_once_a_day(postgres: Option<Database>) {
-    let robot = Gateway::new();
+fn an_alert_is_sent_once_a_day(postgres: Option<Database>) {
+    let webhook = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
     let server = Server::of_the_program_with(
         postgres,
-        &["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap()],
+        &["--alert-url", &webhook.url, "--backup-dir", folder.path().to_str().unwrap()],
     );
     server.operator();
+
     server.wait(61);
-    let text = next_text(&robot);
+    let text = next_text(&webhook);
     assert!(
         text.starts_with("【业票】")
             && text.contains("还没有备份")
@@ -61,39 +62,40 @@ fn a_finding_is_posted_once_a_day(postgres: Option<Database>) {
         "{text}"
     );
 
-    // Another instance finds the same, and a second fault. That is checked later, so the first
-    // would be posted before it.
+    // A second instance finds the same problem and a new one. The new one is checked later, so a
+    // duplicate alert would arrive first.
     let second = server.program_beside();
     let backup = folder.path().join("yepiao-auto-20200101T000000Z.db");
     fs::write(&backup, "old").unwrap();
     fs::write(folder.path().join("database-id.txt"), "another").unwrap();
     second.wait(61);
-    assert!(next_text(&robot).contains("另一个数据库"));
+    assert!(next_text(&webhook).contains("另一个数据库"));
+
     drop(second);
     fs::remove_file(backup).unwrap();
-    robot.is_quiet();
+    webhook.is_quiet();
     server.wait(86_500);
-    assert!(next_text(&robot).contains("还没有备份"));
+    assert!(next_text(&webhook).contains("还没有备份"));
 }
 
 #[test]
-fn a_finding_is_posted_once_a_day_sqlite() {
-    a_finding_is_posted_once_a_day(None);
+fn an_alert_is_sent_once_a_day_sqlite() {
+    an_alert_is_sent_once_a_day(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_finding_is_posted_once_a_day_postgres() {
-    a_finding_is_posted_once_a_day(Some(Database::new()));
+fn an_alert_is_sent_once_a_day_postgres() {
+    an_alert_is_sent_once_a_day(Some(Database::new()));
 }
 
 #[test]
-fn operators_get_an_sms_and_a_webhook_that_failed_is_shown_and_tried_again() {
-    let robot = Gateway::new();
+fn a_failed_webhook_is_reported_and_retried_without_repeating_the_sms() {
+    let webhook = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
     let settings = [
         "--alert-url",
-        &robot.url,
+        &webhook.url,
         "--backup-dir",
         folder.path().to_str().unwrap(),
         "--sms-templates",
@@ -101,18 +103,21 @@ fn operators_get_an_sms_and_a_webhook_that_failed_is_shown_and_tried_again() {
     ];
     let server = Server::of_the_program_with(None, &settings);
     let operator = server.operator();
-    robot.answers([Reply::Status(500)]);
+
+    webhook.answers([Reply::Status(500)]);
     server.wait(61);
-    next_text(&robot);
+    next_text(&webhook);
     wait_for("the SMS", || count_alerts(&server) == 1);
+
     let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
     assert_eq!(find(&report, "alerts by SMS")["level"], "good");
     assert!(
         find(&report, "alerts by webhook")["state"]["zh"].as_str().unwrap().contains("HTTP 500"),
         "{report}"
     );
+
     server.wait(16 * 60);
-    assert!(next_text(&robot).contains("还没有备份"));
+    assert!(next_text(&webhook).contains("还没有备份"));
     assert_eq!(count_alerts(&server), 1);
 }
 
@@ -135,7 +140,7 @@ fn the_operator_is_told_when_no_alert_can_arrive() {
 }
 
 #[test]
-fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
+fn chat_webhooks_use_the_providers_format_and_detect_errors_in_200_responses() {
     for (path, field, reply, code) in [
         (
             "robot/send?access_token=SECRET",
@@ -148,7 +153,7 @@ fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
     ] {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}/{path}", listener.local_addr().unwrap());
-        let robot = std::thread::spawn(move || {
+        let webhook = std::thread::spawn(move || {
             let mut stream = listener.accept().unwrap().0;
             let mut request = Vec::new();
             let mut piece = [0; 4096];
@@ -161,16 +166,18 @@ fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
                 .unwrap();
             String::from_utf8(request).unwrap()
         });
-        let said = program(&["admin", "alert-test", "--alert-url", &url]);
+
+        let output = program(&["admin", "alert-test", "--alert-url", &url]);
         match code {
             Some(code) => assert!(
-                said.impossible().contains(code) && !said.err.contains("SECRET"),
-                "{said:?}"
+                output.impossible().contains(code) && !output.err.contains("SECRET"),
+                "{output:?}"
             ),
-            None => assert!(said.ok().contains("message sent")),
+            None => assert!(output.ok().contains("message sent")),
         }
-        assert!(robot.join().unwrap().contains(field));
+        assert!(webhook.join().unwrap().contains(field));
     }
+
     assert!(
         program(&["admin", "alert-test", "--alert-url", "ftp://127.0.0.1/"])
             .impossible()
@@ -179,27 +186,28 @@ fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
 }
 
 #[test]
-fn an_empty_database_beside_backups_is_not_ready_and_is_reported() {
-    let robot = Gateway::new();
+fn an_empty_database_with_existing_backups_fails_readiness_and_alerts() {
+    let webhook = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
     let server = Server::of_the_program_with(
         None,
-        &["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap()],
+        &["--alert-url", &webhook.url, "--backup-dir", folder.path().to_str().unwrap()],
     );
     server.get("/health/ready").ok(200);
     server.operator();
     rotate(server.database(), folder.path(), "", folder.path()).ok();
+
     let empty = format!("sqlite:{}", server.folder().join("empty.db").display());
     let server = server.serving(&empty);
     server.get("/health/ready").problem(503, "database_empty");
     server.wait(61);
-    while !next_text(&robot).contains("另一个数据库") {}
+    while !next_text(&webhook).contains("另一个数据库") {}
     let log = server.stopped();
     assert!(log.contains("the database is empty") && log.contains("/health/ready"), "{log}");
 }
 
 #[test]
-fn the_rules_name_only_metrics_that_exist_and_healthy_checks_are_not_logged() {
+fn alert_rules_use_existing_metrics_and_successful_probes_are_not_logged() {
     let folder = tempfile::tempdir().unwrap();
     let server =
         Server::of_the_program_with(None, &["--backup-dir", folder.path().to_str().unwrap()]);
@@ -211,6 +219,7 @@ fn the_rules_name_only_metrics_that_exist_and_healthy_checks_are_not_logged() {
     {
         assert!(text.contains(&format!("# TYPE {name} ")), "{name}");
     }
+
     let version = program(&["--version"]).ok().replace("yepiao ", "");
     assert_eq!(
         read_metric(&server, &format!("yepiao_build_info{{version=\"{}\"}}", version.trim())),
@@ -218,6 +227,7 @@ fn the_rules_name_only_metrics_that_exist_and_healthy_checks_are_not_logged() {
     );
     assert!(read_metric(&server, "yepiao_disk_free_bytes{disk=\"database\"}").unwrap() > 0);
     assert!(read_metric(&server, "yepiao_backup_age_seconds").unwrap() > 365 * 86_400);
+
     fs::write(
         folder.path().join(format!("yepiao-auto-{}.db", server.now().strftime("%Y%m%dT%H%M%SZ"))),
         "a backup",
@@ -245,8 +255,9 @@ fn a_backup_that_cannot_fit_writes_nothing() {
     program(&["migrate", "--database", &database]).ok();
     fs::create_dir(&folder).unwrap();
     rotate(&database, &folder, "1", &folder).ok();
-    // A sparse file makes the database larger than its disk. SQLite's header has the size of a page
-    // at 16, and their number at 28.
+
+    // A sparse file makes the database larger than its disk. SQLite's header stores the page size
+    // at offset 16 and the page count at offset 28.
     let file = fs::File::options().read(true).write(true).open(&path).unwrap();
     let mut page_size = [0; 2];
     file.read_exact_at(&mut page_size, 16).unwrap();

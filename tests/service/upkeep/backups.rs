@@ -23,7 +23,7 @@ pub(crate) fn rotate(database: &str, folder: &Path, keep: &str, tools: &Path) ->
     Said { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
 }
 
-/// The folder that has `pg_dump`: that of the server's own programs, or one on the `PATH`.
+/// Finds `pg_dump` next to the server binaries or on the `PATH`.
 fn find_dump_tools() -> Option<PathBuf> {
     let beside_server = programs()
         .and_then(|folder| Some(folder.join("initdb").canonicalize().ok()?.parent()?.to_owned()));
@@ -46,6 +46,7 @@ pub(crate) fn wrap_pg_dump(folder: &Path, script: &str) {
         ),
     )
     .unwrap();
+
     // A file that this process has had open for writing can be busy while another test starts a
     // program.
     assert!(
@@ -68,18 +69,19 @@ fn list_names(folder: &Path) -> Vec<String> {
     names
 }
 
-fn new_backup(said: &Said) -> PathBuf {
-    said.ok().lines().next().unwrap().into()
+fn new_backup(result: &Said) -> PathBuf {
+    result.ok().lines().next().unwrap().into()
 }
 
 #[test]
-fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
+fn rotation_deletes_only_the_oldest_automatic_backups_after_a_successful_one() {
     let disk = tempfile::tempdir().unwrap();
     let file = disk.path().join("yepiao.db");
     let folder = disk.path().join("backups");
     let database = format!("sqlite:{}", file.display());
     program(&["migrate", "--database", &database]).ok();
     let rotate = |keep: &str| rotate(&database, &folder, keep, disk.path());
+
     assert!(
         program(&["backup", "--rotate", "--database", &database])
             .impossible()
@@ -104,9 +106,11 @@ fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
     }
     let abandoned = fs::File::create(folder.join(".yepiao-unfinished-killed")).unwrap();
     abandoned.set_modified(SystemTime::now() - Duration::from_secs(86_400)).unwrap();
+
     for keep in ["0", "-1", "many"] {
         assert!(rotate(keep).impossible().contains("at least 1"), "{keep}");
     }
+
     let first = new_backup(&rotate(""));
     assert_eq!(first.metadata().unwrap().permissions().mode() & 0o777, 0o600);
     assert_eq!(list_names(&folder).len(), others.len() + 14);
@@ -119,6 +123,7 @@ fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
         "{kept:?}"
     );
     assert!(others.iter().all(|name| folder.join(name).exists()), "{kept:?}");
+
     let restored = format!("sqlite:{}", disk.path().join("restored.db").display());
     program(&["restore", "--database", &restored, third.to_str().unwrap()]).ok();
 
@@ -149,6 +154,7 @@ fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
     };
     let invite = |database: &str| run(&["admin", "invite", "--role", "operator"], database).ok();
     let rotate = |database: &str| rotate(database, folder.path(), "1", disk.path());
+
     for database in [&lost, &new] {
         program(&["migrate", "--database", database]).ok();
     }
@@ -162,13 +168,14 @@ fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
     invite(&new);
     assert!(rotate(&new).impossible().contains("belong to another database"));
     assert_eq!(list_names(folder.path()), kept);
-    let said = run(&["doctor"], &new);
-    assert!(said.code == Some(1) && said.out.contains("BAD   database and backups: "), "{said:?}");
+    let result = run(&["doctor"], &new);
+    assert!(result.code == Some(1) && result.out.contains("BAD   database and backups: "), "{result:?}");
 
     program(&["restore", "--database", &restored, good.to_str().unwrap()]).ok();
     assert!(!run(&["doctor"], &restored).out.contains("another database"));
     fs::remove_file(new_backup(&rotate(&restored))).unwrap();
-    // With the backups out of the way, the folder goes to the new database.
+
+    // Once the folder has no backups, the new database can claim it.
     rotate(&new).ok();
     rotate(&new).ok();
     rotate(&restored).impossible();
@@ -176,7 +183,7 @@ fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn postgres_is_dumped_and_a_dump_that_was_cut_short_replaces_nothing() {
+fn a_truncated_postgres_dump_does_not_replace_a_good_one() {
     let database = Database::migrated();
     let elsewhere = Database::new();
     let tools = find_dump_tools().expect("pg_dump");
@@ -206,13 +213,14 @@ fn postgres_is_dumped_and_a_dump_that_was_cut_short_replaces_nothing() {
 }
 
 #[test]
-fn the_doctor_fails_without_a_backup_of_the_last_two_days() {
+fn doctor_fails_without_a_backup_from_the_last_two_days() {
     let disk = tempfile::tempdir().unwrap();
     let secrets = disk.path().join("secrets.toml");
     let folder = disk.path().join("backups");
     let database = format!("sqlite:{}", disk.path().join("yepiao.db").display());
     program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
     program(&["migrate", "--database", &database]).ok();
+
     let doctor = |folder: &str| {
         let command = [
             "doctor",
@@ -229,10 +237,11 @@ fn the_doctor_fails_without_a_backup_of_the_last_two_days() {
         )
     };
     let fails_with = |words: &str| {
-        let said = doctor(folder.to_str().unwrap());
-        let line = said.out.lines().find(|line| line.starts_with("BAD   automatic backups"));
-        assert!(said.code == Some(1) && line.is_some_and(|line| line.contains(words)), "{said:?}");
+        let result = doctor(folder.to_str().unwrap());
+        let line = result.out.lines().find(|line| line.starts_with("BAD   automatic backups"));
+        assert!(result.code == Some(1) && line.is_some_and(|line| line.contains(words)), "{result:?}");
     };
+
     assert!(doctor("").ok().contains("NOTE  automatic backups: not set up"));
     fails_with("takes neither backups nor checkpoints");
     fs::create_dir(&folder).unwrap();
@@ -240,13 +249,14 @@ fn the_doctor_fails_without_a_backup_of_the_last_two_days() {
     fails_with("there is none");
     fs::write(folder.join("yepiao-auto-20260308T115900Z.db"), "too old").unwrap();
     fails_with("of 2026-03-08T11:59:00Z, is older than two days");
+
     fs::write(folder.join("yepiao-auto-20260308T123000Z.db"), "new enough").unwrap();
-    let said = doctor(folder.to_str().unwrap()).ok();
+    let result = doctor(folder.to_str().unwrap()).ok();
     assert!(
-        said.contains(
+        result.contains(
             "good  automatic backups: the last good one is of 2026-03-08T12:30:00Z; 2 in"
         ),
-        "{said}"
+        "{result}"
     );
-    assert!(said.contains("copy them elsewhere") && said.contains("disk of backups"), "{said}");
+    assert!(result.contains("copy them elsewhere") && result.contains("disk of backups"), "{result}");
 }

@@ -1,5 +1,5 @@
-//! The budgets of SMS and of the disk: no visitor and no estate takes what voting or another estate
-//! needs.
+//! Tests the SMS and disk quotas, which stop one visitor or community from using up what voting or
+//! other communities need.
 
 use std::path::Path;
 use std::process::Command;
@@ -26,7 +26,7 @@ const WORKBOOK: &str = "application/vnd.openxmlformats-officedocument.spreadshee
 /// The phone of every member of the staff.
 const STAFF_PHONE: &str = "13804312345";
 const MIB: usize = 1 << 20;
-/// Names the folder of the small disk, in the run of a test that has one.
+/// The environment variable that passes the small disk's mount point to the child test process.
 const SMALL_DISK: &str = "YEPIAO_TEST_SMALL_DISK";
 
 #[track_caller]
@@ -36,19 +36,19 @@ fn set_limit(operator: &Person<'_>, limit: &str, community: Option<&str>, amount
         .ok(204);
 }
 
-fn estate_usage(operator: &Person<'_>, community: &str) -> Value {
+fn community_usage(operator: &Person<'_>, community: &str) -> Value {
     let page = operator.get(&format!("{USAGE}/communities")).ok(200);
     page["items"].as_array().unwrap().iter().find(|row| row["id"] == community).unwrap().clone()
 }
 
-/// Waits until the service has counted so many messages in this month.
+/// Waits until this month's message count reaches `total`.
 #[track_caller]
 fn wait_for_total(operator: &Person<'_>, total: i64) {
     wait_for("the messages are counted", || operator.get(USAGE).ok(200)["sent_in_month"] == total);
 }
 
-/// The state that the bad finding with this English subject reports.
-fn find_bad(operator: &Person<'_>, subject: &str) -> Option<String> {
+/// Returns the Chinese status of the failed health check with this English subject.
+fn find_failed_check(operator: &Person<'_>, subject: &str) -> Option<String> {
     let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
     let findings = report["findings"].as_array().unwrap();
     let finding = findings
@@ -70,8 +70,8 @@ fn typed_phone(number: u32) -> String {
     format!("139043{number:05}")
 }
 
-/// Asks for a petition's code to a typed number.
-fn ask_typed(server: &Server, community: &str, number: u32) -> Answer {
+/// Requests a petition code for a manually entered phone number.
+fn request_code_by_phone(server: &Server, community: &str, number: u32) -> Answer {
     let unit = json!({ "building": "3", "stair": "1", "room": "101" });
     let body =
         json!({ "unit": unit, "name": "慕容甲", "phone": typed_phone(number), "area": 6_000 });
@@ -80,11 +80,11 @@ fn ask_typed(server: &Server, community: &str, number: u32) -> Answer {
 
 /// Asks for a code by naming a person of building 1. On [`roll`], 业主甲 has 101, 业主丙 102, and
 /// 业主戊 103.
-fn ask_by_name(
+fn request_code_by_name(
     server: &Server,
     community: &str,
     route: &str,
-    (room, name): (&str, &str),
+    room: &str, name: &str,
 ) -> Answer {
     let body = json!({ "unit": { "building": "1", "stair": "1", "room": room }, "name": name });
     server.post(&format!("/api/v1/public/communities/{community}/{route}"), &body)
@@ -114,7 +114,7 @@ fn count_sent_to(server: &Server, phone: &str) -> usize {
         .count()
 }
 
-/// A PDF of so many bytes, which differs for each `number`.
+/// Creates a PDF of the given size whose content depends on `number`.
 fn make_pdf(number: u8, bytes: usize) -> Vec<u8> {
     let (header, rest) = PAPER.split_once('\n').unwrap();
     let mut file = format!("{header}\n%{number}").into_bytes();
@@ -130,23 +130,26 @@ fn upload_annex(chair: &Person<'_>, community: &str, number: u8, bytes: usize) -
         .send()
 }
 
-fn one_address_gets_thirty_codes_an_hour_to_typed_numbers(server: &Server) {
+fn an_ip_address_gets_thirty_codes_an_hour_for_manually_entered_numbers(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
-    let estates = [operator.founds("湖光小区"), operator.founds("南湖小区")];
+    let communities = [operator.founds("湖光小区"), operator.founds("南湖小区")];
+
     for number in 0..30 {
-        ask_typed(server, &estates[usize::from(number >= 15)], number).ok(202);
+        request_code_by_phone(server, &communities[usize::from(number >= 15)], number).ok(202);
     }
-    let refused = ask_typed(server, &estates[0], 30);
+    let refused = request_code_by_phone(server, &communities[0], 30);
     refused.problem(429, "address_codes_spent");
     assert!(refused.header("retry-after").is_some());
+
     // An owner on a roll is not limited by address.
     let with_roll = operator.founds("东湖小区");
     operator.brings(&with_roll, "chair").takes(&with_roll, roll(2).as_bytes());
-    ask_by_name(server, &with_roll, "petition-code", ("101", "业主甲")).ok(202);
+    request_code_by_name(server, &with_roll, "petition-code", "101", "业主甲").ok(202);
     next_code(server, "13804310000", 0);
+
     server.wait(3601);
-    ask_typed(server, &estates[0], 30).ok(202);
+    request_code_by_phone(server, &communities[0], 30).ok(202);
     next_code(server, &typed_phone(30), 0);
 }
 
@@ -156,26 +159,29 @@ fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server:
     let community = operator.founds("湖光小区");
     let other = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
-    // Two codes to typed numbers.
+
+    // This limit allows two codes to manually entered numbers.
     set_limit(&operator, "sms_per_estate", None, Some(400));
     for _ in 0..40 {
-        ask_typed(server, &community, 1).ok(202);
+        request_code_by_phone(server, &community, 1).ok(202);
     }
-    ask_typed(server, &community, 2).ok(202);
-    ask_typed(server, &community, 3).problem(429, "code_too_soon");
-    ask_typed(server, &other, 3).ok(202);
+    request_code_by_phone(server, &community, 2).ok(202);
+    request_code_by_phone(server, &community, 3).problem(429, "code_too_soon");
+    request_code_by_phone(server, &other, 3).ok(202);
     send_trial(&chair, &community).ok(202);
     wait_for_total(&operator, 4);
 
-    let row = estate_usage(&operator, &community);
+    let row = community_usage(&operator, &community);
     assert_eq!((&row["sent_in_month"], &row["sent_today"]), (&json!(1), &json!(1)));
-    let state = find_bad(&operator, "SMS budget").unwrap();
+    let state = find_failed_check(&operator, "SMS budget").unwrap();
     assert!(state.contains("有一个小区") && !state.contains("湖光"), "{state}");
+
     let sheet = rows(
         &operator.request("GET", &format!("{USAGE}/communities")).header("Accept", WORKBOOK).send(),
     );
     let counts: Vec<&str> = sheet.iter().skip(1).map(|row| row[2].as_str()).collect();
     assert_eq!((sheet[1][0].as_str(), counts), ("湖光小区", vec!["1", "0", "4"]));
+
     assert_eq!(operator.get(&format!("{USAGE}?month=2026-02")).ok(200)["sent_in_month"], 0);
     assert_eq!(
         operator.get(&format!("{USAGE}/communities?month=2026-02")).ok(200)["items"][0]["sent_in_month"],
@@ -187,25 +193,27 @@ fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server:
     );
     chair.get(USAGE).problem(403, "forbidden");
 
-    // The service's own limit holds across estates, and both begin again on the next day.
+    // The service-wide limit covers all communities. Both limits reset the next day.
     set_limit(&operator, "sms_per_day", None, Some(600));
-    ask_typed(server, &other, 4).problem(429, "code_too_soon");
+    request_code_by_phone(server, &other, 4).problem(429, "code_too_soon");
     server.wait(24 * 3600);
-    ask_typed(server, &community, 4).ok(202);
+    request_code_by_phone(server, &community, 4).ok(202);
     next_code(server, &typed_phone(4), 0);
 }
 
-fn an_estate_sends_five_test_messages_an_hour(server: &Server) {
+fn a_community_can_send_five_test_messages_an_hour(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let other = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
+
     for _ in 0..5 {
         send_trial(&chair, &community).ok(202);
     }
     send_trial(&chair, &community).problem(429, "too_many_requests");
     send_trial(&operator.brings(&other, "chair"), &other).ok(202);
+
     server.wait(3601);
     send_trial(&server.signs_in(&chair.login, PASSWORD), &community).ok(202);
 }
@@ -216,46 +224,49 @@ fn voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_th
     let (open, operator) = open_poll(server, 8);
     let chair = &open.poll.chair;
     let community = open.poll.community.as_str();
-    // Three voting codes, three notices, one other code, and one message of a petition.
+
+    // This limit allows three voting codes, three notices, one other code and one petition message.
     set_limit(&operator, "sms_per_estate", Some(community), Some(10));
     for _ in 0..5 {
         send_trial(chair, community).ok(202);
     }
+
     let ask =
-        |route: &str, person: (&str, &str)| ask_by_name(server, community, route, person).status;
-    ask("owner/code", ("101", "业主甲"));
-    let known = ask("owner/code", ("102", "业主丙"));
-    let unknown = ask("owner/code", ("102", "业主某"));
+        |route: &str, room: &str, name: &str| request_code_by_name(server, community, route, room, name).status;
+    ask("owner/code", "101", "业主甲");
+    let known = ask("owner/code", "102", "业主丙");
+    let unknown = ask("owner/code", "102", "业主某");
     assert!(known == unknown && known < 300, "{known} {unknown}");
-    // What staff and visitors have spent is not the petitions'.
-    ask("petition-code", ("103", "业主戊"));
+
+    // Messages for staff and visitors do not count against the petition allocation.
+    ask("petition-code", "103", "业主戊");
     next_code(server, "13804310004", 0);
     wait_for_total(&operator, 5);
     assert_eq!((codes(server, "13804310002").len(), count_sent_to(server, STAFF_PHONE)), (0, 3));
-    assert!(find_bad(&operator, "SMS budget").unwrap().contains("已发 3 条，最多 3 条"));
-    assert_eq!(find_bad(&operator, "budget of voting codes"), None);
+    assert!(find_failed_check(&operator, "SMS budget").unwrap().contains("已发 3 条，最多 3 条"));
+    assert_eq!(find_failed_check(&operator, "budget of voting codes"), None);
 
     server.wait(70);
     let replies = ask_voting_codes(&open);
     assert_eq!(replies.iter().map(|reply| reply.status).collect::<Vec<_>>(), [201, 201, 201, 429]);
     replies[3].problem(429, "sms_budget_spent");
     wait_for_total(&operator, 8);
-    assert!(find_bad(&operator, "budget of voting codes").is_some());
+    assert!(find_failed_check(&operator, "budget of voting codes").is_some());
 
-    // The notices have waited, and go out when the limit is raised.
+    // The queued notices are sent once the limit is raised.
     set_limit(&operator, "sms_per_estate", Some(community), None);
     wait_for("the waiting notices", || count_sent_to(server, STAFF_PHONE) == 5);
     server.wait(70);
     assert!(ask_voting_codes(&open).iter().all(|reply| reply.status == 201));
-    assert_eq!(find_bad(&operator, "budget of voting codes"), None);
+    assert_eq!(find_failed_check(&operator, "budget of voting codes"), None);
 }
 
-fn whoever_knows_a_voters_name_cannot_use_up_the_codes_of_the_phone(server: &Server) {
+fn requesting_codes_by_name_cannot_exhaust_a_voters_daily_limit(server: &Server) {
     let open = Open::new(server, 2);
     for (route, before, sent) in [("petition-code", 0, 4), ("owner/code", 4, 5)] {
         for number in 0..7 {
             assert!(
-                ask_by_name(server, &open.poll.community, route, ("101", "业主甲")).status < 300
+                request_code_by_name(server, &open.poll.community, route, "101", "业主甲").status < 300
             );
             if number < sent {
                 next_code(server, "13804310000", before + number);
@@ -263,6 +274,7 @@ fn whoever_knows_a_voters_name_cannot_use_up_the_codes_of_the_phone(server: &Ser
             server.wait(20 * 60);
         }
     }
+
     assert_eq!(ask_voting_codes(&open)[0].status, 201);
     next_code(server, "13804310000", 9);
     assert_eq!(codes(server, "13804310000").len(), 10, "all that carriers pass on in a day");
@@ -279,7 +291,8 @@ fn the_defaults_let_thirty_thousand_flats_vote_in_one_day() {
         defaults["sms_per_day"].as_i64().unwrap() >= 5 * per_estate,
         "no estate alone spends the service's day"
     );
-    // An estate's day is divided as the service's is.
+
+    // A community's daily quota is allocated in the same proportions as the service's.
     set_limit(&operator, "sms_per_day", None, Some(per_estate));
     let parts = operator.get(USAGE).ok(200)["today"].clone();
     let limits = || {
@@ -290,6 +303,7 @@ fn the_defaults_let_thirty_thousand_flats_vote_in_one_day() {
             .filter_map(|part| Some((part["share"].as_str()?, part["limit"].as_i64()?)))
     };
     let part = |share: &str| limits().find(|(name, _)| *name == share).unwrap().1;
+
     assert!(part("voting_codes") >= 2 * FLATS, "everybody asks for a code twice");
     assert!(
         part("warnings") >= FLATS + FLATS / 4,
@@ -321,13 +335,16 @@ fn the_operators_limits_override_the_command_line_options() {
         ["sms_per_day", "sms_per_estate", "estate_mib"]
             .map(|name| operator.get(USAGE).ok(200)[name].as_i64().unwrap())
     };
+
     set_limit(&operator, "estate_mib", None, Some(9));
     assert_eq!(read(), [900, 800, 9]);
     set_limit(&operator, "estate_mib", None, None);
     assert_eq!(read(), [900, 800, 7]);
+
     let community = operator.founds("湖光小区");
-    ask_typed(&server, &community, 1).ok(202);
-    ask_typed(&server, &community, 2).problem(429, "address_codes_spent");
+    request_code_by_phone(&server, &community, 1).ok(202);
+    request_code_by_phone(&server, &community, 2).problem(429, "address_codes_spent");
+
     let pointer =
         |body: Value| operator.post(LIMITS, &body).ok(422)["errors"][0]["pointer"].clone();
     assert_eq!(pointer(json!({ "limit": "estate_mib", "amount": 0 })), "/amount");
@@ -340,34 +357,38 @@ fn the_operators_limits_override_the_command_line_options() {
         .problem(404, "not_found");
 }
 
-fn an_estate_stores_up_to_its_quota_which_the_operator_can_raise(server: &Server) {
+fn uploads_are_limited_by_a_community_quota_that_the_operator_can_raise(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let other = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
-    let stored = || estate_usage(&operator, &community)["stored_bytes"].as_u64().unwrap();
+    let stored = || community_usage(&operator, &community)["stored_bytes"].as_u64().unwrap();
+
     set_limit(&operator, "estate_mib", None, Some(1));
     upload_annex(&chair, &community, 1, MIB / 2).ok(201);
-    assert_eq!(find_bad(&operator, "estates' quotas of files"), None);
-    // Visitors leave the last tenth to the staff, and a file that is deleted makes room again.
+    assert_eq!(find_failed_check(&operator, "estates' quotas of files"), None);
+
+    // The last 10% is reserved for staff, and deleting a file frees its space.
     let claim = submit(server, &community, &of("101", "慕容甲", "13904310101"));
     claim.attaches(server, "application/pdf", &make_pdf(2, MIB / 2)).problem(507, "storage_quota");
     claim.attaches(server, "application/pdf", &make_pdf(2, MIB / 4)).ok(201);
     assert_eq!(stored(), 3 << 18);
     let withdrawal = server.request("DELETE", &format!("/api/v1/public/claims/{}", claim.number));
     assert!(withdrawal.header("Yepiao-Secret", &claim.secret).send().status < 300);
+
     upload_annex(&chair, &community, 2, MIB / 2).ok(201);
     upload_annex(&chair, &community, 3, 1000).problem(507, "storage_quota");
     let import = chair.request("POST", &format!("/api/v1/communities/{community}/roll/imports"));
     import.raw("application/octet-stream", roll(2).as_bytes()).send().problem(507, "storage_quota");
-    assert!(find_bad(&operator, "estates' quotas of files").unwrap().contains("湖光小区"));
+    assert!(find_failed_check(&operator, "estates' quotas of files").unwrap().contains("湖光小区"));
     upload_annex(&operator.brings(&other, "chair"), &other, 3, 1000).ok(201);
 
     set_limit(&operator, "estate_mib", Some(&community), Some(2));
-    assert_eq!(estate_usage(&operator, &other)["quota_bytes"], MIB);
+    assert_eq!(community_usage(&operator, &other)["quota_bytes"], MIB);
     let first = chair.takes(&community, roll(2).as_bytes())["id"].take();
     assert_eq!(stored(), (1 << 20) + 2 * 512, "a roll counts");
-    // A rehearsal has no quota of its own, and gives back what it took.
+
+    // A rehearsal uses the real community's quota and releases it when deleted.
     let rehearsal =
         chair.request("POST", &format!("/api/v1/communities/{community}/rehearsal")).send().ok(201);
     let rehearsal = rehearsal["id"].as_str().unwrap();
@@ -375,11 +396,13 @@ fn an_estate_stores_up_to_its_quota_which_the_operator_can_raise(server: &Server
     upload_annex(&chair, rehearsal, 5, MIB / 2).problem(507, "storage_quota");
     chair.request("DELETE", &format!("/api/v1/communities/{rehearsal}/rehearsal")).send().ok(204);
     assert_eq!(stored(), (1 << 20) + 2 * 512);
+
     let second = chair.takes(&community, roll(3).as_bytes())["id"].take();
     let before = stored();
     chair.uploads(&community, roll(2).as_bytes());
     assert!(stored() > before, "an open import counts");
-    // Going back and forth between two rolls needs no upload.
+
+    // Restoring a roll is subject to the quota even though nothing is uploaded.
     set_limit(&operator, "estate_mib", Some(&community), Some(1));
     let restore = format!(
         "/api/v1/communities/{community}/roll/versions/{}/restore",
@@ -393,7 +416,7 @@ fn an_estate_stores_up_to_its_quota_which_the_operator_can_raise(server: &Server
 fn photos_and_signatures_from_door_visits_are_subject_to_the_quota(server: &Server) {
     let (open, operator) = open_poll(server, 2);
     let chair = &open.poll.chair;
-    let stored = || estate_usage(&operator, &open.poll.community)["stored_bytes"].as_u64().unwrap();
+    let stored = || community_usage(&operator, &open.poll.community)["stored_bytes"].as_u64().unwrap();
     let slip = chair.get(&format!("{}/doors", open.poll.path)).ok(200)["doors"][0]["slip"].clone();
     let visit = |field: &str, value: Value| {
         let mut body = json!({
@@ -409,25 +432,28 @@ fn photos_and_signatures_from_door_visits_are_subject_to_the_quota(server: &Serv
     };
     let picture = json!(STANDARD.encode(photo(40, 30)));
     let stored_before = stored();
+
     set_limit(&operator, "database_mib", None, Some(1));
     visit("photo", picture.clone()).problem(507, "disk_full");
     visit("recipient", json!({ "signed_stub": false, "signature": "M17 23L405 211" }))
         .problem(507, "disk_full");
+
     set_limit(&operator, "database_mib", None, None);
     visit("photo", picture).ok(200);
     assert!(stored() > stored_before);
 }
 
 /// The migration runs again on a database that has files and messages, as it does at an upgrade.
-fn what_was_stored_and_sent_before_there_were_budgets_is_counted(server: &Server) {
+fn the_quota_migration_counts_existing_files_and_messages(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     upload_annex(&chair, &community, 1, 2 * MIB).ok(201);
     send_trial(&chair, &community).ok(202);
-    ask_typed(server, &community, 1).ok(202);
+    request_code_by_phone(server, &community, 1).ok(202);
     wait_for_total(&operator, 2);
+
     let migration = include_str!("../../../migrations/0064-budgets.sql");
     let inserts = migration.split(";\n").filter(|statement| statement.contains("INSERT INTO"));
     alter(
@@ -437,8 +463,9 @@ fn what_was_stored_and_sent_before_there_were_budgets_is_counted(server: &Server
             inserts.collect::<Vec<_>>().join(";\n")
         ),
     );
+
     set_limit(&operator, "estate_mib", None, Some(1));
-    let row = estate_usage(&operator, &community);
+    let row = community_usage(&operator, &community);
     assert_eq!(
         [&row["stored_bytes"], &row["quota_bytes"], &row["sent_today"]],
         [&json!(2 * MIB), &json!(4 * MIB), &json!(1)]
@@ -457,13 +484,15 @@ fn rolls_stored_before_the_upgrade_count_towards_storage_usage(server: &Server) 
         .request("POST", &format!("/api/v1/communities/{}/rehearsal", communities[0]))
         .send()
         .ok(201);
+
     let read_stored = || {
         communities
             .each_ref()
-            .map(|id| estate_usage(&operator, id)["stored_bytes"].as_u64().unwrap())
+            .map(|id| community_usage(&operator, id)["stored_bytes"].as_u64().unwrap())
     };
     assert_eq!(read_stored(), [4 * 512, 3 * 512], "a rehearsal's roll counts for its estate");
-    // Before, one estate had files and the other no count at all.
+
+    // Before the upgrade, one community had files and the other had no usage row.
     let earlier = format!(
         "DELETE FROM stored_bytes WHERE community_id <> '{}'; UPDATE stored_bytes SET bytes = 1000;",
         communities[0]
@@ -481,7 +510,7 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
     let phone = "13804310000";
     for number in 0..8 {
         let challenge =
-            ask_by_name(server, community, "owner/code", ("101", "业主甲")).ok(202)["challenge"]
+            request_code_by_name(server, community, "owner/code", "101", "业主甲").ok(202)["challenge"]
                 .take();
         if number < 7 {
             let unit = json!({ "building": "1", "stair": "1", "room": "101" });
@@ -497,10 +526,11 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
         }
         server.wait(20 * 60);
     }
+
     let session = open.page(&open.voters[0]).session;
     let sent =
         server.post(&open.path("cast-sessions/code"), &json!({ "session": session })).ok(201);
-    // The eighth that came is the one for voting.
+    // The eighth code received is the voting code.
     let body = json!({
         "session": session,
         "level": "sms",
@@ -510,8 +540,7 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
     server.post(&open.path("cast-sessions/confirm"), &body).ok(200);
 }
 
-/// One estate uploads files of so many bytes until it is refused; then every voter of `open` casts
-/// a ballot.
+/// Uploads files in another community until one is refused, then has every voter cast a ballot.
 fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
     let community = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
@@ -521,7 +550,7 @@ fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
         replies.find(|(_, reply)| reply.status != 201).expect("an upload is refused");
     assert!(number > 1);
     assert!(refused.problem(507, "disk_full")["title"].as_str().unwrap().contains("留给投票"));
-    assert!(find_bad(operator, "room for files").is_some());
+    assert!(find_failed_check(operator, "room for files").is_some());
 
     let reserved = || operator.get(USAGE).ok(200)["reserved_bytes"].as_u64().unwrap();
     let reserved_before = reserved();
@@ -535,7 +564,7 @@ fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
 
 fn space_is_reserved_within_the_configured_database_size(server: &Server) {
     let (open, operator) = open_poll(server, 4);
-    // Whatever the empty database takes, 4 MiB are left for files.
+    // Leave 4 MiB for files, regardless of the database's current size.
     set_limit(&operator, "database_mib", None, Some(50));
     let usage = operator.get(USAGE).ok(200);
     let [free, reserved] =
@@ -544,7 +573,7 @@ fn space_is_reserved_within_the_configured_database_size(server: &Server) {
     fill_and_vote(&open, &operator, MIB / 2);
 }
 
-fn when_files_are_refused_a_count_sheet_is_taken_and_no_roll_is_restored(server: &Server) {
+fn a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore(server: &Server) {
     let login = server.operator().login;
     let mut desk = Desk::new(server, 3, &[], 4);
     desk.votes(0);
@@ -553,13 +582,15 @@ fn when_files_are_refused_a_count_sheet_is_taken_and_no_roll_is_restored(server:
     for teller in [0, 1] {
         desk.does(teller, "tally", &tally([3, 1, 0, 0], &voted, &voted)).ok(200);
     }
+
     let operator = server.signs_in(&login, PASSWORD);
     let community = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
     let [first, second] = [2, 3].map(|flats| {
         chair.takes(&community, roll(flats).as_bytes())["id"].as_str().unwrap().to_owned()
     });
-    // Whatever the database takes, 2 MiB of the reserve are gone.
+
+    // Set the limit so that 2 MiB of the reserve is already used.
     set_limit(&operator, "database_mib", None, Some(50));
     let usage = operator.get(USAGE).ok(200);
     let [free, reserved] =
@@ -578,7 +609,7 @@ fn a_code_for_staff_that_was_not_sent_is_not_counted() {
     let server =
         Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4"]);
     let operator = server.operator();
-    // An alert to the operator may be among them.
+    // Queue spare failures, because an operator alert may consume one.
     gateway.answers([422; 10].map(Reply::Status));
     let chair = operator.brings(&operator.founds("湖光小区"), "chair");
     assert_eq!(
@@ -590,6 +621,7 @@ fn a_code_for_staff_that_was_not_sent_is_not_counted() {
         .0,
         0
     );
+
     chair.post("/api/v1/me/codes", &json!({})).problem(409, "staff_code_not_sent");
     let parts = operator.get(USAGE).ok(200)["today"].clone();
     assert_eq!(
@@ -601,19 +633,19 @@ fn a_code_for_staff_that_was_not_sent_is_not_counted() {
 stories!(
     rolls_stored_before_the_upgrade_count_towards_storage_usage,
     a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered,
-    when_files_are_refused_a_count_sheet_is_taken_and_no_roll_is_restored,
-    one_address_gets_thirty_codes_an_hour_to_typed_numbers,
+    a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore,
+    an_ip_address_gets_thirty_codes_an_hour_for_manually_entered_numbers,
     usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total,
-    an_estate_sends_five_test_messages_an_hour,
+    a_community_can_send_five_test_messages_an_hour,
     voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_the_roll,
-    whoever_knows_a_voters_name_cannot_use_up_the_codes_of_the_phone,
-    an_estate_stores_up_to_its_quota_which_the_operator_can_raise,
+    requesting_codes_by_name_cannot_exhaust_a_voters_daily_limit,
+    uploads_are_limited_by_a_community_quota_that_the_operator_can_raise,
     photos_and_signatures_from_door_visits_are_subject_to_the_quota,
-    what_was_stored_and_sent_before_there_were_budgets_is_counted,
+    the_quota_migration_counts_existing_files_and_messages,
     space_is_reserved_within_the_configured_database_size,
 );
 
-/// Runs a test of this program again, with a disk of 136 MiB in memory that only it can see.
+/// Reruns a test in a child process with a private 136 MiB tmpfs.
 fn run_on_small_disk(test: &str) {
     let folder = tempfile::tempdir().unwrap();
     let mut command = Command::new("unshare");
@@ -622,21 +654,22 @@ fn run_on_small_disk(test: &str) {
     }
     let script = format!("mount -t tmpfs -o size=136m none \"${SMALL_DISK}\" && exec \"$@\"");
     command.args(["--mount", "sh", "-c", &script, "sh"]).arg(std::env::current_exe().unwrap());
+
     let output = command
         .args(["--ignored", "--exact", test])
         .env(SMALL_DISK, folder.path())
         .output()
         .unwrap();
-    let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-    assert!(said.contains("1 passed"), "{said}");
+    let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    assert!(printed.contains("1 passed"), "{printed}");
 }
 
 #[test]
 #[ignore = "needs the right to mount a disk"]
-fn on_a_small_disk_uploads_end_while_everybody_can_still_vote() {
+fn a_nearly_full_disk_stops_uploads_but_not_voting() {
     let Some(disk) = std::env::var_os(SMALL_DISK) else {
         return run_on_small_disk(
-            "upkeep::budgets::on_a_small_disk_uploads_end_while_everybody_can_still_vote",
+            "upkeep::budgets::a_nearly_full_disk_stops_uploads_but_not_voting",
         );
     };
     let disk = Path::new(&disk);

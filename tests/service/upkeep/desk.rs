@@ -1,5 +1,4 @@
-//! What the desk of the staff rests on: what waits for whom, a step tried before it is taken, and
-//! one flat with everything about it.
+//! Tests the routes behind the staff console: pending work, step previews and flat details.
 
 use serde_json::{Value, json};
 
@@ -12,8 +11,7 @@ const ROLL: &str = "楼栋,单元,房号,用途,专有面积,权利人姓名,证
     1,1,101,住宅,89.56,张三,990104194702218134,13904310001\n1,1,102,住宅,70.10,李四,990104196705178472,13904310002\n\
     3,2,501,住宅,120.00,王小明,99010419781216883X,13904310003\n3,2,502,住宅,80.00,王小明,99010419781216883X,13904310003\n";
 
-/// What waits for somebody in their only community: kinds with their numbers, those of its first
-/// poll behind them.
+/// Returns a user's community tasks and first poll's tasks, each as `KIND COUNT`.
 fn tasks(person: &Person<'_>) -> (Vec<String>, Vec<String>) {
     let work = person.get("/api/v1/work").ok(200);
     let own = &work["communities"][0];
@@ -24,11 +22,12 @@ fn tasks(person: &Person<'_>) -> (Vec<String>, Vec<String>) {
     (list(&own["tasks"]), list(&own["polls"][0]["tasks"]))
 }
 
-fn all_wrong_fields_of_a_form_are_named_at_once(server: &Server) {
+fn all_invalid_fields_are_reported_together(server: &Server) {
     let pointers = |answer: crate::support::server::Answer| {
         let errors = answer.problem(422, "field_invalid")["errors"].as_array().unwrap().clone();
         errors.iter().map(|error| error["pointer"].as_str().unwrap()).collect::<String>()
     };
+
     let operator = server.operator();
     let estate =
         json!({ "name": " ", "address": "", "rules": "national", "group_formed_on": "2026-02-30" });
@@ -36,6 +35,7 @@ fn all_wrong_fields_of_a_form_are_named_at_once(server: &Server) {
         pointers(operator.post("/api/v1/communities", &estate)),
         "/group_formed_on/name/address"
     );
+
     let community = operator.founds("湖光小区");
     let newcomer = json!({
         "secret": operator.invites(&community, "chair"),
@@ -48,6 +48,7 @@ fn all_wrong_fields_of_a_form_are_named_at_once(server: &Server) {
         pointers(server.post("/api/v1/invitations/accept", &newcomer)),
         "/login/password/phone/name"
     );
+
     let claim = claims::of("", "", "abc");
     assert_eq!(
         pointers(server.post(&format!("/api/v1/public/communities/{community}/claims"), &claim)),
@@ -55,7 +56,7 @@ fn all_wrong_fields_of_a_form_are_named_at_once(server: &Server) {
     );
 }
 
-fn the_notice_of_the_group_knows_when_it_was_formed(server: &Server) {
+fn the_preparatory_group_notice_includes_its_formation_date(server: &Server) {
     let stage = Stage::new(server, &[matter("是否换电梯")]);
     let (community, _) = stage.poll.split_once("/polls/").unwrap();
     let estate = json!({
@@ -65,6 +66,7 @@ fn the_notice_of_the_group_knows_when_it_was_formed(server: &Server) {
         "group_formed_on": "2026-02-03"
     });
     stage.chair.put(community, &stage.chair.get(community).etag(), &estate).ok(200);
+
     let (_, draft) = crate::voting::notices::begun(
         &stage.chair,
         &stage.poll,
@@ -77,11 +79,13 @@ fn the_work_list_shows_each_person_only_their_pending_tasks(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     assert_eq!(tasks(&operator).0, ["chair_missing 1"]);
+
     let chair = operator.brings(&community, "chair");
     let member = chair.brings(&community, "member");
     assert_eq!(tasks(&operator).0, [""; 0]);
     assert_eq!(tasks(&chair).0, ["roll_missing 1", "poll_missing 1"]);
     assert_eq!(tasks(&member).0, ["roll_missing 1"]);
+
     chair.takes(&community, ROLL.as_bytes());
     claims::submit(server, &community, &claims::of("1-1-101", "张三", "13904310009"));
     let poll = json!({ "title": "业主大会", "items": [matter("换物业")] });
@@ -97,6 +101,7 @@ fn a_notice_is_a_task_from_its_due_date_until_it_is_written(server: &Server) {
     stage.chair.brings(stage.community.rsplit('/').next().unwrap(), "member");
     assert!(!alone(&stage.chair));
     assert_eq!(tasks(&stage.chair).1, ["next_step 1"]);
+
     stage.publishes(ROLL);
     assert_eq!(tasks(&stage.chair).1, ["next_step 1", "notices_to_write 1"]);
     stage.chair.post(&format!("{}/notices", stage.poll), &json!({ "kind": "roll" })).ok(201);
@@ -114,14 +119,16 @@ fn the_groups_deadline_is_computed_from_its_formation_date(server: &Server) {
         operator.put(&path, &operator.get(&path).etag(), &about)
     };
     let until = || operator.get("/api/v1/work").ok(200)["communities"][0]["group_until"].clone();
+
     assert_eq!(until(), Value::Null);
     assert_eq!(
         change(&json!({ "group_formed_on": "2026-03-02" })).ok(200)["group_formed_on"],
         "2026-03-02"
     );
-    // 90 days end on a Sunday, and so on the day after it.
+    // The 90 days end on a Sunday, so the deadline moves to Monday.
     assert_eq!(until(), "2026-06-01");
-    // While its time runs, it has a calendar before it has a poll.
+
+    // Before its deadline, the group gets a schedule even without a poll.
     let plan = || operator.get("/api/v1/work").ok(200)["communities"][0]["plan"].clone();
     change(&json!({ "group_formed_on": server.now().to_string()[..10] })).ok(200);
     assert_eq!(
@@ -129,7 +136,8 @@ fn the_groups_deadline_is_computed_from_its_formation_date(server: &Server) {
         (&json!("roll_published"), &json!("filed"))
     );
     change(&json!({ "group_formed_on": "2026-03-02" })).ok(200);
-    // Programs that do not know the field leave it as it is.
+
+    // Clients that omit the field leave it unchanged.
     assert_eq!(change(&json!({})).ok(200)["group_formed_on"], "2026-03-02");
     assert_eq!(
         change(&json!({ "group_formed_on": "2 March" })).problem(422, "field_invalid")["errors"][0]
@@ -148,6 +156,7 @@ fn a_dry_run_of_a_step_changes_nothing(server: &Server) {
     let log = format!("{}/audit?count=true", stage.community);
     let entries = || stage.chair.get(&log).ok(200)["count"].clone();
     let logged = entries();
+
     let tried =
         stage.step("preview", &json!({ "step": "publish_roll", "roll_version": version })).ok(200);
     assert_eq!((&tried["state"], &tried["kind"]), (&json!("roll_published"), &json!("roll")));
@@ -160,7 +169,8 @@ fn a_dry_run_of_a_step_changes_nothing(server: &Server) {
         "{tried}"
     );
     assert_eq!(((stage.seen(), stage.etag()), entries()), (before, logged));
-    // Refused as the step itself would be.
+
+    // A preview fails with the same error as the real step.
     let refused =
         [("preview", json!({ "step": "open_nomination" })), ("open-nomination", json!({}))];
     let [tried, taken] =
@@ -181,6 +191,7 @@ fn a_flats_card_gathers_its_data_and_access_is_logged(server: &Server) {
             crate::base::lists::escaped(unit)
         )
     };
+
     let card = chair.get(&path("3栋2单元501")).ok(200);
     assert_eq!(card, chair.get(&path("3-2-501")).ok(200));
     assert_eq!(
@@ -196,9 +207,10 @@ fn a_flats_card_gathers_its_data_and_access_is_logged(server: &Server) {
         (card["claims"][0]["number"].clone(), &card["polls"]),
         (json!(claim.number.replace('-', "")), &json!([]))
     );
+
     assert_eq!(teller.get(&path("3-2-501")).ok(200)["claims"], Value::Null);
     chair.get(&path("3-2-999")).problem(404, "not_found");
-    // Nobody has assigned this building.
+    // This building is not assigned to the canvasser.
     canvasser.get(&path("3-2-501")).problem(404, "not_found");
 
     let unit = card["unit"]["id"].as_str().unwrap();
@@ -223,8 +235,8 @@ fn a_flats_card_gathers_its_data_and_access_is_logged(server: &Server) {
 }
 
 stories!(
-    all_wrong_fields_of_a_form_are_named_at_once,
-    the_notice_of_the_group_knows_when_it_was_formed,
+    all_invalid_fields_are_reported_together,
+    the_preparatory_group_notice_includes_its_formation_date,
     the_work_list_shows_each_person_only_their_pending_tasks,
     a_notice_is_a_task_from_its_due_date_until_it_is_written,
     the_groups_deadline_is_computed_from_its_formation_date,

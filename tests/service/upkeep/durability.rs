@@ -1,5 +1,5 @@
-//! What was acknowledged is there after a power cut; a copy of a busy database is whole; a restored
-//! one says so.
+//! Checks that acknowledged writes survive a crash, that live backups are consistent and that
+//! restored databases are marked.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{Sender, channel};
@@ -11,8 +11,8 @@ use crate::support::cluster::{Database, programs};
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
 use crate::support::sqlite::connect_sqlite;
 
-/// Invites until told to stop; tells the ids of what was acknowledged.
-fn busy(chair: &Person<'_>, community: &str, stop: &AtomicBool, acknowledged: &Sender<String>) {
+/// Creates invitations until `stop` is set, and sends the ID of each acknowledged one.
+fn invite_until_stopped(chair: &Person<'_>, community: &str, stop: &AtomicBool, acknowledged: &Sender<String>) {
     let path = format!("/api/v1/communities/{community}/invitations");
     while !stop.load(Ordering::SeqCst) {
         let sent = chair.request("POST", &path).json(&json!({ "role": "member" })).try_send();
@@ -22,33 +22,34 @@ fn busy(chair: &Person<'_>, community: &str, stop: &AtomicBool, acknowledged: &S
     }
 }
 
-/// Tells the inviting to stop, also where the work fails.
-struct Stops<'s>(&'s AtomicBool);
+/// Stops the writer threads on drop, even if the test panics.
+struct StopGuard<'s>(&'s AtomicBool);
 
-impl Drop for Stops<'_> {
+impl Drop for StopGuard<'_> {
     fn drop(&mut self) {
         self.0.store(true, Ordering::SeqCst);
     }
 }
 
-/// Does something while three invite; the ids of what was acknowledged before it began.
-fn meanwhile(chair: &Person<'_>, community: &str, work: impl FnOnce()) -> Vec<String> {
+/// Runs `work` while three threads create invitations. Returns the IDs acknowledged before it
+/// started.
+fn during_writes(chair: &Person<'_>, community: &str, work: impl FnOnce()) -> Vec<String> {
     let stop = &AtomicBool::new(false);
-    let (tell, told) = channel();
+    let (sender, receiver) = channel();
     std::thread::scope(|scope| {
         for _ in 0..3 {
-            let tell = tell.clone();
-            scope.spawn(move || busy(chair, community, stop, &tell));
+            let sender = sender.clone();
+            scope.spawn(move || invite_until_stopped(chair, community, stop, &sender));
         }
-        let _stops = Stops(stop);
-        let before = told.iter().take(30).collect();
+        let _stops = StopGuard(stop);
+        let before = receiver.iter().take(30).collect();
         work();
         before
     })
 }
 
-/// What `doctor` says of a database that was put back: good, but for the mark of that.
-fn marked_only(server: &Server, database: &str) {
+/// Asserts that the restoration mark is the only problem that `doctor` reports.
+fn assert_only_restore_mark(server: &Server, database: &str) {
     let secrets = server.folder().join("secrets.toml");
     let doctor =
         program(&["doctor", "--database", database, "--secrets-file", secrets.to_str().unwrap()]);
@@ -76,37 +77,40 @@ fn all(chair: &Person<'_>, path: &str) -> Vec<String> {
     }
 }
 
-fn a_power_cut_takes_back_nothing(postgres: Option<Database>) {
+fn acknowledged_writes_survive_a_crash(postgres: Option<Database>) {
     let server = Server::of_the_program(postgres);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let login = chair.login.clone();
+
     let stop = AtomicBool::new(false);
-    let (tell, told) = channel();
+    let (sender, receiver) = channel();
     let mut acknowledged: Vec<String> = std::thread::scope(|scope| {
         for _ in 0..3 {
-            let tell = tell.clone();
+            let sender = sender.clone();
             let chair = &chair;
             let community = &community;
             let stop = &stop;
-            scope.spawn(move || busy(chair, community, stop, &tell));
+            scope.spawn(move || invite_until_stopped(chair, community, stop, &sender));
         }
-        let first = told.iter().take(60).collect();
+        let first = receiver.iter().take(60).collect();
         server.kill();
         stop.store(true, Ordering::SeqCst);
         first
     });
-    drop(tell);
-    acknowledged.extend(told);
+    drop(sender);
+    acknowledged.extend(receiver);
+
     let server = server.started_again();
     let chair = server.signs_in(&login, PASSWORD);
     let path = format!("/api/v1/communities/{community}/invitations");
     let kept = all(&chair, &path);
     let lost: Vec<String> = acknowledged.into_iter().filter(|id| !kept.contains(id)).collect();
     assert!(lost.is_empty(), "acknowledged and lost: {lost:?}");
-    let said = doctor(&server);
-    assert!(said.contains("audit log service") && !said.contains("BAD"), "{said}");
+
+    let printed = doctor(&server);
+    assert!(printed.contains("audit log service") && !printed.contains("BAD"), "{printed}");
 }
 
 fn doctor(server: &Server) -> String {
@@ -122,31 +126,33 @@ fn doctor(server: &Server) -> String {
 }
 
 #[test]
-fn a_power_cut_takes_back_nothing_sqlite() {
-    a_power_cut_takes_back_nothing(None);
+fn acknowledged_writes_survive_a_crash_sqlite() {
+    acknowledged_writes_survive_a_crash(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_power_cut_takes_back_nothing_postgres() {
-    a_power_cut_takes_back_nothing(Some(Database::new()));
+fn acknowledged_writes_survive_a_crash_postgres() {
+    acknowledged_writes_survive_a_crash(Some(Database::new()));
 }
 
 #[test]
-fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
+fn a_live_backup_is_complete_and_is_marked_when_restored() {
     let server = Server::of_the_program(None);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
+
     let file = server.folder().join("copy.db");
-    let before = meanwhile(&chair, &community, || {
-        let said =
+    let before = during_writes(&chair, &community, || {
+        let printed =
             program(&["backup", "--database", server.database(), file.to_str().unwrap()]).ok();
         assert!(
-            said.contains("SHA-256") && said.contains(&format!("audit log {community}")),
-            "{said}"
+            printed.contains("SHA-256") && printed.contains(&format!("audit log {community}")),
+            "{printed}"
         );
     });
+
     let again = program(&["backup", "--database", server.database(), file.to_str().unwrap()]);
     assert!(again.impossible().contains("copy.db"), "nothing is overwritten");
     let there = program(&["restore", "--database", server.database(), file.to_str().unwrap()]);
@@ -154,7 +160,7 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
 
     let elsewhere = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &elsewhere, file.to_str().unwrap()]).ok();
-    marked_only(&server, &elsewhere);
+    assert_only_restore_mark(&server, &elsewhere);
 
     let login = chair.login.clone();
     let restored = server.serving(&elsewhere);
@@ -169,7 +175,7 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
 /// As docs/operate/backup.md says: pg_dump while the service runs, pg_restore, `yepiao restore`.
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
+fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
     let database = Database::new();
     let elsewhere = Database::new();
     let server = Server::of_the_program(Some(database));
@@ -177,14 +183,16 @@ fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let version = chair.takes(&community, OVERLAPPING.as_bytes());
+
     let file = server.folder().join("yepiao.dump");
     let file = file.to_str().unwrap();
-    let before = meanwhile(&chair, &community, || {
-        of_postgres("pg_dump", &["--format=custom", "--file", file, "--dbname", server.database()]);
+    let before = during_writes(&chair, &community, || {
+        run_postgres_tool("pg_dump", &["--format=custom", "--file", file, "--dbname", server.database()]);
     });
     let refused = program(&["backup", "--database", server.database(), file]);
     assert!(refused.impossible().contains("pg_dump --format=custom"), "the program says how");
-    of_postgres(
+
+    run_postgres_tool(
         "pg_restore",
         &["--exit-on-error", "--no-owner", "--dbname", elsewhere.url(), file],
     );
@@ -201,6 +209,7 @@ fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
         unmarked.contains("BAD   copies and standbys"),
         "a dump is recognised without the mark: {unmarked}"
     );
+
     assert!(
         program(&["restore", "--database", elsewhere.url(), file])
             .impossible()
@@ -209,7 +218,7 @@ fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
     assert!(
         program(&["restore", "--database", elsewhere.url()]).ok().contains("marked as restored")
     );
-    marked_only(&server, elsewhere.url());
+    assert_only_restore_mark(&server, elsewhere.url());
 
     let login = chair.login.clone();
     let restored = server.serving(elsewhere.url());
@@ -219,7 +228,8 @@ fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
         before.iter().all(|id| kept.contains(id)),
         "what was acknowledged before the dump began is in it"
     );
-    // Opening a version compares its digests: what was sealed can be read there too.
+
+    // Opening a version checks its digests, which shows that the restored data can be decrypted.
     let path = format!(
         "/api/v1/communities/{community}/roll/versions/{}",
         version["id"].as_str().unwrap()
@@ -228,13 +238,13 @@ fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
 }
 
 #[track_caller]
-fn of_postgres(name: &str, arguments: &[&str]) {
+fn run_postgres_tool(name: &str, arguments: &[&str]) {
     let path = programs()
         .map(|folder| folder.join(name))
         .filter(|path| path.exists())
         .unwrap_or_else(|| name.into());
-    let said = std::process::Command::new(path).args(arguments).output().unwrap();
-    assert!(said.status.success(), "{}", String::from_utf8_lossy(&said.stderr));
+    let printed = std::process::Command::new(path).args(arguments).output().unwrap();
+    assert!(printed.status.success(), "{}", String::from_utf8_lossy(&printed.stderr));
 }
 
 #[test]
@@ -244,6 +254,7 @@ fn a_damaged_copy_is_not_restored() {
     operator.founds("湖光小区");
     let file = server.folder().join("copy.db");
     program(&["backup", "--database", server.database(), file.to_str().unwrap()]).ok();
+
     let whole = std::fs::read(&file).unwrap();
     let target = format!("sqlite:{}", server.folder().join("restored.db").display());
     let spoiled = server.folder().join("spoiled.db");
@@ -252,14 +263,15 @@ fn a_damaged_copy_is_not_restored() {
     let text = String::from_utf8_lossy(&whole).into_owned();
     assert!(text.contains("community.founded"));
     let changed = replaced(&whole, b"community.founded", b"community.fOunded");
+
     for (name, bytes) in [
         ("torn", torn),
         ("an entry changed", changed),
         ("no database", b"not a database at all".to_vec()),
     ] {
         std::fs::write(&spoiled, bytes).unwrap();
-        let said = program(&["restore", "--database", &target, spoiled.to_str().unwrap()]);
-        assert!(said.impossible().contains("spoiled.db"), "{name}");
+        let printed = program(&["restore", "--database", &target, spoiled.to_str().unwrap()]);
+        assert!(printed.impossible().contains("spoiled.db"), "{name}");
         assert!(!server.folder().join("restored.db").exists(), "{name}");
     }
 }
@@ -280,6 +292,7 @@ fn secrets_that_others_can_read_or_that_are_missing_are_refused() {
     let database = format!("sqlite:{}", folder.path().join("a.db").display());
     let command = ["serve", "--listen", "127.0.0.1:0", "--database", &database];
     let serve = |more: &[&str]| program(&[&command, more].concat()).impossible();
+
     program(&["migrate", "--database", &database]).ok();
     assert!(serve(&[]).contains("no secrets"));
     program(&["secrets", "--out", secrets]).ok();
@@ -287,7 +300,8 @@ fn secrets_that_others_can_read_or_that_are_missing_are_refused() {
         program(&["secrets", "--out", secrets]).impossible().contains("secrets.toml"),
         "nothing is overwritten"
     );
-    // Also in the environment, and in no other variable.
+
+    // Secrets can also come from `YEPIAO_SECRETS`, but from no other variable.
     let text = std::fs::read_to_string(secrets).unwrap();
     let doctor = |name: &str| {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_yepiao"));
@@ -301,11 +315,13 @@ fn secrets_that_others_can_read_or_that_are_missing_are_refused() {
     };
     assert!(doctor("YEPIAO_SECRETS").contains("good  secrets: for production"));
     assert!(doctor("SECRETS").contains("BAD   secrets"));
+
     assert!(serve(&["--secrets-file", secrets, "--test-clock"]).contains("an adjustable clock"));
     assert!(
         serve(&["--secrets-file", secrets, "--public-url", "http://vote.example.cn"])
             .contains("https")
     );
+
     std::fs::set_permissions(secrets, std::fs::Permissions::from_mode(0o640)).unwrap();
     assert!(serve(&["--secrets-file", secrets]).contains("chmod 600"));
     std::fs::set_permissions(secrets, std::fs::Permissions::from_mode(0o600)).unwrap();
@@ -313,7 +329,7 @@ fn secrets_that_others_can_read_or_that_are_missing_are_refused() {
     assert!(serve(&["--secrets-file", secrets]).contains("secrets"));
 }
 
-/// Behind the service's back, as whoever owns the database could.
+/// Runs SQL directly, as a database administrator could.
 fn tamper(database: &str, sql: &str) -> Result<(), String> {
     use diesel::Connection as _;
     use diesel::connection::SimpleConnection as _;
@@ -324,11 +340,12 @@ fn tamper(database: &str, sql: &str) -> Result<(), String> {
     done.map_err(|error| error.to_string())
 }
 
-fn an_edited_log_is_refused_or_found(postgres: Option<Database>) {
+fn audit_log_tampering_is_blocked_or_detected(postgres: Option<Database>) {
     let on_postgres = postgres.is_some();
     let server = Server::of_the_program(postgres);
     let community = server.operator().founds("湖光小区");
     assert!(!doctor(&server).contains("BAD"));
+
     let edit = "UPDATE audit_entries SET at = at + 1 WHERE seq = 0 AND chain <> 'service'";
     for attempt in [edit, "DELETE FROM audit_entries WHERE seq = 0"] {
         assert!(
@@ -336,50 +353,53 @@ fn an_edited_log_is_refused_or_found(postgres: Option<Database>) {
             "{attempt}"
         );
     }
+
     let unguard = if on_postgres {
         "ALTER TABLE audit_entries DISABLE TRIGGER audit_entries_no_change"
     } else {
         "DROP TRIGGER audit_entries_no_update; DROP TRIGGER audit_entries_no_delete"
     };
     tamper(server.database(), unguard).unwrap();
-    let said = doctor(&server);
-    assert!(said.contains("BAD   guards of the log: audit_entries"), "{said}");
+    let printed = doctor(&server);
+    assert!(printed.contains("BAD   guards of the log: audit_entries"), "{printed}");
+
     tamper(server.database(), edit).unwrap();
-    let said = doctor(&server);
+    let printed = doctor(&server);
     assert!(
-        said.contains(&format!("BAD   audit log {community}: broken at 0 it was changed")),
-        "{said}"
+        printed.contains(&format!("BAD   audit log {community}: broken at 0 it was changed")),
+        "{printed}"
     );
-    // Whoever also makes the digest anew breaks the next entry, or the head.
+
+    // Deleting the last entry is detected through the chain's head.
     tamper(server.database(), "DELETE FROM audit_entries WHERE chain = 'service' AND seq = 1")
         .unwrap();
-    let said = doctor(&server);
+    let printed = doctor(&server);
     assert!(
-        said.contains("BAD   audit log service: broken at 1 entries are missing at the end"),
-        "{said}"
+        printed.contains("BAD   audit log service: broken at 1 entries are missing at the end"),
+        "{printed}"
     );
 }
 
 #[test]
-fn an_edited_log_is_refused_or_found_sqlite() {
-    an_edited_log_is_refused_or_found(None);
+fn audit_log_tampering_is_blocked_or_detected_sqlite() {
+    audit_log_tampering_is_blocked_or_detected(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn an_edited_log_is_refused_or_found_postgres() {
-    an_edited_log_is_refused_or_found(Some(Database::new()));
+fn audit_log_tampering_is_blocked_or_detected_postgres() {
+    audit_log_tampering_is_blocked_or_detected(Some(Database::new()));
 }
 
-/// A new key is added by hand, as the file of secrets says; then what the old one sealed is sealed
-/// again and the old one can go. Makes another key of the vault the current one, while the old one
-/// is still there. Returns how to throw that away.
+/// Adds a new current vault key to the secrets file, as an operator would. Returns a function that
+/// removes the old key.
 pub(crate) fn changes_the_key(server: &Server) -> impl FnOnce() + use<> {
     let file = server.folder().join("secrets.toml");
     let old = std::fs::read_to_string(&file).unwrap();
     let more = server.folder().join("more.toml");
     program(&["secrets", "--test", "--out", more.to_str().unwrap()]).ok();
     let more = std::fs::read_to_string(more).unwrap();
+
     let value = |text: &str| {
         text.split("[vault.keys]\n").nth(1).unwrap().split('"').nth(3).unwrap().to_owned()
     };
@@ -390,11 +410,12 @@ pub(crate) fn changes_the_key(server: &Server) -> impl FnOnce() + use<> {
         1,
     );
     std::fs::write(&file, &both).unwrap();
+
     let without = both.replacen(&format!("\"{today}\" = \"{}\"\n", value(&old)), "", 1);
     move || std::fs::write(&file, without).unwrap()
 }
 
-/// What `yepiao admin reseal` says.
+/// Runs `yepiao admin reseal` and returns its output.
 pub(crate) fn reseal(server: &Server) -> String {
     let file = server.folder().join("secrets.toml");
     program(&[
@@ -408,29 +429,31 @@ pub(crate) fn reseal(server: &Server) -> String {
     .ok()
 }
 
-fn a_key_is_changed(postgres: Option<Database>) {
+fn data_stays_readable_after_key_rotation(postgres: Option<Database>) {
     let server = Server::of_the_program(postgres);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let login = chair.login.clone();
     let contact = format!("/api/v1/communities/{community}/staff/{}/contact", chair.id);
-    let throw_away = changes_the_key(&server);
+
+    let remove_old_key = changes_the_key(&server);
     assert_eq!(reseal(&server), "re-encrypted: 4\n", "two phones, and the origins of two sign-ins");
     assert_eq!(reseal(&server), "re-encrypted: 0\n");
-    throw_away();
+
+    remove_old_key();
     let server = server.started_again();
     let chair = server.signs_in(&login, PASSWORD);
     assert_eq!(chair.post(&contact, &json!({ "purpose": "call" })).ok(200)["phone"], "13804312345");
 }
 
 #[test]
-fn a_key_is_changed_sqlite() {
-    a_key_is_changed(None);
+fn data_stays_readable_after_key_rotation_sqlite() {
+    data_stays_readable_after_key_rotation(None);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_key_is_changed_postgres() {
-    a_key_is_changed(Some(Database::new()));
+fn data_stays_readable_after_key_rotation_postgres() {
+    data_stays_readable_after_key_rotation(Some(Database::new()));
 }

@@ -1,4 +1,4 @@
-//! Secrets that do not fit the database.
+//! Tests secrets that do not match the database.
 
 use std::fs;
 use std::net::TcpListener;
@@ -31,14 +31,15 @@ fn run(server: &Server, command: &[&str], secrets: &str) -> Said {
     )
 }
 
-/// Why `serve` does not start. Its port is taken, so it also ends if it accepts the secrets.
+/// Returns the error that stops `serve`. Its port is in use, so it exits even if it accepts the
+/// secrets.
 fn try_to_serve(server: &Server, secrets: &str) -> String {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     run(server, &["serve", "--listen", &taken.local_addr().unwrap().to_string()], secrets)
         .impossible()
 }
 
-/// Leaves the database as an earlier release would, which noted no keys.
+/// Simulates a database from a release that did not record its keys.
 fn forget_keys(server: &Server) {
     let sql = "DELETE FROM known_keys";
     match server.database().strip_prefix("sqlite:") {
@@ -76,13 +77,15 @@ fn other_secrets_are_refused(postgres: Option<Database>) {
         try_to_serve(&server, "other.toml").contains("cannot listen"),
         "a database without data takes any secrets"
     );
+
     let server = server.started_again();
     let login = server.operator().login;
     server.kill();
+
     let (name, _) = read_key(&server, "secrets.toml", "vault");
     let (other_name, _) = read_key(&server, "other.toml", "vault");
     let text = fs::read_to_string(&other).unwrap();
-    // Two files of one day have the same names.
+    // Files created on the same day have the same key names.
     for new_name in [name.as_str(), "2020-01-01"] {
         fs::write(&other, text.replace(&other_name, new_name)).unwrap();
         let refusal = try_to_serve(&server, "other.toml");
@@ -90,19 +93,22 @@ fn other_secrets_are_refused(postgres: Option<Database>) {
             refusal.contains("do not open this database") && refusal.contains(&name),
             "{refusal}"
         );
-        let said = run(&server, &["admin", "reset-password", &login], "other.toml");
+
+        let output = run(&server, &["admin", "reset-password", &login], "other.toml");
         assert!(
-            said.code == Some(2) && said.out.is_empty(),
-            "it would seal its line of the log with the wrong key: {said:?}"
+            output.code == Some(2) && output.out.is_empty(),
+            "it would seal its line of the log with the wrong key: {output:?}"
         );
-        let said = run(&server, &["doctor"], "other.toml");
-        let line = said.out.lines().find(|line| line.contains("  secrets: ")).unwrap();
+
+        let output = run(&server, &["doctor"], "other.toml");
+        let line = output.out.lines().find(|line| line.contains("  secrets: ")).unwrap();
         assert!(
-            said.code == Some(1) && line.starts_with("BAD") && line.contains(&name),
-            "{said:?}"
+            output.code == Some(1) && line.starts_with("BAD") && line.contains(&name),
+            "{output:?}"
         );
         forget_keys(&server);
     }
+
     assert!(run(&server, &["doctor"], "secrets.toml").ok().contains("good  secrets"));
     server.started_again();
 }
@@ -119,17 +125,19 @@ fn other_secrets_are_refused_postgres() {
 }
 
 #[test]
-fn a_service_starts_without_an_old_key_and_names_it_until_it_is_back() {
+fn a_missing_old_key_is_reported_but_does_not_prevent_startup() {
     let server = Server::of_the_program(None);
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let login = operator.login;
+
     let (name, _) = read_key(&server, "secrets.toml", "vault");
     let file = server.folder().join("secrets.toml");
-    let throw_away = changes_the_key(&server);
+    let remove_old_key = changes_the_key(&server);
     let both = fs::read_to_string(&file).unwrap();
-    throw_away();
+    remove_old_key();
     let without = fs::read_to_string(&file).unwrap();
+
     let assert_named = |server: &Server| {
         let finding = read_finding(server, &login);
         assert!(
@@ -142,9 +150,11 @@ fn a_service_starts_without_an_old_key_and_names_it_until_it_is_back() {
                 .contains(&format!("BAD   secrets: the secrets lack [vault.keys] \"{name}\""))
         );
     };
+
     let server = server.started_again();
     assert_named(&server);
     Raised::new(&server, &community, &leak());
+
     server.kill();
     forget_keys(&server);
     let server = server.started_again();
@@ -157,16 +167,18 @@ fn a_service_starts_without_an_old_key_and_names_it_until_it_is_back() {
 }
 
 #[test]
-fn a_changed_lookup_key_is_named() {
+fn a_changed_lookup_key_is_reported() {
     let server = Server::of_the_program(None);
     let login = server.operator().login;
     Estate::new(&server);
+
     let file = server.folder().join("secrets.toml");
     let other = server.folder().join("other.toml");
     program(&["secrets", "--test", "--out", other.to_str().unwrap()]).ok();
     let [(_, own_key), (_, other_key)] =
         ["secrets.toml", "other.toml"].map(|file| read_key(&server, file, "lookup"));
     fs::write(&file, fs::read_to_string(&file).unwrap().replace(&own_key, &other_key)).unwrap();
+
     let finding = read_finding(&server.started_again(), &login);
     assert!(
         finding["level"] == "bad"

@@ -48,7 +48,7 @@ fn publish_paper_poll<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
 }
 
 #[track_caller]
-fn assert_lacks(answer: &Answer, words: &[&str]) {
+fn assert_omits(answer: &Answer, words: &[&str]) {
     assert_eq!(answer.status, 200, "{}", answer.text);
 
     for word in words {
@@ -122,7 +122,7 @@ fn paper_deliveries_are_due_until_only_unknown_owners_are_left() {
     poll.step("announce", &dates);
     freeze_voters(&poll);
     assert_eq!(count_undelivered(&poll.chair, &poll.community), 2);
-    assert_lacks(&poll.chair.get(&format!("{}/doors/register", poll.path)), &["通知单编号"]);
+    assert_omits(&poll.chair.get(&format!("{}/doors/register", poll.path)), &["通知单编号"]);
 
     let teller = poll.appoints("teller");
     teller.post(&format!("{}/papers", poll.path), &json!({ "count": 1 })).ok(201);
@@ -173,7 +173,7 @@ fn consultations_offer_phones_only_where_owners_can_use_them() {
             assert_eq!(estate.step(&list, "publish").ok(200)["takes_phone"], takes_phone);
 
             let notice = estate.chair.get(&estate.path(&format!("{list}/sheets/notice")));
-            assert_lacks(&notice, &["验证码", "短信"]);
+            assert_omits(&notice, &["验证码", "短信"]);
             assert_eq!(notice.text.contains('扫'), is_online, "{}", notice.text);
         }
 
@@ -182,7 +182,7 @@ fn consultations_offer_phones_only_where_owners_can_use_them() {
     }
 }
 
-/// Makes it look as if the service last ran so many minutes ago.
+/// Simulates the service having last run `minutes` ago.
 fn record_sleep(server: &Server, minutes: i64) {
     let seen_at = server.now().as_millisecond() - minutes * 60_000;
     execute(

@@ -1,5 +1,5 @@
-//! What goes wrong with machines, and what the program says of it: files that were moved away, a
-//! wrong clock, a full disk, connections that idle or break.
+//! Tests how host problems are reported: moved files, a wrong clock, a full disk, and idle or
+//! broken connections.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
@@ -14,7 +14,7 @@ use crate::stories;
 use crate::support::server::{Server, program};
 use crate::support::wait::HANG_LIMIT;
 
-/// A folder with secrets, and a database that was closed in order.
+/// A folder with secrets and a cleanly closed database.
 struct Machine(tempfile::TempDir);
 
 impl Machine {
@@ -34,7 +34,7 @@ impl Machine {
         format!("sqlite:{}", self.file("a.db").display())
     }
 
-    /// The doctor's exit code and words.
+    /// Runs `doctor` and returns its exit code and output.
     fn doctor(&self, more: &[&str]) -> (Option<i32>, String) {
         let database = self.database();
         let secrets = self.file("secrets.toml");
@@ -43,12 +43,12 @@ impl Machine {
             more,
         ]
         .concat();
-        let said = program(&all);
-        (said.code, said.out)
+        let printed = program(&all);
+        (printed.code, printed.out)
     }
 
-    /// The service by the machine's own clock. `before` stands in front of the command.
-    fn serves(&self, before: &[&str]) -> Serving {
+    /// Starts the service with the system clock. `before` is a wrapper command such as `prlimit`.
+    fn serve(&self, before: &[&str]) -> Serving {
         let program = [before, &[env!("CARGO_BIN_EXE_yepiao")]].concat();
         let mut command = Command::new(program[0]);
         command.args(&program[1..]).args([
@@ -62,30 +62,31 @@ impl Machine {
         ]);
         command.arg("--secrets-file").arg(self.file("secrets.toml"));
         let mut child = command.stdin(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap();
+
         let mut lines = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
-        let mut said = Vec::new();
+        let mut printed = Vec::new();
         let address = loop {
-            let line = lines.next().unwrap_or_else(|| panic!("{said:?}"));
+            let line = lines.next().unwrap_or_else(|| panic!("{printed:?}"));
             match line.strip_prefix("listening on http://") {
                 Some(address) => break address.to_owned(),
-                None => said.push(line),
+                None => printed.push(line),
             }
         };
-        // Read on, so that it never waits for a reader.
+        // Keep draining the pipe so that the service never blocks on it.
         std::thread::spawn(move || lines.for_each(drop));
-        Serving { child, address, said: said.join("\n") }
+        Serving { child, address, printed: printed.join("\n") }
     }
 }
 
 struct Serving {
     child: Child,
     address: String,
-    said: String,
+    printed: String,
 }
 
 impl Serving {
     fn ready(&self) -> String {
-        asked(&self.address, "GET /health/ready HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n")
+        send_raw(&self.address, "GET /health/ready HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n")
     }
 }
 
@@ -96,8 +97,8 @@ impl Drop for Serving {
     }
 }
 
-/// What comes back until the server closes.
-fn asked(address: &str, request: &str) -> String {
+/// Sends a raw request and reads until the server closes the connection.
+fn send_raw(address: &str, request: &str) -> String {
     let mut stream = TcpStream::connect(address).unwrap();
     stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
     stream.write_all(request.as_bytes()).unwrap();
@@ -119,7 +120,7 @@ fn names(folder: &Path) -> Vec<String> {
 #[test]
 fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
     let machine = Machine::new();
-    // As a crash leaves it: the newest entry is in the journal only.
+    // Simulate a crash that leaves the newest change only in the WAL.
     let path = machine.file("a.db");
     let mut connection = SqliteConnection::establish(path.to_str().unwrap()).unwrap();
     connection
@@ -127,6 +128,7 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
             "PRAGMA journal_mode = WAL; PRAGMA wal_autocheckpoint = 0; CREATE TABLE newest (n BIGINT)"
         )
         .unwrap();
+
     let away = machine.file("away");
     std::fs::create_dir(&away).unwrap();
     for end in ["", "-wal"] {
@@ -137,10 +139,10 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
     std::fs::remove_file(&path).unwrap();
 
     let before = names(machine.0.path());
-    let (code, said) = machine.doctor(&[]);
+    let (code, printed) = machine.doctor(&[]);
     assert!(
-        code == Some(1) && said.contains("BAD   database") && said.contains("no such database"),
-        "{said}"
+        code == Some(1) && printed.contains("BAD   database") && printed.contains("no such database"),
+        "{printed}"
     );
     let backup = program(&[
         "backup",
@@ -151,27 +153,29 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
     assert!(backup.impossible().contains("no such database"));
     assert_eq!(names(machine.0.path()), before, "nothing was made");
 
-    // Only the database was moved: its journal is kept, whoever asks.
+    // If only the database file was moved, no command may delete its WAL.
     let journal = machine.file("a.db-wal");
     std::fs::copy(away.join("a.db-wal"), &journal).unwrap();
     let bytes = std::fs::read(&journal).unwrap();
-    let (_, said) = machine.doctor(&[]);
-    assert!(said.contains("its newest entries are in"), "{said}");
+    let (_, printed) = machine.doctor(&[]);
+    assert!(printed.contains("its newest entries are in"), "{printed}");
+
     let secrets = machine.file("secrets.toml");
     for command in [
         &["migrate"][..],
         &["serve", "--secrets-file", secrets.to_str().unwrap(), "--listen", "127.0.0.1:0"],
     ] {
-        let said = program(&[command, &["--database", &machine.database()]].concat()).impossible();
-        assert!(said.contains("its newest entries are in"), "{said}");
+        let printed = program(&[command, &["--database", &machine.database()]].concat()).impossible();
+        assert!(printed.contains("its newest entries are in"), "{printed}");
     }
+
     let moved = away.join("a.db");
     let restore =
         || program(&["restore", "--database", &machine.database(), moved.to_str().unwrap()]);
     assert!(restore().impossible().contains("already exists"));
     assert_eq!(std::fs::read(&journal).unwrap(), bytes);
 
-    // Both together.
+    // Restoring works when the database and its WAL were moved together.
     std::fs::remove_file(&journal).unwrap();
     assert!(restore().ok().contains("yepiao admin resume"));
     let mut restored = SqliteConnection::establish(path.to_str().unwrap()).unwrap();
@@ -182,7 +186,7 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
 #[test]
 fn an_implausible_clock_pauses_polls_until_it_is_confirmed() {
     let machine = Machine::new();
-    let seen = |millis: i64| {
+    let set_last_seen = |millis: i64| {
         let mut connection =
             SqliteConnection::establish(machine.file("a.db").to_str().unwrap()).unwrap();
         connection
@@ -191,17 +195,20 @@ fn an_implausible_clock_pauses_polls_until_it_is_confirmed() {
             ))
             .unwrap();
     };
-    // Beside the latest time seen, today is as far away as 2099 is from today.
-    seen(1_000_000_000_000);
-    let (code, said) = machine.doctor(&[]);
+
+    // Set the last recorded time to 2001, so that the clock seems to have jumped by decades.
+    set_last_seen(1_000_000_000_000);
+    let (code, printed) = machine.doctor(&[]);
     assert!(
-        code == Some(1) && said.contains("BAD   clock") && said.contains("confirm-clock"),
-        "{said}"
+        code == Some(1) && printed.contains("BAD   clock") && printed.contains("confirm-clock"),
+        "{printed}"
     );
-    let serving = machine.serves(&[]);
-    assert!(serving.said.contains("the clock may be wrong"), "{}", serving.said);
+
+    let serving = machine.serve(&[]);
+    assert!(serving.printed.contains("the clock may be wrong"), "{}", serving.printed);
     let ready = serving.ready();
     assert!(ready.starts_with("HTTP/1.1 503") && ready.contains("clock_doubted"), "{ready}");
+
     let secrets = machine.file("secrets.toml");
     let confirm = [
         "admin",
@@ -215,11 +222,12 @@ fn an_implausible_clock_pauses_polls_until_it_is_confirmed() {
     assert!(serving.ready().starts_with("HTTP/1.1 200"), "{}", serving.ready());
     assert!(machine.doctor(&[]).1.contains("good  clock"));
     drop(serving);
-    // Off for a week.
+
+    // A week of downtime is plausible.
     let now =
         std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_millis();
-    seen(i64::try_from(now).unwrap() - 7 * 24 * 3_600_000);
-    assert!(machine.serves(&[]).ready().starts_with("HTTP/1.1 200"));
+    set_last_seen(i64::try_from(now).unwrap() - 7 * 24 * 3_600_000);
+    assert!(machine.serve(&[]).ready().starts_with("HTTP/1.1 200"));
 }
 
 #[test]
@@ -231,8 +239,9 @@ fn the_service_and_doctor_report_a_full_disk() {
         "cp -a {folder} {folder}.kept && mount -t tmpfs -o size=24m none {folder} && cp -a {folder}.kept/. {folder} && rm -r {folder}.kept && exec \"$@\""
     );
     let within = ["unshare", "--mount", "sh", "-c", &full, "sh"];
-    let ready = machine.serves(&within).ready();
+    let ready = machine.serve(&within).ready();
     assert!(ready.starts_with("HTTP/1.1 507") && ready.contains("disk_full"), "{ready}");
+
     let mut doctor = Command::new(within[0]);
     doctor.args(&within[1..]).args([
         env!("CARGO_BIN_EXE_yepiao"),
@@ -242,10 +251,10 @@ fn the_service_and_doctor_report_a_full_disk() {
         "--database",
         &machine.database(),
     ]);
-    let said = String::from_utf8(doctor.output().unwrap().stdout).unwrap();
+    let printed = String::from_utf8(doctor.output().unwrap().stdout).unwrap();
     assert!(
-        said.contains("BAD   disk of the database") && said.contains("free up space in"),
-        "{said}"
+        printed.contains("BAD   disk of the database") && printed.contains("free up space in"),
+        "{printed}"
     );
 }
 
@@ -253,11 +262,11 @@ fn the_service_and_doctor_report_a_full_disk() {
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
 fn a_low_open_file_limit_is_raised_or_reported() {
     let machine = Machine::new();
-    let serving = machine.serves(&["prlimit", "--nofile=64:1024"]);
+    let serving = machine.serve(&["prlimit", "--nofile=64:1024"]);
     assert!(
-        serving.said.contains("raise LimitNOFILE") && serving.said.contains("limit=1024"),
+        serving.printed.contains("raise LimitNOFILE") && serving.printed.contains("limit=1024"),
         "{}",
-        serving.said
+        serving.printed
     );
     let _idle: Vec<TcpStream> =
         (0..100).map(|_| TcpStream::connect(&serving.address).unwrap()).collect();
@@ -265,10 +274,10 @@ fn a_low_open_file_limit_is_raised_or_reported() {
 }
 
 #[test]
-fn the_doctor_reads_the_clock_and_the_proxies_of_the_service() {
+fn doctor_uses_the_services_clock_and_proxy_settings() {
     let machine = Machine::new();
-    let (_, said) = machine.doctor(&["--test-clock", "--test-clock-from", "2031-02-03T04:05:06Z"]);
-    assert!(said.contains("good  clock: 2031-02-03T04:05:"), "{said}");
+    let (_, printed) = machine.doctor(&["--test-clock", "--test-clock-from", "2031-02-03T04:05:06Z"]);
+    assert!(printed.contains("good  clock: 2031-02-03T04:05:"), "{printed}");
     let public = ["--public-url", "https://vote.example.cn"];
     assert!(machine.doctor(&public).1.contains("NOTE  proxy: --proxies is 0"));
     assert!(
@@ -276,7 +285,7 @@ fn the_doctor_reads_the_clock_and_the_proxies_of_the_service() {
     );
 }
 
-fn an_idle_connection_outlives_those_of_proxies(server: &Server) {
+fn an_idle_connection_stays_open_longer_than_five_seconds(server: &Server) {
     let mut stream = TcpStream::connect(server.address()).unwrap();
     stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
     let mut assert_answers = || {
@@ -295,11 +304,12 @@ fn an_idle_connection_outlives_those_of_proxies(server: &Server) {
 
 fn head_is_get_without_the_body(server: &Server) {
     let head = |path: &str| {
-        asked(
+        send_raw(
             server.address(),
             &format!("HEAD {path} HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"),
         )
     };
+
     for path in ["/api/v1/public/polls", "/health/ready", "/metrics", "/.well-known/jwks.json"] {
         let answer = head(path);
         assert!(
@@ -320,7 +330,7 @@ fn a_truncated_body_returns_400(server: &Server) {
         "/api/v1/communities",
         &format!("/api/v1/public/communities/{community}/claims"),
     ] {
-        let answer = asked(server.address(), &format!("POST {path} {head}5\r\n{{\"a\":\r\nXX\r\n"));
+        let answer = send_raw(server.address(), &format!("POST {path} {head}5\r\n{{\"a\":\r\nXX\r\n"));
         assert!(
             answer.starts_with("HTTP/1.1 400") && answer.contains("bad_request"),
             "{path}: {answer}"
@@ -329,12 +339,12 @@ fn a_truncated_body_returns_400(server: &Server) {
 }
 
 stories!(
-    an_idle_connection_outlives_those_of_proxies,
+    an_idle_connection_stays_open_longer_than_five_seconds,
     head_is_get_without_the_body,
     a_truncated_body_returns_400
 );
 
-/// A server whose people do not know that there is a proxy is told once.
+/// The operator may not know that the service is behind a proxy.
 #[test]
 fn an_unconfigured_proxy_is_logged_once() {
     let server = Server::of_the_program(None);
@@ -345,6 +355,7 @@ fn an_unconfigured_proxy_is_logged_once() {
             .send()
             .ok(200);
     }
-    let said = server.stopped();
-    assert_eq!(said.matches("requests come through a proxy").count(), 1, "{said}");
+
+    let printed = server.stopped();
+    assert_eq!(printed.matches("requests come through a proxy").count(), 1, "{printed}");
 }

@@ -1,5 +1,5 @@
-//! `yepiao move`: from SQLite to PostgreSQL, also in the middle of a voting, and also when it is
-//! interrupted.
+//! Tests `yepiao move` from SQLite to PostgreSQL, including during voting and after an
+//! interruption.
 
 use std::process::{Command, Stdio};
 
@@ -51,7 +51,7 @@ fn set_trap(conn: &mut PgConnection, trigger: &str, body: &str) {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn a_poll_moves_in_the_middle_of_its_voting() {
+fn voting_continues_after_a_move_to_postgres() {
     let target = Database::new();
     let server = Server::of_the_program(None);
     let source = server.database().to_owned();
@@ -63,6 +63,7 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
             &open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201),
         )
     };
+
     let mut receipts = vec![cast(&open, 0), cast(&open, 1)];
     assert!(run_move(&source, &target).impossible().contains("stop the service first"));
     let office = offices::supervise(&server, &open.poll.community);
@@ -72,6 +73,7 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     assert!(run_move(&source, &target).ok().contains("Both databases match"));
     assert!(run_move(&source, &target).ok().contains("already been moved"));
     assert!(open_as_service(&server, &source).impossible().contains("was moved to PostgreSQL"));
+
     let folder = tempfile::tempdir().unwrap();
     assert!(
         rotate(&source, folder.path(), "", folder.path())
@@ -79,6 +81,7 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
             .contains("was moved to PostgreSQL")
     );
     assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0);
+
     let second_target = Database::new();
     assert!(run_move(&source, &second_target).impossible().contains("another PostgreSQL database"));
 
@@ -87,6 +90,7 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     receipts.push(cast(&open, 2));
     receipts.iter().for_each(|receipt| open.keeps(receipt));
     assert_eq!(offices::read_first_row(&server, &office)["poll"]["took_part"]["people"], 3);
+
     open.ends(None);
     open.opens();
     assert_eq!(open.result()["certified"]["participation"]["took_part"]["people"], 3);
@@ -94,12 +98,13 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn no_service_starts_on_a_target_whose_move_ended_before_it_had_tables() {
+fn the_service_refuses_a_target_whose_move_failed_before_migrating() {
     let target = Database::new();
     let server = Server::of_the_program(None);
     let source = server.database().to_owned();
     let login = server.operator().login;
     server.kill();
+
     // The first migration fails on this name, and so ends the move as early as a kill could.
     let conn = &mut PgConnection::establish(target.url()).unwrap();
     conn.batch_execute("CREATE TABLE communities ()").unwrap();
@@ -113,21 +118,23 @@ fn no_service_starts_on_a_target_whose_move_ended_before_it_had_tables() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn an_interrupted_move_loses_nothing_and_is_run_again() {
+fn an_interrupted_move_loses_nothing_and_can_be_retried() {
     let target = Database::migrated();
     let server = Server::of_the_program(None);
     let source = server.database().to_owned();
     let operator = server.operator();
     let community = operator.founds("湖光小区 \"北区\\\"");
     let login = operator.brings(&community, "chair").login;
+
     let backup = format!("sqlite:{}", server.folder().join("backup.db").display());
     program(&["backup", "--database", &source, &backup["sqlite:".len()..]]).ok();
     server.kill();
     assert!(run_move(&backup, &target).impossible().contains("is a backup"));
-    let conn = &mut PgConnection::establish(target.url()).unwrap();
-    let is_source_left = || open_as_service(&server, &source).err.contains("was moved");
 
-    // Killed while it copies.
+    let conn = &mut PgConnection::establish(target.url()).unwrap();
+    let is_source_retired = || open_as_service(&server, &source).err.contains("was moved");
+
+    // Kill the process while it is copying.
     set_trap(
         conn,
         "CREATE TRIGGER trap BEFORE INSERT ON memberships FOR EACH ROW",
@@ -141,6 +148,7 @@ fn an_interrupted_move_loses_nothing_and_is_run_again() {
         .stdin(Stdio::null())
         .spawn()
         .unwrap();
+
     let waiting = "pg_locks WHERE locktype = 'advisory' AND objid = 7 AND NOT granted";
     wait_for("the copy is blocked", || {
         count_rows(conn, waiting) > 0 || child.try_wait().unwrap().is_some()
@@ -148,7 +156,7 @@ fn an_interrupted_move_loses_nothing_and_is_run_again() {
     child.kill().unwrap();
     assert_eq!(child.wait().unwrap().code(), None, "it ended before it was killed");
     conn.batch_execute("SELECT pg_advisory_unlock(7)").unwrap();
-    assert_eq!((count_rows(conn, "accounts"), is_source_left()), (0, false));
+    assert_eq!((count_rows(conn, "accounts"), is_source_retired()), (0, false));
     assert!(open_as_service(&server, target.url()).impossible().contains("run yepiao move again"));
 
     set_trap(
@@ -157,13 +165,13 @@ fn an_interrupted_move_loses_nothing_and_is_run_again() {
         "NEW.operator = TRUE",
     );
     assert!(run_move(&source, &target).impossible().contains("the table accounts is not the same"));
-    assert!(!is_source_left());
+    assert!(!is_source_retired());
 
     // The commit fails, after the source was marked.
     let at_commit = "CREATE CONSTRAINT TRIGGER trap AFTER INSERT ON moves INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.state = 'arrived')";
     set_trap(conn, at_commit, "RAISE 'no commit'");
     assert!(run_move(&source, &target).impossible().contains("run the same command again"));
-    assert_eq!((count_rows(conn, "accounts"), is_source_left()), (0, true));
+    assert_eq!((count_rows(conn, "accounts"), is_source_retired()), (0, true));
 
     conn.batch_execute("DROP FUNCTION trap CASCADE").unwrap();
     let foreign_keys = count_rows(conn, "pg_constraint WHERE contype = 'f'");
@@ -181,6 +189,7 @@ fn an_interrupted_move_loses_nothing_and_is_run_again() {
             .impossible()
             .contains("already contains accounts or communities")
     );
+
     let server = server.serving(target.url());
     let estate =
         server.signs_in(&login, PASSWORD).get(&format!("/api/v1/communities/{community}")).ok(200);

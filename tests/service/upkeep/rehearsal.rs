@@ -1,5 +1,5 @@
-//! Rehearsals: a whole estate to try things out, which nobody takes for the real one and which
-//! leaves nothing behind.
+//! Tests rehearsals: practice copies of a community that are clearly marked and can be deleted
+//! without a trace.
 
 use std::collections::BTreeMap;
 
@@ -30,8 +30,7 @@ fn roll() -> String {
     format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号,份额\n{}", owners.map(row).concat())
 }
 
-/// What a service has without any community: its people and their sessions, what it forgets after a
-/// day, and its own log.
+/// Service-wide tables, which may still have rows after a community is deleted.
 pub(crate) const OF_THE_SERVICE: [&str; 24] = [
     "accounts",
     "alerts",
@@ -88,6 +87,7 @@ pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
             names.into_iter().map(|named| named.name).map(count).collect()
         }};
     }
+
     match database.strip_prefix("sqlite:") {
         Some(path) => {
             counted!(
@@ -102,13 +102,14 @@ pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
     }
 }
 
-/// Turns a community in which everything has happened into a rehearsal whose time is over: nothing
-/// of it is left.
+/// Turns a fully populated community into an expired rehearsal and asserts that all its data is
+/// deleted.
 pub(crate) fn leaves_nothing(server: &Server, community: &str) {
     let before = tables(server.database(), "SELECT 1");
     let used = before.values().filter(|rows| **rows > 0).count();
     assert!(used >= 45, "{used} tables have rows: {before:?}");
-    // And what the story did not need.
+
+    // Also populate the tables that the calling test did not use.
     let over = format!(
         "INSERT INTO releases SELECT id, id, 1 FROM slips;INSERT INTO slip_deliveries SELECT id, \
          poll_id, number, id, 'post', issued_by, 1, issued_by, 1 FROM slips;INSERT INTO \
@@ -134,18 +135,20 @@ pub(crate) fn leaves_nothing(server: &Server, community: &str) {
     wait_for("the rehearsal is deleted", || {
         tables(server.database(), "SELECT 1")["communities"] <= 1
     });
-    // Once more: the tables are counted one after another, and some were while it was still there.
+
+    // Count again, because the previous pass may have started before the deletion.
     let mut left = tables(server.database(), "SELECT 1");
     left.retain(|name, rows| *rows > 0 && !OF_THE_SERVICE.contains(&name.as_str()));
     assert_eq!(left, BTreeMap::new());
 }
 
-fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
+fn a_rehearsal_copies_the_flats_but_not_the_real_owners(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let community = stage.community.rsplit('/').next().unwrap();
     let rehearse = format!("{}/rehearsal", stage.community);
     let chair = &stage.chair;
     chair.post(&rehearse, &json!({})).problem(409, "no_roll");
+
     let version = chair.takes(community, roll().as_bytes());
     let made = chair.request("POST", &rehearse).send().ok(201);
     assert_eq!(
@@ -154,7 +157,8 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     );
     chair.post(&rehearse, &json!({})).problem(409, "rehearsal_runs");
 
-    // The same votes and areas, by made-up people who all have the phone of whoever began it.
+    // The copy has the same votes and areas. Its fictitious owners all have the creator's phone
+    // number.
     let own = format!("/api/v1/communities/{}", made["id"].as_str().unwrap());
     chair.request("POST", &format!("{own}/rehearsal")).send().problem(409, "rehearsal_runs");
     let copied = chair.get(&format!("{own}/roll/versions")).ok(200)["items"][0].clone();
@@ -171,9 +175,11 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
             .map(|voter| voter["name"].take())
             .collect::<Vec<_>>()
     };
+
     assert_eq!(names(&mut real)[..2], ["张**", "李**"]);
     assert!(!json!(names(&mut made_up)).to_string().contains(['张', '李', '王', '赵']));
     assert_eq!(real, made_up);
+
     let units = chair.get(&format!("{own}/roll/units")).ok(200);
     let unit = units["items"][0]["id"].as_str().unwrap();
     let looked =
@@ -185,7 +191,7 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     );
     assert_eq!(looked["owners"][0]["last_four"], "0001");
 
-    // Its polls say what they are, wait for no period, and are not on the front page.
+    // Rehearsal polls are labelled, skip waiting periods and are hidden from the home page.
     let poll = chair
         .post(&format!("{own}/polls"), &json!({ "title": "业主大会", "items": [matter("换物业")] }))
         .ok(201);
@@ -198,6 +204,7 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
             .json(body)
             .send()
     };
+
     step("publish-roll", &json!({ "roll_version": copied["id"] })).ok(200);
     let next = chair.get(&format!("{poll}/road")).ok(200)["next"].clone();
     assert_eq!(
@@ -205,6 +212,7 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
         (&json!("announce"), &json!(true), &json!([])),
         "{next}"
     );
+
     let announced =
         step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
     assert_eq!(announced["state"], "announced");
@@ -215,6 +223,7 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
         "{announced}"
     );
     assert_eq!(server.get("/api/v1/public/polls").ok(200)["items"], json!([]));
+
     let id = made["id"].as_str().unwrap();
     claims::submit(server, id, &claims::of("3-2-101", "乙秋实", "13904310009"));
     let objection = json!({
@@ -231,7 +240,7 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
         )
         .ok(201);
 
-    // A real estate waits as before, and cannot be deleted.
+    // The real community still has waiting periods and cannot be deleted.
     stage.step("publish-roll", &json!({ "roll_version": version["id"] })).ok(200);
     let soon = json!({
         "opens": rfc3339(stage.now() + 3_600_000),
@@ -248,11 +257,12 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     let actions: Vec<&Value> =
         log["items"].as_array().unwrap().iter().map(|entry| &entry["action"]).collect();
     assert_eq!(actions, ["rehearsal.ended", "rehearsal.begun"]);
-    // It can be begun again.
+
+    // A new rehearsal can be started.
     let [member, canvasser] = ["member", "canvasser"].map(|role| chair.brings(community, role));
     let again = chair.request("POST", &rehearse).send().ok(201);
 
-    // What somebody loses in the estate, they lose in its rehearsal.
+    // Access that is revoked in the real community is also revoked in its rehearsal.
     let id = again["id"].as_str().unwrap();
     let units = format!("/api/v1/communities/{id}/roll/units");
     let role = |person: &Person<'_>, role: &str| {
@@ -264,6 +274,7 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     member.get(&units).ok(200);
     chair.request("DELETE", &role(&member, "member")).header("If-Match", "\"1\"").send().ok(204);
     member.get(&units).problem(404, "not_found");
+
     for (version, buildings, flats) in [("\"1\"", json!(["3"]), 4), ("\"2\"", json!([]), 0)] {
         chair
             .put(
@@ -276,4 +287,4 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     }
 }
 
-stories!(a_rehearsal_has_the_flats_and_nobody_of_the_real_estate);
+stories!(a_rehearsal_copies_the_flats_but_not_the_real_owners);

@@ -1,4 +1,4 @@
-//! What a restore tells of the work between polls. `voting/casting/restore.rs` has the ballots.
+//! Tests how a restore reports lost governance data. `voting/casting/restore.rs` covers ballots.
 
 use serde_json::json;
 
@@ -24,12 +24,12 @@ fn take_numbers(server: &Server, community: &str, chair: &str) -> [u64; 2] {
 }
 
 #[test]
-fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
+fn a_restore_reports_possible_losses_and_never_reuses_numbers() {
     let server = Server::of_the_program(None);
-    // By the service's clock, because the audit log's latest time is where the lost hours begin.
+    // Use the service's clock, because the lost period starts at the audit log's latest timestamp.
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
-    let place = [
+    let options = [
         "--database",
         server.database(),
         "--secrets-file",
@@ -38,8 +38,9 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
         "--test-clock-from",
         &now,
     ];
-    let link = program(&[&["admin", "invite", "--role", "operator"], &place[..]].concat()).ok();
+    let link = program(&[&["admin", "invite", "--role", "operator"], &options[..]].concat()).ok();
     let operator = server.accepts(link.trim().split_once('#').unwrap().1);
+
     let community = operator.founds("湖光小区");
     let [chair, supervisor] =
         ["chair", "supervisor"].map(|role| operator.brings(&community, role).login);
@@ -47,13 +48,14 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
     let public = format!("/api/v1/public/communities/{community}");
     assert_eq!(take_numbers(&server, &community, &chair), [1, 1]);
     assert!(server.get(&public).ok(200).get("lost_periods").is_none());
+
     let backup = server.folder().join("backup.db");
     program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();
     let backed_up_at = server.now();
     assert_eq!(take_numbers(&server, &community, &chair), [2, 2]);
 
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
-    let said = program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
+    let output = program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
     for words in [
         "take it down again",
         "consultations",
@@ -61,12 +63,14 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
         "replies, posts",
         "revoked tokens",
     ] {
-        assert!(said.contains(words), "{said}");
+        assert!(output.contains(words), "{output}");
     }
+
     let server = server.serving(&restored);
     let numbers = take_numbers(&server, &community, &chair);
     assert!(numbers.iter().all(|number| *number > 1000), "{numbers:?}");
     assert_eq!(take_numbers(&server, &community, &chair), numbers.map(|number| number + 1));
+
     let period = &server.get(&public).ok(200)["lost_periods"][0];
     let [from, until] = ["from", "until"]
         .map(|end| period[end].as_str().unwrap().parse::<jiff::Timestamp>().unwrap());
@@ -88,12 +92,13 @@ fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn numbers_jump_at_each_restore_of_postgres() {
+fn numbering_skips_ahead_after_each_postgres_restore() {
     let server = Server::of_the_program(Some(Database::new()));
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair").login;
     assert_eq!(take_numbers(&server, &community, &chair), [1, 1]);
+
     for _ in 0..2 {
         program(&["restore", "--database", server.database()]).ok();
     }

@@ -1,6 +1,5 @@
-//! The end of personal data: a record that is no longer public, erasure with its notice and its
-//! hold, and an estate that leaves. `tests/released/erasure.rs` searches the whole database of a
-//! filed poll.
+//! Tests data retention: restricting the record, scheduled erasure, legal holds and erasing a
+//! community. `tests/released/erasure.rs` searches a filed poll's whole database for leftovers.
 
 use ring::{digest, hmac};
 use serde_json::{Value, json};
@@ -16,11 +15,11 @@ use crate::upkeep::rehearsal::{OF_THE_SERVICE, tables};
 use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::DAY;
 
-/// The files that have something about every voter.
+/// The files that contain per-voter data.
 const FILES: [&str; 5] =
     ["record", "people.bel", "area.bel", "opening/people.json", "opening/area.json"];
 
-/// Lets days pass, and signs the person in again.
+/// Advances the clock by `days` and signs the user in again.
 pub(crate) fn wait_days<'s>(server: &'s Server, person: &mut Person<'s>, days: u32) {
     (0..days / 40).for_each(|_| server.wait(40 * DAY));
     server.wait(days % 40 * DAY + 1);
@@ -42,8 +41,8 @@ fn find_task(person: &Person<'_>, kind: &str) -> Option<Value> {
         .cloned()
 }
 
-/// An import, which is announced after 30 days, shows that the timer has looked at this community
-/// since.
+/// Waits for the retention job to process this community, by creating an import and waiting for its
+/// erasure notice 30 days later.
 fn wait_for_timer<'s>(server: &'s Server, chair: &mut Person<'s>, community: &str) {
     let import = chair.uploads(community, CODED.as_bytes());
     wait_days(server, chair, 30);
@@ -58,6 +57,7 @@ fn cancelled(server: &Server) -> Open<'_> {
     let voter = &open.voters[0];
     let token = open.token(&open.poll.appoints("teller"), voter);
     open.cast(&token, &open.ballot(voter, 0, 1), None).ok(201);
+
     let cancel = chair
         .request("POST", &format!("{}/cancel", open.poll.path))
         .header("If-Match", &chair.get(&open.poll.path).etag());
@@ -77,12 +77,13 @@ fn write_released_token(poll: &str, unit: &str, until: i64) -> String {
     format!("{unit}.{until}.{}", hex::encode(tag))
 }
 
-fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
+fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
     let operator = server.operator();
     let stranger = operator.brings(&operator.founds("南湖小区"), "chair");
     let mut open = cancelled(server);
     let record = server.get(&open.path("record")).bytes;
     let credential = open.voters[0].credential.to_string();
+
     wait_days(server, &mut open.poll.chair, 29);
     for file in FILES {
         assert_eq!(server.get(&open.path(file)).status, 200, "{file}");
@@ -109,6 +110,7 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
             "{file}"
         );
     }
+
     assert_eq!(chair.get(&open.path("record")).bytes, record);
     let entries = server.get(&open.path("log/entries")).text;
     assert!(!entries.contains(&credential) && entries.contains("重新表决"), "{entries}");
@@ -137,16 +139,20 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
             .cloned()
             .collect::<Vec<_>>()
     };
+
     wait_for("the code is sent", || !sent().is_empty());
     let sms = sent();
     assert_eq!((sms.len(), &sms[0]["phone"]), (1, &json!("13804310000")));
     let code = sms[0]["text"].as_str().unwrap().split_once("验证码 ").unwrap().1.get(..6).unwrap();
+
     let prove = |name: &str, asked: &Value| {
         let mut body = who(name);
-        (body["challenge"], body["code"]) = (asked["challenge"].clone(), json!(code));
+        body["challenge"] = asked["challenge"].clone();
+body["code"] = json!(code);
         server.post(&open.path("record/pass"), &body)
     };
     assert!(prove("没有此人", &nobody).status >= 400 && prove("没有此人", &owner).status >= 400);
+
     let pass = prove("业主甲", &owner).ok(201)["secret"].as_str().unwrap().to_owned();
     let download = |pass: &str| {
         server.request("GET", &open.path("record")).header("Yepiao-Secret", pass).send()
@@ -170,25 +176,27 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
         "{by_owners:?}"
     );
 
-    // A token from the hour before an upgrade lasts its hour.
+    // A token issued just before an upgrade stays valid for its full hour.
     let units = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200);
     let unit = units["items"][0]["id"].as_str().unwrap();
     let until = server.now().as_millisecond() + 3_000_000;
     let released = write_released_token(&open.poll.poll, unit, until);
     assert_eq!(download(&released).bytes, record);
     download(&write_released_token("another", unit, until)).problem(410, "record_not_public");
+
     server.wait(3600);
     download(&pass).problem(410, "record_not_public");
     download(&released).problem(410, "record_not_public");
 }
 
-fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Server) {
+fn erasure_gives_notice_respects_holds_and_keeps_data_in_use(server: &Server) {
     let open = cancelled(server);
     let community = open.poll.community.clone();
     let record = open.path("record");
     let mut chair = server.signs_in(&open.poll.chair.login, PASSWORD);
     let at = |rest: &str| format!("/api/v1/communities/{community}/{rest}");
-    // The flat of the third owner is sold twice. A poll that goes on uses the second version.
+
+    // The third owner's flat is sold twice. An ongoing poll uses the second roll version.
     let sold = |name: &str, phone: &str| {
         let lines = roll(4)
             .lines()
@@ -209,6 +217,7 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
         chair.get(&at("roll/versions")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
     let second = sold("买家一", "13904310001");
     let newest = sold("买家二", "13904310002");
+
     let running = chair
         .post(
             &at("polls"),
@@ -218,6 +227,7 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     let publish = chair
         .request("POST", &at(&format!("polls/{}/publish-roll", running["id"].as_str().unwrap())));
     publish.header("If-Match", "\"1\"").json(&json!({ "roll_version": second })).send().ok(200);
+
     let kept = ["ballots", "poll_voters", "roll_units", "roll_contacts", "file_contents"];
     assert_eq!(count_rows(server, kept), [1, 4, 6, 4, 2]);
 
@@ -234,6 +244,7 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
             .collect::<std::collections::BTreeSet<_>>()
     };
     assert!(upcoming(&chair).is_empty());
+
     let claim = claims::submit(server, &community, &claims::of("1-1-101", "王小明", "13904310009"));
     claim.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
     let claim = at(&format!(
@@ -242,6 +253,7 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     ));
     let reject = chair.request("POST", &format!("{claim}/reject")).header("If-Match", "\"2\"");
     reject.json(&json!({ "reason": "not_proven", "answer": "看不清" })).send().ok(200);
+
     wait_days(server, &mut chair, 4);
     wait_for("poll and roll are announced", || upcoming(&chair).len() == 2);
 
@@ -249,10 +261,12 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     wait_days(server, &mut chair, 1000);
     assert!(find_task(&chair, "erasure_held").is_some() && find_task(&chair, "erasures").is_none());
     assert_eq!(chair.get(&at("retention")).ok(200)["hold"]["reason"], "业主已起诉");
+
     chair.request("DELETE", &at("retention/hold")).send().ok(204);
     let due: jiff::Timestamp =
         find_task(&chair, "erasures").unwrap()["due"].as_str().unwrap().parse().unwrap();
     assert_eq!((due.as_second() - server.now().as_second() + 3600) / i64::from(DAY), 30);
+
     wait_days(server, &mut chair, 29);
     wait_for("the claim is announced too", || upcoming(&chair).len() == 3);
     assert_eq!(count_rows(server, kept), [1, 4, 6, 4, 3]);
@@ -267,6 +281,7 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     wait_for("all is erased", || upcoming(&chair).is_empty());
     assert_eq!(count_rows(server, kept), [0, 0, 5, 3, 0]);
     chair.get(&record).problem(410, "erased");
+
     let voters = |version: &str| chair.get(&at(&format!("roll/versions/{version}/voters")));
     voters(&first).problem(410, "erased");
     let restore = chair.request("POST", &at(&format!("roll/versions/{first}/restore")));
@@ -275,6 +290,7 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
     for version in [&second, &newest] {
         chair.get(&at(&format!("roll/versions/{version}/overlaps"))).ok(200);
     }
+
     let units = chair.get(&at("roll/units")).ok(200);
     let look = |unit: &Value| {
         chair
@@ -291,6 +307,7 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
         .map(|unit| look(unit)["owners"][0]["phones"].clone())
         .collect();
     assert_eq!(json!(phones), json!([["13804310000"], ["13904310002"], [], []]));
+
     assert!(open.begin(&open.voters[0]).status < 500);
     crate::voting::next_vote::begins_from_an_erased_poll(&chair, &open.poll.path, &newest);
 
@@ -301,11 +318,11 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
 }
 
 stories!(
-    after_30_days_the_record_is_for_staff_and_owners,
-    erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use
+    the_record_is_restricted_to_staff_and_owners_after_30_days,
+    erasure_gives_notice_respects_holds_and_keeps_data_in_use
 );
 
-fn erases_one_estate_and_leaves_the_other(server: &Server) {
+fn erases_only_the_named_community(server: &Server) {
     let operator = server.operator();
     let [leaving, staying] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
     let [chair, both] = ["chair", "member"].map(|role| operator.brings(&leaving, role));
@@ -315,23 +332,27 @@ fn erases_one_estate_and_leaves_the_other(server: &Server) {
     )
     .ok(204);
     both.takes(&staying, roll(2).as_bytes());
+
     let office = offices::create(&operator, "street", "湖滨街道", None);
     let clerk = server.accepts(&offices::invite(&operator, &office));
     for estate in [&leaving, &staying] {
         offices::assign(&operator, estate, &office);
     }
+
     let counts = || {
         let mut all = tables(server.database(), "SELECT 1");
         all.retain(|name, _| !OF_THE_SERVICE.contains(&name.as_str()) && name != "memberships");
         all
     };
     let before = counts();
-    // The clerk has no role of their own, and is in the log of the leaving estate alone.
+
+    // The clerk has no role of their own and appears only in the erased community's log.
     clerk.invites(&leaving, "chair");
     chair.takes(&leaving, roll(4).as_bytes());
     claims::submit(server, &leaving, &claims::of("1-1-101", "王小明", "13904310009"));
     let at = |rest: &str| format!("/api/v1/communities/{leaving}{rest}");
     chair.request("POST", &at("/rehearsal")).send().ok(201);
+
     let secrets = server.folder().join("secrets.toml");
     let erase = |more: &[&str]| {
         let service = [
@@ -344,9 +365,11 @@ fn erases_one_estate_and_leaves_the_other(server: &Server) {
         ];
         program(&[&["admin", "erase-community", &leaving], service.as_slice(), more].concat())
     };
+
     for more in [[].as_slice(), &["--confirm", "南湖小区"]] {
         assert!(erase(more).impossible().contains("--confirm '湖光小区'"));
     }
+
     chair.post(&at("/retention/hold"), &json!({ "reason": "业主已起诉" })).ok(204);
     assert!(erase(&["--confirm", "湖光小区"]).impossible().contains("dispute"));
     chair.request("DELETE", &at("/retention/hold")).send().ok(204);
@@ -365,6 +388,7 @@ fn erases_one_estate_and_leaves_the_other(server: &Server) {
             .len(),
         2
     );
+
     operator.get("/api/v1/me").ok(200);
     clerk.get(&at("")).problem(404, "not_found");
     let overview = server
@@ -378,14 +402,14 @@ fn erases_one_estate_and_leaves_the_other(server: &Server) {
 }
 
 #[test]
-fn the_operator_erases_an_estate_on_sqlite() {
-    erases_one_estate_and_leaves_the_other(&Server::of_the_program(None));
+fn the_operator_erases_a_community_on_sqlite() {
+    erases_only_the_named_community(&Server::of_the_program(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn the_operator_erases_an_estate_on_postgres() {
-    erases_one_estate_and_leaves_the_other(&Server::of_the_program(Some(
+fn the_operator_erases_a_community_on_postgres() {
+    erases_only_the_named_community(&Server::of_the_program(Some(
         crate::support::cluster::Database::new(),
     )));
 }

@@ -1,5 +1,5 @@
-//! `yepiao setup` without questions, in a folder that stands for a server without the Debian
-//! package. `tests/checks/package` has the questions and a real machine.
+//! Tests non-interactive `yepiao setup` in a folder that simulates a server without the Debian
+//! package. `tests/checks/package` covers the prompts on a real machine.
 
 use std::fs;
 use std::io::Write as _;
@@ -20,8 +20,8 @@ const REQUIRED: [&str; 6] = [
     "0431-00000000",
 ];
 
-/// Runs it on an English system, with `keys` on standard input. Returns the exit code and
-/// everything that it said.
+/// Runs setup in an English locale with `keys` on standard input. Returns the exit code and all
+/// output.
 fn set_up(root: &Path, arguments: &[&str], keys: &str) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command
@@ -36,7 +36,8 @@ fn set_up(root: &Path, arguments: &[&str], keys: &str) -> (i32, String) {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // It may have refused before it reads.
+
+    // The process may exit before reading its input.
     let _ = child.stdin.take().unwrap().write_all(keys.as_bytes());
     let ended = child.wait_with_output().unwrap();
     (
@@ -61,6 +62,7 @@ fn setup_configures_a_server_and_preserves_existing_files() {
     let own_site = "other.example.cn {\n\trespond hello\n}";
     write(root, CADDYFILE, own_site);
     write(root, "mnt/data/theirs", "");
+
     let pasted = [
         ["--domain", " HTTPS：//Vote。example.cn/desk "],
         ["--operator", "O'Neill $HOME 湖光社区"],
@@ -73,15 +75,17 @@ fn setup_configures_a_server_and_preserves_existing_files() {
         ["--sms-template-ids", "otp_vote＝SMS_1， otp_owner=SMS_2"],
         ["--backup-dir", "/mnt/data/"],
     ];
-    let (code, said) = set_up(root, pasted.as_flattened(), "first-id\r\nfirst-secret\r\n");
+
+    let (code, output) = set_up(root, pasted.as_flattened(), "first-id\r\nfirst-secret\r\n");
     assert!(
         code == 0
-            && said.contains("设置已保存")
-            && said.contains('█')
-            && !said.contains("first-secret"),
-        "{said}"
+            && output.contains("设置已保存")
+            && output.contains('█')
+            && !output.contains("first-secret"),
+        "{output}"
     );
-    assert!(said.lines().last().unwrap().starts_with("https://vote.example.cn/invite#"), "{said}");
+    assert!(output.lines().last().unwrap().starts_with("https://vote.example.cn/invite#"), "{output}");
+
     let settings = read(root, SETTINGS);
     for line in [
         "YEPIAO_PUBLIC_URL='https://vote.example.cn'",
@@ -95,6 +99,7 @@ fn setup_configures_a_server_and_preserves_existing_files() {
     ] {
         assert!(settings.lines().any(|found| found == line), "{line} is not in\n{settings}");
     }
+
     for (file, mode) in
         [(SETTINGS, 0o600), (SECRETS, 0o600), ("mnt/data/yepiao", 0o700), ("usr/bin/yepiao", 0o755)]
     {
@@ -104,6 +109,7 @@ fn setup_configures_a_server_and_preserves_existing_files() {
             "{file}"
         );
     }
+
     for unit in ["yepiao.service", "yepiao-backup.service", "yepiao-backup.timer"] {
         assert_eq!(
             read(root, &format!("etc/systemd/system/{unit}")),
@@ -120,15 +126,15 @@ fn setup_configures_a_server_and_preserves_existing_files() {
             && !read(root, SITE).contains("\ttls")
     );
 
-    // Run again, it changes only what it is told.
+    // A second run changes only the settings that it is given.
     let settings = format!("{settings}# mine\nYEPIAO_RATE_ADDRESS=99\n");
     let secrets = read(root, SECRETS);
     write(root, SETTINGS, &settings);
-    let (code, said) = set_up(root, &["--sms-keys-file", "-"], "second-id\nsecond-secret");
+    let (code, output) = set_up(root, &["--sms-keys-file", "-"], "second-id\nsecond-secret");
     assert_eq!(
         (code, read(root, SETTINGS), read(root, SECRETS)),
         (0, settings, secrets.replace("first-", "second-")),
-        "{said}"
+        "{output}"
     );
     assert_eq!(read(root, CADDYFILE), format!("{own_site}\nimport /etc/caddy/yepiao*.caddy\n"));
     assert_eq!(
@@ -137,14 +143,15 @@ fn setup_configures_a_server_and_preserves_existing_files() {
         "only the first run makes a backup"
     );
 
-    let (code, said) = set_up(root, &["--sms-provider", "tencent", "--lang", "en"], "");
+    let (code, output) = set_up(root, &["--sms-provider", "tencent", "--lang", "en"], "");
     assert!(
-        code == 2 && said.contains("keys are missing"),
-        "Alibaba's keys do not go to Tencent: {said}"
+        code == 2 && output.contains("keys are missing"),
+        "Alibaba's keys do not go to Tencent: {output}"
     );
+
     fs::remove_file(root.join(SECRETS)).unwrap();
-    let (code, said) = set_up(root, &[], "");
-    assert!(code == 2 && said.contains("密钥文件不在") && !root.join(SECRETS).exists(), "{said}");
+    let (code, output) = set_up(root, &[], "");
+    assert!(code == 2 && output.contains("密钥文件不在") && !root.join(SECRETS).exists(), "{output}");
 }
 
 #[test]
@@ -177,14 +184,14 @@ fn a_wrong_answer_is_explained_and_nothing_is_written() {
             "没有 unknown",
         ),
     ] {
-        let (code, said) = set_up(folder.path(), &arguments, "id\nsecret\n");
-        assert!(code == 2 && said.contains(reason), "{arguments:?}: {said}");
+        let (code, output) = set_up(folder.path(), &arguments, "id\nsecret\n");
+        assert!(code == 2 && output.contains(reason), "{arguments:?}: {output}");
         assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 0, "{arguments:?}");
     }
 }
 
 #[test]
-fn a_script_that_names_the_template_with_a_link_still_gets_it() {
+fn a_link_template_id_selects_the_template_set_with_links() {
     let folder = tempfile::tempdir().unwrap();
     let sms = [
         ["--sms-provider", "aliyun"],
@@ -194,9 +201,9 @@ fn a_script_that_names_the_template_with_a_link_still_gets_it() {
         ["--sms-template-ids", "otp_vote=SMS_1,slip_with_link=SMS_2"],
     ];
 
-    let (code, said) =
+    let (code, output) =
         set_up(folder.path(), &[&REQUIRED, sms.as_flattened()].concat(), "id\nsecret\n");
 
-    assert_eq!(code, 0, "{said}");
+    assert_eq!(code, 0, "{output}");
     assert!(read(folder.path(), SETTINGS).contains("\nYEPIAO_SMS_TEMPLATES='4'\n"));
 }

@@ -1,4 +1,4 @@
-//! The operator's checks of the whole service, and everybody's own account.
+//! Tests the operator's health checks and users' own profiles.
 
 use std::fs;
 use std::net::TcpListener;
@@ -27,7 +27,7 @@ fn find<'r>(report: &'r Value, subject: &str) -> &'r Value {
 }
 
 #[test]
-fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
+fn the_system_page_matches_doctor_and_gives_advice() {
     let folder = tempfile::tempdir().unwrap();
     let backup_dir = ["--backup-dir", folder.path().to_str().unwrap()];
     let server = Server::of_the_program_with(None, &backup_dir);
@@ -52,6 +52,7 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
     let settings =
         ["--public-url", "https://vote.example.cn", "--test-clock", "--test-clock-from", &now];
     let printed = program(&[&command[..], &settings, &backup_dir].concat()).out;
+
     assert_eq!(printed.lines().count(), findings.len(), "{printed}");
     for (line, finding) in printed.lines().zip(findings) {
         let level = finding["level"].as_str().unwrap();
@@ -66,6 +67,7 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
             "{finding}"
         );
     }
+
     assert!(
         find(&report, "certificate")["state"]["en"]
             .as_str()
@@ -105,7 +107,7 @@ fn only_the_last_link_for_the_first_operator_works() {
     let server = Server::of_the_program(None);
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
-    let place = [
+    let options = [
         "--database",
         server.database(),
         "--secrets-file",
@@ -115,9 +117,10 @@ fn only_the_last_link_for_the_first_operator_works() {
         &now,
     ];
     let invite = || {
-        program(&[&["admin", "invite", "--role", "operator", "--first"], &place[..]].concat()).ok()
+        program(&[&["admin", "invite", "--role", "operator", "--first"], &options[..]].concat()).ok()
     };
     let secret_of = |link: &str| link.trim().split_once('#').unwrap().1.to_owned();
+
     let earlier = invite();
     let last = invite();
     let body = json!({
@@ -148,6 +151,7 @@ fn serve_handshakes(folder: &Path) -> u16 {
     ));
     let builder = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let config = Arc::new(builder.with_single_cert(chain, key).unwrap());
+
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     std::thread::spawn(move || {
@@ -170,6 +174,7 @@ fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
     let [secrets, database, authority] = ["secrets.toml", "none.db", "ca.crt"]
         .map(|name| folder.path().join(name).to_str().unwrap().to_owned());
     program(&["secrets", "--test", "--out", &secrets]).ok();
+
     let check = |url: &str, days_later: i64, more: &[&str]| {
         let now = i64::try_from(std::time::UNIX_EPOCH.elapsed().unwrap().as_secs()).unwrap();
         let time =
@@ -188,6 +193,7 @@ fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
                 .out;
         printed.lines().find(|line| line.contains("  certificate: ")).unwrap().to_owned()
     };
+
     let site = format!("https://localhost:{port}");
     let trusting = ["--online", "--https-ca-file", &authority];
     for (line, beginning) in [
@@ -211,6 +217,7 @@ fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
     assert!(check(&url, 0, &[]).starts_with("NOTE  certificate: not checked; add --online"));
     mute.set_nonblocking(true).unwrap();
     assert!(mute.accept().is_err(), "nobody has connected");
+
     mute.set_nonblocking(false).unwrap();
     let hangs_up = std::thread::spawn(move || drop(mute.accept()));
     assert!(
@@ -220,10 +227,11 @@ fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
     hangs_up.join().unwrap();
 }
 
-fn people_change_their_own_name_and_phone_and_the_chair_sees_it(server: &Server) {
+fn users_can_change_their_name_and_phone_and_changes_are_audited(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let [chair, teller] = ["chair", "teller"].map(|role| operator.brings(&community, role));
+
     let path = "/api/v1/me/profile";
     let before = teller.get(path);
     assert_eq!(before.ok(200), json!({ "name": "王小明", "phone": "13804312345" }));
@@ -259,7 +267,7 @@ fn people_change_their_own_name_and_phone_and_the_chair_sees_it(server: &Server)
     assert!(!log.contains("13904310002"));
 }
 
-fn a_test_message_goes_out_at_once_and_is_limited_and_logged(server: &Server) {
+fn test_messages_are_sent_immediately_rate_limited_and_logged(server: &Server) {
     let operator = server.operator();
     let send = |phone: &str, key: &str| {
         let request =
@@ -278,10 +286,12 @@ fn a_test_message_goes_out_at_once_and_is_limited_and_logged(server: &Server) {
             .unwrap()
     };
     let entries_before = count_entries();
+
     for phone in ["12345", ""] {
         let refusal = send(phone, &format!("bad{phone}")).problem(422, "field_invalid").to_string();
         assert!(refusal.contains("/phone") && refusal.contains("11 "), "{refusal}");
     }
+
     let sent = send("139 0431 0002", "first").ok(200);
     assert_eq!(send("139 0431 0002", "first").ok(200), sent);
     let outbox = server.get("/api/test-outbox").ok(200);
@@ -315,12 +325,12 @@ fn a_test_message_that_is_not_sent_says_why() {
 }
 
 stories!(
-    people_change_their_own_name_and_phone_and_the_chair_sees_it,
-    a_test_message_goes_out_at_once_and_is_limited_and_logged
+    users_can_change_their_name_and_phone_and_changes_are_audited,
+    test_messages_are_sent_immediately_rate_limited_and_logged
 );
 
 #[test]
-fn the_intact_audit_logs_of_many_estates_are_one_finding() {
+fn intact_audit_logs_are_summarised_in_one_health_check() {
     let server = Server::on_sqlite();
     let operator = server.operator();
     (0..20).for_each(|_| drop(operator.founds("湖光小区")));

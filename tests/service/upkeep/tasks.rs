@@ -1,5 +1,5 @@
-//! The one list of an estate's tasks: what is in it, in which order, and that the office's overview
-//! says the same.
+//! Tests the content and order of a community's task list, and that the office overview agrees with
+//! it.
 
 use serde_json::{Value, json};
 
@@ -19,7 +19,7 @@ use crate::voting::opening::{Announced, BOARDS, DAY, make_key};
 use crate::voting::paper::Desk;
 use crate::voting::polls::{ROLL, Stage, election, matter, time};
 
-/// The whole answer. No key stands in it twice.
+/// Fetches the task list and asserts that its keys are unique.
 pub(crate) fn read_list(person: &Person<'_>, community: &str) -> Value {
     let list = person
         .get(&format!("/api/v1/communities/{}/tasks", community.rsplit('/').next().unwrap()))
@@ -38,7 +38,7 @@ pub(crate) fn read_list(person: &Person<'_>, community: &str) -> Value {
     list
 }
 
-/// The kinds of what the reader has to do, in their order.
+/// Returns the kinds of the user's own required tasks, in order.
 pub(crate) fn list_kinds(list: &Value) -> Vec<&str> {
     let own = list["tasks"]
         .as_array()
@@ -69,8 +69,8 @@ pub(crate) fn hang_notice(chair: &Person<'_>, notice: &str) {
     seen(chair, notice, &format!("place={}&seen=hangs", encoded("大门"))).ok(201);
 }
 
-/// Types in a committee of five that is in office, and lets its last member resign `days` ago.
-/// Returns the term's path.
+/// Records a sitting committee of five whose last member resigned `days` ago. Returns the term's
+/// path.
 fn enter_resignation(server: &Server, chair: &Person<'_>, community: &str, days: i64) -> String {
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
@@ -83,6 +83,7 @@ fn enter_resignation(server: &Server, chair: &Person<'_>, community: &str, days:
     let terms = format!("/api/v1/communities/{community}/terms");
     let made = chair.post(&terms, &body).ok(201);
     let term = format!("{terms}/{}", made["id"].as_str().unwrap());
+
     let leaver =
         made["members"].as_array().unwrap().iter().find(|member| member["name"] == "钱八").unwrap();
     let answer = chair.post(
@@ -97,9 +98,11 @@ fn the_first_tasks_are_derived_from_the_communitys_state(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     assert_eq!(list_kinds(&read_list(&operator, &community)), ["chair_missing"]);
+
     let link = operator.invites(&community, "chair");
     let invited = read_list(&operator, &community);
     assert_eq!(find_task(&invited, "chair_missing")["title"]["zh"], "邀请已经发出，对方还没有加入");
+
     let chair = server.accepts(&link);
     assert_eq!(read_list(&operator, &community)["tasks"], json!([]));
     assert_eq!(list_kinds(&read_list(&chair, &community)), ["roll_missing", "poll_missing"]);
@@ -110,7 +113,7 @@ fn the_first_tasks_are_derived_from_the_communitys_state(server: &Server) {
     let others = find_task(&of_member, "poll_missing");
     assert_eq!((&others["mine"], &others["roles"]), (&json!(false), &json!(["chair"])));
 
-    // Whoever has no say in the estate's affairs learns nothing of them.
+    // Roles that do not manage the community see no tasks.
     Raised::new(server, &community, &leak());
     for role in ["teller", "canvasser", "auditor"] {
         assert_eq!(
@@ -119,7 +122,8 @@ fn the_first_tasks_are_derived_from_the_communitys_state(server: &Server) {
             "{role}"
         );
     }
-    // A committee in office is no newcomer, even with an import under way.
+
+    // A community with a sitting committee is not prompted to create its first poll.
     chair.takes(&community, ROLL.as_bytes());
     enter_resignation(server, &chair, &community, 0);
     chair.uploads(&community, ROLL.replace("89.56", "98.56").as_bytes());
@@ -138,6 +142,7 @@ fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
     stage.chair.brings(&community, "member");
     let kinds = |stage: &Stage<'_>| list_kinds(&read_list(&stage.chair, &community)).join(" ");
     assert_eq!(kinds(&stage), "roll_missing");
+
     let version = stage.chair.takes(&community, ROLL.as_bytes())["id"].clone();
     assert_eq!(read_list(&stage.chair, &community)["tasks"][0]["step"], "publish_roll");
     stage.step("publish-roll", &json!({ "roll_version": version })).ok(200);
@@ -151,6 +156,7 @@ fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
             &json!("notices/write/roll,call_for_candidates,group_formed")
         )
     );
+
     let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
     let planned = road["plan"]
         .as_array()
@@ -159,36 +165,41 @@ fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
         .find(|stage| stage["state"] == "roll_published")
         .unwrap();
     assert_eq!(unwritten["due"], planned["post_by"]);
+
     let round = ["roll", "call_for_candidates", "group_formed"]
         .map(|kind| freeze_notice(&stage.chair, &stage.poll, kind));
     for notice in &round {
         assert_eq!(kinds(&stage), "post_notice");
         hang_notice(&stage.chair, notice);
     }
-    // Waiting is no task; the poll's card says until when.
+
+    // A waiting period creates no task. The poll's card shows when it ends.
     let waiting = read_list(&stage.chair, &community);
     assert_eq!(list_kinds(&waiting), [""; 0]);
     assert!(
         waiting["polls"][0]["note"]["zh"].as_str().unwrap().starts_with("公示到 "),
         "{waiting}"
     );
+
     stage.wait_for("roll");
     assert_eq!(kinds(&stage), "open_nomination");
     stage.objects("roll", "张三").ok(201);
     assert_eq!(kinds(&stage), "objections");
 }
 
-fn missing_texts_and_undecided_flats_come_before_the_step(server: &Server) {
+fn incomplete_agenda_items_and_overlaps_must_be_resolved_before_the_next_step(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否换物业")]);
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
     stage.chair.brings(&community, "member");
     let kinds = |stage: &Stage<'_>| list_kinds(&read_list(&stage.chair, &community)).join(" ");
+
     stage.chair.takes(&community, OVERLAPPING.as_bytes());
     assert_eq!(kinds(&stage), "finish_questions check_roll");
     stage.publishes(ROLL);
     hang_notice(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
     stage.wait_for("roll");
     assert_eq!(kinds(&stage), "finish_questions");
+
     let mut item = matter("是否换物业");
     item["text"] = json!("合同到期以后另选一家。");
     stage
@@ -198,10 +209,11 @@ fn missing_texts_and_undecided_flats_come_before_the_step(server: &Server) {
     assert_eq!(kinds(&stage), "announce");
 }
 
-fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
+fn blocking_tasks_come_first_in_the_task_list_and_the_office_overview(server: &Server) {
     let mut poll = Announced::new(server);
     let community = poll.community.clone();
     enter_resignation(server, &poll.chair, &community, 10);
+
     let polls = format!("/api/v1/communities/{community}/polls");
     let items = json!([{ "type": "matter", "subject": "use_of_fund", "title": "是否维修屋顶" }]);
     for building in ["1", "2"] {
@@ -210,15 +222,17 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
             &json!({ "title": "屋顶维修", "items": items, "extent": [{ "building": building }] })
         ).ok(201);
     }
+
     let (notice, _) = poll.notice();
     for place in BOARDS {
         seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(place))).ok(201);
     }
     let office = supervise(server, &community);
+
     // Three weeks ahead, the trustees are less urgent than a duty that is overdue.
     assert_eq!(read_list(&poll.chair, &community)["tasks"][0]["urgency"], "overdue");
     Raised::new(server, &community, &leak());
-    // Although more is at stake in them, they also stand behind a task that is due earlier.
+    // Naming trustees is more urgent, but is still listed after a task that is due earlier.
     let list = read_list(&poll.chair, &community);
     let [issue, trustees] = ["issues_new", "name_trustees"].map(|kind| find_task(&list, kind));
     assert_eq!([&issue["urgency"], &trustees["urgency"]], ["normal", "soon"]);
@@ -227,6 +241,7 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
         .filter(|kind| ["issues_new", "name_trustees"].contains(kind))
         .collect();
     assert_eq!(order, ["issues_new", "name_trustees"]);
+
     poll.wait(server, 19 * DAY);
     let meeting = json!({
         "day": day(server, 12),
@@ -235,6 +250,7 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
         "agenda": ["补种草坪"]
     });
     poll.chair.post(&format!("/api/v1/communities/{community}/meetings"), &meeting).ok(201);
+
     let list = read_list(&poll.chair, &community);
     let first = &list["tasks"][0];
     let tasks = list["tasks"].as_array().unwrap();
@@ -254,6 +270,7 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     let row = read_first_row(server, &office);
     assert_eq!((&row["tasks"][0]["key"], &row["chair"]), (&first["key"], &json!(poll.chair.id)));
     assert_ne!(row["poll"]["title"], row["other_polls"][0]["title"]);
+
     let of_office = read_list(&server.signs_in(&office.login, PASSWORD), &community);
     for kind in [
         "name_trustees",
@@ -274,6 +291,7 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
         }
         assert_eq!(supervised["mine"], kind == "issues_new", "{kind}");
     }
+
     let work = poll.chair.get("/api/v1/work").ok(200);
     for duty in work["communities"][0]["duties"].as_array().unwrap() {
         assert_eq!(find_task(&list, duty["duty"].as_str().unwrap())["due"], duty["due"]);
@@ -294,18 +312,20 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     assert_ne!(read_list(&poll.chair, &community)["tasks"][0]["urgency"], "blocking");
 }
 
-fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server: &Server) {
+fn vacancy_tasks_clear_when_ticked_off_drafted_or_recorded_on_the_roll(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     chair.takes(&community, ROLL.as_bytes());
     let term = enter_resignation(server, &chair, &community, 0);
+
     let before = read_list(&chair, &community);
     let papers = find_task(&before, "return_papers");
     assert_eq!(
         (&papers["title"]["zh"], &papers["only_tick"]),
         (&json!("收回钱八保管的资料"), &json!(true))
     );
+
     let tick = format!(
         "/api/v1/communities/{community}/duties/return_papers/{}/tick",
         papers["subject"].as_str().unwrap()
@@ -322,6 +342,7 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
         !list_kinds(&after).iter().any(|kind| ["return_papers", "fill_seat"].contains(kind)),
         "{after}"
     );
+
     let seat = find_task(&before, "fill_seat");
     let step = find_task(&after, "publish_roll");
     assert_eq!(
@@ -329,7 +350,7 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
         (&draft["id"], &seat["due"], &seat["law"])
     );
 
-    // Whoever has sold keeps the flat's vote until the roll is corrected.
+    // The seller keeps the flat's vote until the roll is corrected.
     let members = current(&chair, &community)["members"].take();
     let seller =
         members.as_array().unwrap().iter().find(|member| member["name"] == "李四").unwrap();
@@ -341,6 +362,7 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
         (&sale["title"]["zh"], &sale["screen"]),
         (&json!("把名册上的1栋1单元102改成新业主"), &json!("roll/1-1-102"))
     );
+
     chair.takes(
         &community,
         ROLL.replace("李四,990104196705178472", "王小明,99010419781216883X").as_bytes(),
@@ -348,15 +370,17 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
     assert!(!list_kinds(&read_list(&chair, &community)).contains(&"record_sale"));
 }
 
-fn a_chair_who_reviews_alone_is_led_to_invite_a_member(server: &Server) {
+fn a_chair_without_a_second_reviewer_is_prompted_to_invite_one(server: &Server) {
     let election = Election::nominating(server);
     let chair = &election.chair;
     let community = &election.community;
     let nominee = election.nominates("101", &form());
     election.does(chair, &nominee, "reviews", &json!({ "verdict": "accept" })).ok(200);
     enter_resignation(server, chair, community, 0);
+
     let read_task = || find_task(&read_list(chair, community), "nominations").clone();
     assert_eq!(read_task()["urgency"], "optional");
+
     for member in &election.members {
         let path = format!("/api/v1/communities/{community}/staff/{}/roles/member", member.id);
         chair.request("DELETE", &path).header("If-Match", "\"1\"").send().ok(204);
@@ -376,12 +400,14 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
             "alternates": 0
         })
     };
+
     let stage = Stage::new(server, &[by_election(1)]);
     let chair = &stage.chair;
     let poll = &stage.poll;
     let community = stage.community.rsplit('/').next().unwrap();
     let version = chair.takes(community, ROLL.as_bytes())["id"].clone();
     let term = enter_resignation(server, chair, community, 5);
+
     for (step, body) in [
         ("publish-roll", json!({ "roll_version": version })),
         ("open-nomination", json!({ "override_reason": "街道同意" })),
@@ -393,6 +419,7 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
             .send()
             .ok(200);
     }
+
     let call = freeze_notice(chair, poll, "call_for_candidates");
     let read_marks = || {
         ["add_seats", "correct_call"]
@@ -410,6 +437,7 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
         (read_marks(), &current(chair, community)["outlook"]["polls"][0]["seats"]),
         ([true, false], &json!(1))
     );
+
     chair
         .put(poll, &chair.get(poll).etag(), &json!({ "title": "补选", "items": [by_election(2)] }))
         .ok(200);
@@ -422,10 +450,10 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
     );
     chair.put(&correction, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
     froze(chair, &correction, "\"2\"").ok(200);
-    let is_to_hang = || read_list(chair, community).to_string().contains("张贴《更正公告》");
-    assert_eq!((read_marks(), is_to_hang()), ([false, false], true));
+    let needs_posting = || read_list(chair, community).to_string().contains("张贴《更正公告》");
+    assert_eq!((read_marks(), needs_posting()), ([false, false], true));
     hang_notice(chair, &correction);
-    assert!(!is_to_hang());
+    assert!(!needs_posting());
 }
 
 fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
@@ -437,6 +465,7 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
         find_task(&announced, "name_tellers")["due"],
         find_task(&announced, "name_trustees")["due"]
     );
+
     let public = format!("/api/v1/public/polls/{}", poll.poll);
     let others = format!("/api/v1/public/communities/{community}");
     let read_marks = || {
@@ -445,6 +474,7 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
         [&server.get(&public).ok(200), &listed["items"][0], &estate["polls"][0]]
             .map(|view| view["never_began"] == true)
     };
+
     let closes = time(server.get(&public).ok(200)["meeting"]["closes"].as_str().unwrap());
     poll.wait(
         server,
@@ -471,7 +501,8 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
         (read_marks(), list_kinds(&overdue).contains(&"cancel_lapsed")),
         ([false; 3], false)
     );
-    // From the same minute on for the owners and for the staff.
+
+    // Owners and staff see the poll lapse at the same time.
     poll.wait(server, 660);
     assert_eq!(read_marks(), [true; 3]);
     let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
@@ -485,22 +516,25 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
             .collect::<Vec<_>>(),
         ["too_late"]
     );
+
     let lapsed = read_list(&poll.chair, &community);
     let of_poll =
         lapsed["tasks"].as_array().unwrap().iter().filter(|task| task["poll"] == poll.poll);
     assert_eq!(of_poll.map(|task| &task["kind"]).collect::<Vec<_>>(), ["cancel_lapsed"]);
     assert_eq!(find_task(&lapsed, "cancel_lapsed")["urgency"], "blocking");
     assert_eq!(lapsed["polls"][0]["note"]["zh"], "投票时间已经过了，投票没有开始");
+
     let row = read_first_row(server, &supervise(server, &community));
     assert_eq!(find_task(&row, "cancel_lapsed")["key"], find_task(&lapsed, "cancel_lapsed")["key"]);
 }
 
-fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &Server) {
+fn the_undelivered_count_is_consistent_across_views_until_the_tally(server: &Server) {
     let mut desk = Desk::new(server, 6, &[], 2);
     let community = desk.open.poll.community.clone();
     let path = desk.open.poll.path.clone();
     desk.gives(0);
     desk.votes(1);
+
     let read_counts = |chair: &Person<'_>| {
         let page =
             chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
@@ -518,6 +552,7 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
         );
         (task["urgency"].clone(), warning["overdue"].clone())
     };
+
     assert_eq!(read_counts(&desk.open.poll.chair), (json!("soon"), json!(false)));
     let voting = read_list(&desk.open.poll.chair, &community);
     let position = |kind| list_kinds(&voting).iter().position(|listed| *listed == kind).unwrap();
@@ -546,8 +581,9 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
     );
 
     desk.closes();
-    // They can still be recorded, so nothing is missed.
+    // Deliveries can still be recorded, so they are not overdue.
     assert_eq!(read_counts(&desk.open.poll.chair), (json!("soon"), json!(false)));
+
     let chair = &desk.open.poll.chair;
     let lists = format!("/api/v1/communities/{community}/lists");
     let survey = json!({
@@ -560,6 +596,7 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
         .request("POST", &format!("{lists}/{}/publish", survey["id"].as_str().unwrap()))
         .send()
         .ok(200);
+
     let counting = read_list(chair, &community);
     assert_eq!(
         (&counting["lists"][0]["id"], &counting["lists"][0]["title"]),
@@ -602,6 +639,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
         );
         assert!(answer.status < 300, "{}", answer.text);
     };
+
     assert_count(6);
     let records = [0, 0, 1, 2].map(deliver);
     assert_count(3);
@@ -609,6 +647,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
     assert_count(3);
     retract(&records[1]);
     assert_count(4);
+
     for voter in [1, 5] {
         chair
             .post(
@@ -619,7 +658,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
     }
     assert_count(5);
 
-    // Any message can stand for the one that carries a slip.
+    // Use a test message in place of the one that carries a slip.
     let sms = chair
         .request("POST", &format!("/api/v1/communities/{community}/messages/trial"))
         .send()
@@ -631,6 +670,7 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
         &format!("UPDATE slips SET sent = 'digest', message = '{message}' WHERE number = {number}"),
     );
     assert_count(4);
+
     let is_sent = |row: &Value| {
         row["id"] == message && row["state"] != "waiting" && row["state"] != "sending"
     };
@@ -650,6 +690,7 @@ fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Se
     let roll_with =
         |building: u8| format!("{OVERLAPPING}{building},1,101,80.00,王五,99010419781216883X,,\n");
     chair.takes(&community, roll_with(2).as_bytes());
+
     let polls = ["1", "2"].map(|building| {
         let items = json!([{
             "type": "matter",
@@ -665,6 +706,7 @@ fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Se
         });
         chair.post(&format!("/api/v1/communities/{community}/polls"), &draft).ok(201)["id"].take()
     });
+
     let read_titles = || {
         let list = read_list(&chair, &community);
         polls.each_ref().map(|id| {
@@ -678,7 +720,7 @@ fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Se
     assert_eq!(read_titles()[1], "重新选表决范围");
 }
 
-fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &Server) {
+fn a_consultation_has_a_task_during_late_entry_and_for_a_week_after_closing(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let mut chair = operator.brings(&community, "chair");
@@ -692,16 +734,19 @@ fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &S
     });
     let id = chair.post(&lists, &survey).ok(201)["id"].as_str().unwrap().to_owned();
     chair.request("POST", &format!("{lists}/{id}/publish")).send().ok(200);
+
     for (days, is_ending) in [(1, false), (4, true), (3, false)] {
         wait_days(server, &mut chair, days);
         assert_eq!(list_kinds(&read_list(&chair, &community)).contains(&"list_ending"), is_ending);
     }
+
     let late = find_task(&read_list(&chair, &community), "lists_to_close").clone();
     assert_eq!(
         (&late["title"]["zh"], &late["screen"]),
         (&json!("《充电棚》已经截止，还可以补录"), &json!(format!("lists/{id}")))
     );
     assert!(late["due"].is_string(), "{late}");
+
     chair.request("POST", &format!("{lists}/{id}/close")).send().ok(200);
     let ended = read_list(&chair, &community);
     assert_eq!(
@@ -711,6 +756,7 @@ fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &S
         ),
         (&late["screen"], false)
     );
+
     wait_days(server, &mut chair, 8);
     assert!(!read_list(&chair, &community).to_string().contains("list_ended"));
 }
@@ -723,7 +769,8 @@ fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
         read_list(&chair, &community)["voting_years"],
         json!({ "election": 2026, "other": 2026 })
     );
-    // To late November: only an election takes until the new year.
+
+    // In late November, only an election takes long enough to reach the next year.
     for _ in 0..6 {
         wait_days(server, &mut chair, 44);
     }
@@ -731,12 +778,13 @@ fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
         read_list(&chair, &community)["voting_years"],
         json!({ "election": 2027, "other": 2026 })
     );
+
     let term = enter_resignation(server, &chair, &community, 0);
     let draft = chair.post(&format!("{term}/polls"), &json!({ "purpose": "by_election" })).ok(201);
     assert_eq!(draft["title"], "湖光小区2027年补选业主委员会委员");
 }
 
-fn paper_ballots_are_asked_for_until_one_is_printed(server: &Server) {
+fn the_print_task_remains_until_a_paper_ballot_is_printed(server: &Server) {
     let open = Open::new(server, 2);
     let chair = &open.poll.chair;
     let community = &open.poll.community;
@@ -745,6 +793,7 @@ fn paper_ballots_are_asked_for_until_one_is_printed(server: &Server) {
     let of_chair = find_task(&read_list(chair, community), "print_papers").clone();
     assert_eq!((&of_chair["mine"], &of_chair["roles"]), (&json!(false), &json!(["teller"])));
     assert_ne!(of_chair["urgency"], "optional");
+
     tellers[0].post(&format!("{}/papers", open.poll.path), &json!({ "count": 1 })).ok(201);
     assert!(
         [chair, &tellers[1]]
@@ -759,6 +808,7 @@ fn objections_are_due_on_the_last_day_that_causes_no_delay(server: &Server) {
     stage.publishes(ROLL);
     hang_notice(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
     stage.objects("roll", "张三").ok(201);
+
     let last_day = stage.chair.get(&stage.poll).ok(200)["periods"][0]["last_day"].take();
     let list = read_list(&stage.chair, &community);
     let row = read_first_row(server, &supervise(server, &community));
@@ -770,7 +820,8 @@ fn objections_are_due_on_the_last_day_that_causes_no_delay(server: &Server) {
             "{task}"
         );
     }
-    // No rule sets that day, so nobody is called late.
+
+    // That day is not a legal deadline, so the task never becomes overdue.
     stage.wait_for("roll");
     let later = read_list(&stage.chair, &community);
     assert_eq!(
@@ -779,7 +830,7 @@ fn objections_are_due_on_the_last_day_that_causes_no_delay(server: &Server) {
     );
 }
 
-fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
+fn cancelling_a_public_poll_creates_a_task_to_notify_owners(server: &Server) {
     let mut poll = Announced::new(server);
     let community = poll.community.clone();
     let draft = json!({ "title": "草稿", "items": [matter("是否维修屋顶")] });
@@ -790,10 +841,11 @@ fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
         .request("POST", &format!("{draft}/cancel"))
         .header("If-Match", &poll.chair.get(&draft).etag());
     cancel.json(&json!({ "reason": "建错了" })).send().ok(200);
-    let is_asked = |poll: &Announced<'_>| {
+
+    let has_task = |poll: &Announced<'_>| {
         list_kinds(&read_list(&poll.chair, &community)).contains(&"post_cancellation")
     };
-    assert!(!is_asked(&poll), "no owner has seen a draft");
+    assert!(!has_task(&poll), "no owner has seen a draft");
 
     poll.step("cancel", &json!({ "reason": "名册有误" }));
     let list = read_list(&poll.chair, &community);
@@ -826,8 +878,9 @@ fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
         }
         id
     });
+
     let first = poll.poll.clone();
-    for (title, text, untold) in [
+    for (title, text, unannounced) in [
         ("关于取消临时车位的通知", "请业主大会的代表转告。", vec![&first, &twin, &lift]),
         ("《业主大会》答疑", "请互相转告。", vec![&first, &twin, &lift]),
         ("关于取消《业主大会》的通知", "请互相转告。", vec![&twin, &lift]),
@@ -842,13 +895,14 @@ fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
             .iter()
             .filter(|task| task["kind"] == "post_cancellation");
         let polls = tasks.map(|task| task["screen"].as_str().unwrap().rsplit('=').next().unwrap());
-        assert_eq!(polls.collect::<Vec<_>>(), untold, "{title}");
+        assert_eq!(polls.collect::<Vec<_>>(), unannounced, "{title}");
     }
+
     poll.wait(server, 15 * DAY);
     assert!(find_task(&read_list(&poll.chair, &community), "poll_missing")["poll"].is_null());
 }
 
-fn the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way(server: &Server) {
+fn the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let mut chair = operator.brings(&community, "chair");
@@ -869,14 +923,15 @@ fn the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way(server: &Server
         });
         chair.put(&path, &format!("\"{}\"", term["version"]), &offices).ok(200);
     };
-    let is_asked = || list_kinds(&read_list(&chair, &community)).contains(&"choose_deputy");
-    assert!(!is_asked(), "this committee never had one");
+    let has_task = || list_kinds(&read_list(&chair, &community)).contains(&"choose_deputy");
+
+    assert!(!has_task(), "this committee never had one");
     set_deputy("李四");
     let answer = chair
         .post(&format!("{path}/events"), &json!({ "kind": "resigned", "member": find_id("李四") }));
-    assert!(answer.status < 300 && is_asked(), "{}", answer.text);
+    assert!(answer.status < 300 && has_task(), "{}", answer.text);
     set_deputy("赵六");
-    assert!(!is_asked());
+    assert!(!has_task());
 
     let meeting = json!({
         "day": day(server, 12),
@@ -889,6 +944,7 @@ fn the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way(server: &Server
     let coming = read_list(&chair, &community)["meetings"][0].take();
     assert_eq!((&coming["id"], &coming["note"]), (&meeting["id"], &json!("19:00 活动室")));
     assert_eq!(read_list(&chair.brings(&community, "teller"), &community)["meetings"], json!([]));
+
     step(
         &chair,
         &format!("/api/v1/communities/{community}/meetings/{}", meeting["id"].as_str().unwrap()),
@@ -900,17 +956,20 @@ fn the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way(server: &Server
         find_task(&read_list(&chair, &community), "post_resolutions")["hint"]["zh"],
         "会议定在今天 19:00，开完会再填"
     );
+
     wait_days(server, &mut chair, 1);
     assert_eq!(read_list(&chair, &community)["meetings"], json!([]));
 }
 
-fn a_notice_about_the_committee_is_on_display_until_a_working_day(server: &Server) {
+fn a_committee_notices_display_period_ends_on_a_working_day(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let mut chair = operator.brings(&community, "chair");
+
     // Saturday, 7 March.
     wait_days(server, &mut chair, 5);
     enter_resignation(server, &chair, &community, 0);
+
     let board = format!("/api/v1/communities/{community}/board");
     let newest = chair.get(&board).ok(200)["items"][0]["id"].take();
     let sheet = chair.get(&format!("{board}/{}/print", newest.as_str().unwrap())).text;
@@ -918,22 +977,22 @@ fn a_notice_about_the_committee_is_on_display_until_a_working_day(server: &Serve
 }
 
 stories!(
-    a_notice_about_the_committee_is_on_display_until_a_working_day,
+    a_committee_notices_display_period_ends_on_a_working_day,
     objections_are_due_on_the_last_day_that_causes_no_delay,
-    the_owners_are_told_when_a_public_poll_is_cancelled,
-    the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way,
-    paper_ballots_are_asked_for_until_one_is_printed,
+    cancelling_a_public_poll_creates_a_task_to_notify_owners,
+    the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting,
+    the_print_task_remains_until_a_paper_ballot_is_printed,
     the_delivery_count_reflects_retractions_void_slips_and_failed_messages,
     a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready,
-    a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end,
+    a_consultation_has_a_task_during_late_entry_and_for_a_week_after_closing,
     a_title_has_the_year_in_which_the_owners_will_vote,
     the_first_tasks_are_derived_from_the_communitys_state,
     a_step_is_a_task_only_when_it_can_be_taken,
-    missing_texts_and_undecided_flats_come_before_the_step,
-    what_stops_a_vote_comes_first_here_and_in_the_overview,
-    a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll,
-    a_chair_who_reviews_alone_is_led_to_invite_a_member,
+    incomplete_agenda_items_and_overlaps_must_be_resolved_before_the_next_step,
+    blocking_tasks_come_first_in_the_task_list_and_the_office_overview,
+    vacancy_tasks_clear_when_ticked_off_drafted_or_recorded_on_the_roll,
+    a_chair_without_a_second_reviewer_is_prompted_to_invite_one,
     a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates,
     a_vote_that_never_began_can_only_be_cancelled,
-    homes_without_a_delivery_have_one_count_until_the_votes_are_counted
+    the_undelivered_count_is_consistent_across_views_until_the_tally
 );

@@ -1,5 +1,5 @@
-//! A database that is reached by TLS only, as managed ones are, with certificates that were made
-//! here.
+//! Tests connecting to a TLS-only database, as managed services require, with locally generated
+//! certificates.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
@@ -10,9 +10,9 @@ use crate::support::cluster::{is_root, programs};
 use crate::support::server::program;
 use crate::upkeep::backups::{rotate, wrap_pg_dump};
 
-/// A cluster at a port of this machine that takes only encrypted connections with a password.
-/// `ca.crt` has signed the certificate of `localhost`; by order it takes one that has signed
-/// itself.
+/// Starts a local cluster that requires TLS and a password. Its first certificate is for
+/// `localhost` and signed by `ca.crt`. Each line on standard input names a certificate to switch
+/// to.
 const KEEPER: &str = r#"
 set -eu
 bin=$1 dir=$2 port=$3
@@ -50,18 +50,19 @@ done
 rm -rf "$dir"
 "#;
 
-struct Encrypted {
+struct TlsCluster {
     keeper: Child,
-    said: BufReader<ChildStdout>,
+    printed: BufReader<ChildStdout>,
     dir: PathBuf,
     port: u16,
 }
 
-impl Encrypted {
+impl TlsCluster {
     fn new() -> Self {
         let bin = programs().expect("there is no initdb");
         let dir = tempfile::Builder::new().prefix("yepiao-tls-").tempdir().unwrap().keep();
         let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+
         let mut keeper = Command::new("setpriv");
         if is_root() {
             // The server refuses to run as root.
@@ -70,9 +71,10 @@ impl Encrypted {
         }
         keeper.args(["sh", "-c", KEEPER, "keeper"]).arg(&bin).arg(&dir).arg(port.to_string());
         let mut keeper = keeper.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-        let mut said = BufReader::new(keeper.stdout.take().unwrap());
+
+        let mut printed = BufReader::new(keeper.stdout.take().unwrap());
         let mut first = String::new();
-        said.read_line(&mut first).unwrap();
+        printed.read_line(&mut first).unwrap();
         let log = |name: &str| std::fs::read_to_string(dir.join(name)).unwrap_or_default();
         assert_eq!(
             first.trim(),
@@ -82,20 +84,20 @@ impl Encrypted {
             log("start.log"),
             log("postgres.log")
         );
-        Self { keeper, said, dir, port }
+        Self { keeper, printed, dir, port }
     }
 
-    /// The server shows another certificate from now on.
-    fn shows(&mut self, certificate: &str) {
+    /// Switches the server to another certificate.
+    fn use_certificate(&mut self, certificate: &str) {
         self.keeper
             .stdin
             .as_mut()
             .unwrap()
             .write_all(format!("{certificate}\n").as_bytes())
             .unwrap();
-        let mut said = String::new();
-        self.said.read_line(&mut said).unwrap();
-        assert_eq!(said.trim(), "done");
+        let mut printed = String::new();
+        self.printed.read_line(&mut printed).unwrap();
+        assert_eq!(printed.trim(), "done");
     }
 
     fn url(&self, host: &str, mode: &str, root: &str) -> String {
@@ -108,7 +110,7 @@ impl Encrypted {
     }
 }
 
-impl Drop for Encrypted {
+impl Drop for TlsCluster {
     fn drop(&mut self) {
         drop(self.keeper.stdin.take());
         let _ = self.keeper.wait();
@@ -117,8 +119,8 @@ impl Drop for Encrypted {
 
 #[test]
 #[ignore = "needs initdb; needs openssl"]
-fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
-    let mut database = Encrypted::new();
+fn tls_connections_follow_sslmode() {
+    let mut database = TlsCluster::new();
     let migrate = |url: &str| program(&["migrate", "--database", url]);
     assert!(migrate(&database.url("localhost", "disable", "")).impossible().contains("database"));
     assert!(migrate(&database.url("localhost", "require", "")).ok().contains("applied"));
@@ -130,7 +132,8 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
             "{host} {mode} {root}"
         );
     }
-    // A backup takes the same way, and its password is on no command line.
+
+    // Backups use the same TLS settings and keep the password off the command line.
     let backups = tempfile::tempdir().unwrap();
     wrap_pg_dump(backups.path(), r#"echo "$@" > "$0.arguments"; exec "$REAL" "$@""#);
     rotate(&database.url("localhost", "verify-full", "ca.crt"), backups.path(), "", backups.path())
@@ -142,6 +145,7 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
             && !arguments.contains("a%3Ab"),
         "{arguments}"
     );
+
     for (host, mode, root, why) in [
         ("127.0.0.1", "verify-full", "ca.crt", "not valid for name"),
         ("localhost", "verify-full", "other.crt", "UnknownIssuer"),
@@ -149,10 +153,11 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
         ("localhost", "verify-full", "", "UnknownIssuer"),
         ("localhost", "verify-full", "none.crt", "none.crt"),
     ] {
-        let said = migrate(&database.url(host, mode, root)).impossible();
-        assert!(said.contains(why), "{host} {mode} {root}: {said}");
-        assert!(!said.contains("a%3Ab") && !said.contains("a:b"), "no password in it: {said}");
+        let printed = migrate(&database.url(host, mode, root)).impossible();
+        assert!(printed.contains(why), "{host} {mode} {root}: {printed}");
+        assert!(!printed.contains("a%3Ab") && !printed.contains("a:b"), "no password in it: {printed}");
     }
+
     // Without `sslmode` TLS is tried first; with `allow` second. The first of two hosts does not
     // answer.
     let bare = database.url("localhost", "require", "").replace("sslmode=require", "");
@@ -162,6 +167,7 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
     let closed = TcpListener::bind("127.0.0.1:0").unwrap();
     let two = format!("127.0.0.1:{},localhost", closed.local_addr().unwrap().port());
     migrate(&format!("{}&connect_timeout=2", database.url(&two, "verify-full", "ca.crt"))).ok();
+
     assert!(
         migrate(&database.url("localhost", "verify-ca", "")).impossible().contains("sslrootcert")
     );
@@ -170,12 +176,12 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
             .impossible()
             .contains("channel_binding=require is not supported")
     );
-    let said = migrate(&bare.replace("a%3Ab%25c", "Secret%word")).impossible();
-    assert!(said.contains("%25") && !said.contains("Secret"), "{said}");
+    let printed = migrate(&bare.replace("a%3Ab%25c", "Secret%word")).impossible();
+    assert!(printed.contains("%25") && !printed.contains("Secret"), "{printed}");
 
-    // As PostgreSQL's manual makes them: with a common name and nothing else.
+    // These certificates have only a common name, like those in the PostgreSQL manual.
     for certificate in ["common", "plain"] {
-        database.shows(certificate);
+        database.use_certificate(certificate);
         migrate(&database.url("localhost", "require", "")).ok();
         for version in ["TLSv1.2", "TLSv1.3"] {
             migrate(&format!(
@@ -195,19 +201,22 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
                 .contains("TLS")
         );
     }
-    database.shows("elsewhere");
+
+    database.use_certificate("elsewhere");
     assert!(
         migrate(&database.url("localhost", "verify-full", "elsewhere.crt"))
             .impossible()
             .contains("not valid for name")
     );
-    database.shows("expired");
+
+    database.use_certificate("expired");
     assert!(
         migrate(&database.url("localhost", "verify-full", "expired.crt"))
             .impossible()
             .contains("expired,")
     );
-    database.shows("self");
+
+    database.use_certificate("self");
     migrate(&database.url("localhost", "verify-full", "self.crt")).ok();
     assert!(
         migrate(&database.url("127.0.0.1", "verify-full", "self.crt"))
@@ -216,7 +225,7 @@ fn a_database_that_is_reached_by_tls_only_is_reached_as_sslmode_says() {
     );
     migrate(&database.url("localhost", "verify-full", "ca.crt")).impossible();
 
-    // The password can stand in the library's file, by the server's own host and port.
+    // The password can come from a pgpass entry for the server's real host and port.
     let file = database.dir.join("pgpass");
     std::fs::write(&file, format!("localhost:{}:postgres:yepiao:a\\:b%c\n", database.port))
         .unwrap();

@@ -1,5 +1,4 @@
-//! Objects of one community asked for through another: whoever is something there reaches nothing
-//! here by its id.
+//! Checks that a role in one community gives no access to another community's objects.
 
 use std::collections::BTreeMap;
 
@@ -14,15 +13,17 @@ fn an_object_is_not_found_through_another_communitys_path(server: &Server) {
     for role in &ROLES[1..] {
         theirs.insert(role, operator.brings(&world.other, role));
     }
+
     let mut asked = 0;
     for route in routes() {
         let Route { known, place, .. } = &route;
         let Who::Roles(may) = known.who else { continue };
         let Some((_, behind)) = known.path.split_once("{community}") else { continue };
-        // Not a part of the path only: something that has an id of its own.
+        // Only test routes that address an object by its ID.
         if !behind.contains('{') {
             continue;
         }
+
         world.refresh(known.path);
         let Some(person) = may.iter().find_map(|role| theirs.get(role)) else {
             panic!("{place}: nobody may")
@@ -37,6 +38,7 @@ fn an_object_is_not_found_through_another_communitys_path(server: &Server) {
         );
         asked += 1;
     }
+
     assert!(asked > 60, "{asked}");
 }
 

@@ -1,4 +1,4 @@
-//! The routes of annexes; `annexes.rs` has the stories.
+//! The attachment routes.
 
 use serde_json::json;
 

@@ -1,4 +1,4 @@
-//! The routes of the estate's page and its board; `board.rs` has the stories.
+//! The routes for a community's public page and notice board.
 
 use serde_json::json;
 
@@ -72,7 +72,7 @@ pub(super) const TABLE: &[Known] = &[
         },
         done: 200,
     },
-    // `take_downs.rs` undoes some.
+    // `take_downs.rs` covers the success case.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/take-downs/{take_down}/undo",
@@ -88,7 +88,7 @@ pub(super) const TABLE: &[Known] = &[
         done: 404,
     },
     supervisor("/api/v1/communities/{community}/take-downs", 200),
-    // `take_downs.rs` reads copies.
+    // `take_downs.rs` covers reading the retained copies.
     supervisor("/api/v1/communities/{community}/take-downs/{take_down}", 404),
     supervisor("/api/v1/communities/{community}/take-downs/{take_down}/annexes/{sha256}", 404),
 ];

@@ -6,7 +6,7 @@ use super::Who::{Anybody, Roles};
 use super::{Known, none, possession};
 
 pub(super) const TABLE: &[Known] = &[
-    // Nobody can vote before the opening: the stories about casting go on.
+    // Voting has not opened. The casting tests cover the success cases.
     Known {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/challenges",
@@ -63,7 +63,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "session": "nobody has this" }),
         done: 409,
     },
-    // With the key. Nobody was sent to the real-name service.
+    // The request is signed, but no voter was referred to the real-name service.
     Known {
         method: "POST",
         path: "/api/v1/identity/confirmations",
@@ -134,7 +134,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 409,
     },
-    // Nobody has voted: the stories about counting go on.
+    // Nobody has voted. The counting tests cover the success case.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",
@@ -199,7 +199,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 409,
     },
-    // There are no slips here: the stories about requests go on.
+    // This poll has no slips. The voter request tests cover the success cases.
     Known {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/request",

@@ -29,7 +29,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 200,
     },
-    // Of somebody who is not on the roll: the stories about claims have one who is.
+    // This claimant is not on the roll. The claim tests cover the success case.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/claims/{claim}/confirm",

@@ -1,4 +1,4 @@
-//! The routes of counting, and of the end of records.
+//! The routes for counting and data retention.
 
 use serde_json::json;
 
@@ -6,7 +6,7 @@ use super::Who::{Anybody, Roles};
 use super::{Known, ROLES, none};
 
 pub(super) const TABLE: &[Known] = &[
-    // Nothing is counted before the close: the stories about counting go on.
+    // Voting has not closed. The counting tests cover the success cases.
     Known {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/count",

@@ -1,4 +1,5 @@
-//! The routes of doors and reminders. There are no slips here: the stories about casting go on.
+//! The routes for door visits and reminders. This poll has no slips, so the casting tests cover the
+//! success cases.
 
 use serde_json::json;
 

@@ -1,5 +1,4 @@
-//! The routes of mandates, later entries, boxes and the filing. Folder and sheet are those of the
-//! filing; `filing/` has the stories.
+//! The routes for proxy authorisations, offline entries, ballot boxes and filing.
 
 use serde_json::json;
 

@@ -12,8 +12,7 @@ use crate::support::server::{Person, Server};
 const HANDLERS: &[&str] = &["chair", "member", "supervisor"];
 const ISSUES: &str = "/api/v1/communities/{community}/issues";
 
-/// An issue of the owners' committee with a photo and a reply, and somebody of the property
-/// company.
+/// An issue with a photo and a reply, assigned to the committee, and a property company employee.
 pub(super) struct Issues<'s> {
     pub(super) raised: Raised,
     photo: String,
@@ -144,7 +143,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "text": "房产证上是 89.56" }),
         done: 401,
     },
-    // The table has only text for a file; the stories about issues add pictures.
+    // This table can only send text. The issue tests upload real photos.
     Known {
         method: "POST",
         path: "/api/v1/public/communities/{community}/issues/{issue}/photos",
@@ -168,12 +167,11 @@ pub(super) const TABLE: &[Known] = &[
     },
 ];
 
-/// In an estate with a roll, polls, claims and nominations, it asks every route that needs a
-/// session.
+/// Calls every authenticated route in a community with a roll, polls, claims and nominations.
 fn the_property_company_cannot_see_owners_through_any_route(server: &Server) {
     let world = World::new(server);
     let Issues { raised, company, .. } = &world.issues;
-    let ask_estate = || {
+    let list_accessible_routes = || {
         let mut answered = Vec::new();
         let mut refused = 0;
         for route in routes() {
@@ -201,7 +199,8 @@ fn the_property_company_cannot_see_owners_through_any_route(server: &Server) {
         assert!(refused > 150, "{refused}");
         answered
     };
-    assert_eq!(ask_estate(), ["GET …"]);
+
+    assert_eq!(list_accessible_routes(), ["GET …"]);
     assert_eq!(company.get(&world.path(ISSUES)).ok(200)["items"], json!([]));
 
     assign(&world.people["chair"], raised, "property_company").ok(200);
@@ -212,9 +211,9 @@ fn the_property_company_cannot_see_owners_through_any_route(server: &Server) {
         "GET …/{issue}/photos/{picture}",
         "POST …/{issue}/replies",
     ];
-    assert_eq!(ask_estate(), its_own);
+    assert_eq!(list_accessible_routes(), its_own);
 
-    // What spans all estates does not name this one, apart from the account's own entry.
+    // Of the service-wide routes, only `/me` mentions this community.
     for route in routes().iter().filter(|route| !route.known.path.contains("{community}")) {
         let ask = || {
             route

@@ -1,5 +1,4 @@
-//! Lengths and bounds that the document says of what stands in an address: whoever goes beyond is
-//! refused by every route that says so.
+//! Checks that every route enforces the documented limits of its query parameters.
 
 use serde_json::Value;
 
@@ -9,14 +8,15 @@ use crate::stories;
 use crate::support::server::Server;
 
 /// Values that a schema does not allow.
-fn beyond(schema: &Value) -> Vec<String> {
+fn invalid_values(schema: &Value) -> Vec<String> {
     let number = |name: &str| schema[name].as_i64();
     let mut values = Vec::new();
     if let Some(most) = number("maxLength") {
-        // One byte and several for each character.
+        // Try both single-byte and multi-byte characters.
         let more = usize::try_from(most).unwrap() + 1;
         values.extend(["a".repeat(more), "%E6%A5%BC".repeat(more.min(2000))]);
     }
+
     values.extend(number("maximum").map(|most| (most + 1).to_string()));
     values.extend(number("minimum").map(|least| (least - 1).to_string()));
     values.extend(schema["enum"].as_array().map(|_| "nonsense".to_owned()));
@@ -33,10 +33,11 @@ fn documented_limits_on_url_parameters_are_enforced(server: &Server) {
     let mut asked = 0;
     for route in routes() {
         let Route { known, place, .. } = &route;
-        // Before a route works here, it may refuse for other reasons.
+        // Skip routes that already fail for another reason in this fixture.
         if known.done >= 300 {
             continue;
         }
+
         let (_, _, operation) = described
             .iter()
             .find(|(path, method, _)| known.path == path && known.method == method)
@@ -47,7 +48,7 @@ fn documented_limits_on_url_parameters_are_enforced(server: &Server) {
             .flatten()
             .filter(|parameter| parameter["in"] == "query")
         {
-            for value in beyond(&parameter["schema"]) {
+            for value in invalid_values(&parameter["schema"]) {
                 world.refresh(known.path);
                 let name = parameter["name"].as_str().unwrap();
                 let request = request_as(&world, allowed(&world, known), known, |path| {
@@ -61,6 +62,7 @@ fn documented_limits_on_url_parameters_are_enforced(server: &Server) {
                         others.map(str::to_owned).chain([format!("{name}={value}")]).collect();
                     format!("{path}?{}", query.join("&"))
                 });
+
                 let answer = route.complete(request, &route.body(&world)).send();
                 let shown = value.chars().take(20).collect::<String>();
                 assert!(
@@ -74,6 +76,7 @@ fn documented_limits_on_url_parameters_are_enforced(server: &Server) {
             }
         }
     }
+
     assert!(asked > 100, "{asked}");
 }
 

@@ -1,4 +1,4 @@
-//! The routes of the committee's meetings and of duties; `meetings.rs` has the stories.
+//! The routes for committee meetings and duties.
 
 use std::cell::RefCell;
 
@@ -18,7 +18,7 @@ const MINUTES: &str = "/api/v1/communities/{community}/meetings/{meeting}/minute
 const SCAN: &str = "/api/v1/communities/{community}/meetings/{meeting}/scans/{file}";
 const TICK: &str = "/api/v1/communities/{community}/duties/{duty}/{subject}/tick";
 
-/// The meeting that is asked for.
+/// The meeting under test.
 #[derive(Default)]
 pub(super) struct Meetings(RefCell<Value>);
 

@@ -1,5 +1,5 @@
-//! What an estate keeps between two polls is written on SQLite, and read on PostgreSQL after
-//! `yepiao move`.
+//! Checks that a community's governance data reads the same after `yepiao move` copies it from
+//! SQLite to PostgreSQL.
 
 use super::{World, allowed, routes};
 use crate::support::cluster::Database;
@@ -7,7 +7,7 @@ use crate::support::server::{Server, program};
 
 const COMPARED: [&str; 6] = ["/lists", "/petitions", "/terms", "/meetings", "/board", "/issues"];
 
-/// Drafts and printed sheets have the time of asking. Stored times are compared by `move` itself.
+/// Drafts and printouts contain the request time. `move` compares the stored times itself.
 fn drop_times_of_day(text: &str) -> String {
     let is_time = |piece: &&str| matches!(piece.as_bytes(), [b'0'..=b'9', b'0'..=b'9', b':', ..]);
     text.split_inclusive(|sign| !matches!(sign, '0'..='9' | ':' | '.'))
@@ -23,13 +23,14 @@ fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() 
     let world = World::new(&server);
     let close = world.path("/api/v1/communities/{community}/lists/{list}/close");
     world.people["chair"].request("POST", &close).send().ok(200);
+
     let known = routes()
         .into_iter()
         .map(|route| route.known)
         .filter(|known| known.method == "GET" && known.done == 200);
     let requests: Vec<_> = known
         .filter(|known| COMPARED.iter().any(|part| known.path.contains(part)))
-        // Workbooks and evidence files are compressed, with the time of asking inside.
+        // Workbooks and evidence files contain the request time in compressed form.
         .filter(|known| !known.path.ends_with(".xlsx") && !known.path.contains("/evidence"))
         .inspect(|known| world.refresh(known.path))
         .map(|known| {
@@ -40,6 +41,7 @@ fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() 
         })
         .collect();
     assert!(COMPARED.iter().all(|part| requests.iter().any(|(path, _)| path.contains(part))));
+
     let pass = world.petition.1.clone();
     let read_all = |server: &Server| {
         Vec::from_iter(requests.iter().map(|(path, token)| {
@@ -50,6 +52,7 @@ fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() 
             drop_times_of_day(&answer.text)
         }))
     };
+
     // A petition shows who has read it, so the first reading differs from all later ones.
     read_all(&server);
     let before = read_all(&server);

@@ -1,4 +1,4 @@
-//! The routes of named lists and of the owner's pass; `named_lists.rs` has the stories.
+//! The routes for consultations and owner tokens.
 
 use serde_json::{Value, json};
 
@@ -11,7 +11,7 @@ const WRITE: Who = Roles(&["chair", "member"]);
 const READ: Who = Roles(&["chair", "member", "supervisor"]);
 const ENTER: Who = Roles(&["chair", "member", "canvasser"]);
 
-/// One list for each route that uses one up, and an open one for the others.
+/// A separate list for each route that changes a list's state, and an open list for the rest.
 pub(super) struct Lists {
     draft: String,
     to_publish: String,
@@ -64,6 +64,7 @@ impl Lists {
                 .send()
                 .ok(200))
         };
+
         let open =
             publish(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条" }));
         let path = format!("{community}/lists/{open}");
@@ -74,9 +75,11 @@ impl Lists {
             .raw("application/octet-stream", PAPER.as_bytes())
             .send()
             .ok(201));
+
         let lift =
             publish(&json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案" }));
         chair.post(&format!("{community}/lists/{lift}/shares"), &shares()).ok(200);
+
         let body = survey();
         Self {
             draft: draft(&body),

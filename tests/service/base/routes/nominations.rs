@@ -10,7 +10,7 @@ use crate::support::election::{Nominee, form, unit};
 use crate::support::pictures::photo;
 use crate::support::server::Person;
 
-/// A poll to which people are nominated, and a nomination; a fresh one where one is used up.
+/// A poll that is open for nominations, and a nomination that is replaced after each use.
 pub(super) struct Nominations {
     path: String,
     poll: String,
@@ -19,14 +19,14 @@ pub(super) struct Nominations {
 }
 
 /// Whether a route is about nominations or candidates.
-fn is_ours(template: &str) -> bool {
+fn is_nomination_route(template: &str) -> bool {
     ["/nominations", "/candidates", "/publish-candidates"]
         .iter()
         .any(|part| template.contains(part))
 }
 
 impl Nominations {
-    /// After the overlaps of the version were decided.
+    /// The roll version's overlaps must already be resolved.
     pub(super) fn new(chair: &Person<'_>, community: &str, version: &str) -> Self {
         let item = json!({
             "type": "committee",
@@ -42,6 +42,7 @@ impl Nominations {
             .ok(201);
         let poll = made["id"].as_str().unwrap().to_owned();
         let path = format!("{community}/polls/{poll}");
+
         let publish = ("publish-roll", json!({ "roll_version": version }));
         for (step, body) in [publish, ("open-nomination", json!({ "override_reason": "街道同意" }))]
         {
@@ -53,15 +54,17 @@ impl Nominations {
                 .send()
                 .ok(200);
         }
+
         let nobody = Nominee { id: String::new(), number: String::new(), secret: String::new() };
         Self { path, poll, nominee: nobody.into(), photo: RefCell::default() }
     }
 
-    /// What a route uses up, anew.
+    /// Recreates the resources that a route consumes.
     pub(super) fn refresh(&self, member: &Person<'_>, template: &str) {
         if !template.contains("{nomination}") && !template.contains("/public/nominations/") {
             return;
         }
+
         let nominations = format!("{}/nominations", self.path);
         let before = format!("{nominations}/{}", self.nominee.borrow().id);
         let looked = member.request("POST", &format!("{before}/look")).send();
@@ -72,6 +75,7 @@ impl Nominations {
                 .header("If-Match", &looked.etag())
                 .send();
         }
+
         let nominee = Nominee::of(&member.post(&nominations, &nominated("李四", "101")).ok(201));
         if template.contains("{photo}") {
             let path = format!("{nominations}/{}", nominee.id);
@@ -84,9 +88,9 @@ impl Nominations {
         *self.nominee.borrow_mut() = nominee;
     }
 
-    /// A route's path, as far as it is about nominations.
+    /// Fills in the nomination placeholders of a path.
     pub(super) fn fill(&self, template: &str) -> String {
-        if !is_ours(template) {
+        if !is_nomination_route(template) {
             return template.to_owned();
         }
         let nominee = self.nominee.borrow();
@@ -97,19 +101,19 @@ impl Nominations {
             .replace("{photo}", &self.photo.borrow())
     }
 
-    /// What opens the nomination.
+    /// The secret that gives access to the nomination.
     pub(super) fn secret(&self) -> String {
         self.nominee.borrow().secret.clone()
     }
 
-    /// The version of what a route changes, if it is about nominations.
+    /// The ETag to send, if this is a nomination route.
     pub(super) fn etag(template: &str) -> Option<&'static str> {
-        is_ours(template)
+        is_nomination_route(template)
             .then(|| if template.ends_with("/publish-candidates") { "\"3\"" } else { "\"1\"" })
     }
 }
 
-/// A form on paper.
+/// The request body for entering a paper nomination form.
 fn nominated(name: &str, room: &str) -> Value {
     json!({
         "origin": { "type": "self_nominated" },
@@ -195,7 +199,7 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo",
         who: Roles(REVIEW),
-        // No photo: the stories about nominations have one.
+        // The nomination tests upload a real photo.
         body: |_| json!("no photo"),
         done: 415,
     },
@@ -206,7 +210,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({}),
         done: 200,
     },
-    // Of somebody whom only one person has identified: the stories about nominations go on.
+    // Only one person has confirmed this nominee's identity, so the review is rejected.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews",
@@ -250,7 +254,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 200,
     },
-    // Nobody is accepted here: the stories about nominations have candidates.
+    // No nominee has been approved. The nomination tests cover the success cases.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/candidates/lots",
@@ -286,7 +290,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "unit": unit("101"), "name": "张三" }),
         done: 202,
     },
-    // Without the code that was sent: the stories about nominations read it.
+    // These requests have no valid code. The nomination tests cover the success cases.
     Known {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/nominations/code/again",
@@ -330,7 +334,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!("no photo"),
         done: 415,
     },
-    // Somebody who nominated themselves has nothing to agree to.
+    // A self-nomination needs no consent.
     Known {
         method: "POST",
         path: "/api/v1/public/nominations/{number}/consent/code",

@@ -29,7 +29,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "parts": [], "places": [] }),
         done: 200,
     },
-    // It was changed a line above: the stories about notices throw one away.
+    // The previous route changed the version. The notice tests cover a successful deletion.
     Known {
         method: "DELETE",
         path: NOTICE,
@@ -45,7 +45,7 @@ pub(super) const TABLE: &[Known] = &[
         done: 200,
     },
     Known { method: "GET", path: POSTINGS, who: Roles(&ROLES), body: none, done: 200 },
-    // No picture is a text: the stories about notices send one.
+    // This table can only send text. The notice tests upload a real photo.
     Known {
         method: "POST",
         path: POSTINGS,
@@ -60,7 +60,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 200,
     },
-    // A frozen notice hangs whatever its poll is.
+    // A frozen notice is public in every state of its poll.
     Known {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/notices",

@@ -1,4 +1,4 @@
-//! The routes of street offices, and a street office on all routes.
+//! The routes for subdistrict offices, and their staff's access to all other routes.
 
 use serde_json::{Value, json};
 
@@ -10,11 +10,11 @@ use crate::stories;
 use crate::support::server::{Person, Server};
 
 const OPERATOR: Who = Roles(&["operator"]);
-/// `street` is somebody of the office's staff, who has no role in any community.
+/// `street` is an office employee without a role in any community.
 const STAFF: Who = Roles(&["street"]);
 const BOTH: Who = Roles(&["street", "operator"]);
 
-/// The street office of the world's community, and an open invitation to it.
+/// The test community's subdistrict office, with a pending invitation.
 pub(super) struct Office {
     id: String,
     district: String,
@@ -22,7 +22,7 @@ pub(super) struct Office {
 }
 
 impl Office {
-    /// Also returns somebody of its staff.
+    /// Creates the office and one staff member.
     pub(super) fn new<'s>(
         server: &'s Server,
         operator: &Person<'_>,
@@ -101,7 +101,7 @@ pub(super) const TABLE: &[Known] = &[
     ),
 ];
 
-fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(server: &Server) {
+fn a_subdistrict_office_can_only_access_its_own_communities(server: &Server) {
     let world = World::new(server);
     let operator = &world.people["operator"];
     let own = &world.people["street"];
@@ -113,6 +113,7 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
             .iter()
             .any(|part| text.contains(part))
     };
+
     let mut refused = 0;
     let mut read = 0;
     for route in routes() {
@@ -130,6 +131,7 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
             }
             Roles(may) => may,
         };
+
         let expected = if known.path.contains("{community}") {
             (404, "not_found")
         } else {
@@ -139,7 +141,8 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
         assert_eq!(code(&answer), (expected.0, expected.1.into()), "{place}");
         refused += 1;
 
-        // Its own staff are supervisors, who may also invite: `offices.rs` has the limits of that.
+        // Office staff act as supervisors and may also send invitations. `offices.rs` tests the
+        // limits.
         let is_inviting = known.path.starts_with("/api/v1/communities/{community}/invitations");
         if !may.contains(&"supervisor") && !may.contains(&"street") && !is_inviting {
             assert_eq!(
@@ -159,6 +162,7 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
         }
     }
     assert!(refused > 200 && read > 50, "{refused} {read}");
+
     let words = escaped("湖光小区");
     for path in [
         format!("work?community={}", world.community),
@@ -171,13 +175,14 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
         };
         assert_eq!((found(own), found(&neighbour)), (true, false), "{path}");
     }
+
     let overview = |person: &Person<'_>, office: &str| {
         person.get(&format!("/api/v1/offices/{office}/overview"))
     };
     assert!(!is_secret(&overview(&neighbour, &next_door).ok(200).to_string()));
     overview(&neighbour, &world.office.district).problem(403, "forbidden");
 
-    // An objection is found in its own poll, whichever the row shows.
+    // The row links to the poll with the objection, even if it displays another poll.
     let row = overview(own, &world.office.id).ok(200)["items"][0].take();
     let objected = format!(
         "/api/v1/communities/{}/polls/{}/objections",
@@ -192,7 +197,7 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
     );
     assert_ne!(own.get(&objected).ok(200)["items"], json!([]));
 
-    // A petition waits for the office from when it is handed in until the office ticks it.
+    // A submitted petition is pending until the office marks it as handled.
     let has_petition =
         || overview(own, &world.office.id).ok(200)["items"][0]["has_petition"].take();
     let community = &world.community;
@@ -207,7 +212,7 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
         assert_eq!(has_petition(), is_waiting);
     }
 
-    // Its initiator is told whether anybody supervises the estate, by a role or through an office.
+    // The initiator can see whether the community has a supervisor, directly or through an office.
     let details = format!("/api/v1/public/communities/{community}/initiator/petitions/{petition}");
     let has_supervisor = || {
         server.request("GET", &details).header("Yepiao-Secret", pass).send().ok(200)["has_supervisor"].take()
@@ -236,4 +241,4 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
     assert_eq!(polls("湖光花园")[0]["community_name"], "湖光小区");
 }
 
-stories!(a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers);
+stories!(a_subdistrict_office_can_only_access_its_own_communities);

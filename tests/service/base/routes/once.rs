@@ -1,13 +1,12 @@
-//! What is posted with an Idempotency-Key: the document promises it for these routes, so all of
-//! them keep it.
+//! Checks that every route that documents `Idempotency-Key` honours it.
 
 use super::{Known, Route, World, allowed, code, request, routes};
 use crate::base::document::{document, operations};
 use crate::stories;
 use crate::support::server::Server;
 
-/// Routes that the document says take a key.
-fn keyed() -> Vec<Route> {
+/// The routes that document an idempotency key.
+fn idempotent_routes() -> Vec<Route> {
     let described = operations(&document());
     let named = |known: &Known| {
         let found =
@@ -18,10 +17,10 @@ fn keyed() -> Vec<Route> {
     routes().into_iter().filter(|route| named(route.known)).collect()
 }
 
-fn what_is_posted_twice_with_one_key_is_done_once(server: &Server) {
+fn repeating_a_post_with_the_same_key_replays_the_response(server: &Server) {
     let world = World::new(server);
     let mut done = 0;
-    for (at, route) in keyed().into_iter().enumerate() {
+    for (at, route) in idempotent_routes().into_iter().enumerate() {
         let Route { known, place, .. } = &route;
         world.refresh(known.path);
         let body = route.body(&world);
@@ -30,7 +29,8 @@ fn what_is_posted_twice_with_one_key_is_done_once(server: &Server) {
                 request(&world, allowed(&world, known), known).header("Idempotency-Key", key);
             route.complete(asked, &body)
         };
-        // A refusal is not kept; and a picture is looked at before the key is.
+
+        // Errors are not stored, and images are validated before the key is.
         if known.done >= 300 {
             continue;
         }
@@ -41,6 +41,7 @@ fn what_is_posted_twice_with_one_key_is_done_once(server: &Server) {
                 "{place} {bad}"
             );
         }
+
         let key = format!("{at:0>100}");
         let first = with(&key).send();
         let again = with(&key).send();
@@ -57,7 +58,8 @@ fn what_is_posted_twice_with_one_key_is_done_once(server: &Server) {
         );
         done += 1;
     }
+
     assert!(done > 30, "{done}");
 }
 
-stories!(what_is_posted_twice_with_one_key_is_done_once);
+stories!(repeating_a_post_with_the_same_key_replays_the_response);

@@ -1,5 +1,5 @@
-//! The routes of opening a poll: trustees, voters, slips. The poll is not announced: the stories
-//! about opening go on.
+//! The routes for opening a poll: trustees, voters and slips. This poll is not announced, so the
+//! opening tests cover the success cases.
 
 use serde_json::json;
 
@@ -47,7 +47,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 201,
     },
-    // A draft is not far enough for most of these: the stories about openings go on.
+    // Most of these routes reject a draft poll.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/trustees",

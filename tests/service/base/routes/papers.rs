@@ -1,5 +1,5 @@
-//! The routes of paper ballots. The poll is not announced and names no tellers: the stories about
-//! papers go on.
+//! The paper ballot routes. This poll is not announced and has no tellers, so the paper ballot
+//! tests cover the success cases.
 
 use serde_json::{Value, json};
 

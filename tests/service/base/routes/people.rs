@@ -18,7 +18,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |world| json!({ "login": world.people["chair"].login, "password": PASSWORD }),
         done: 201,
     },
-    // The second factor is off: its stories turn it on.
+    // Two-factor authentication is off here. Its own tests turn it on.
     Known {
         method: "POST",
         path: "/api/v1/sessions/codes",
@@ -92,7 +92,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 200,
     },
-    // Without a cookie: the stories about sessions have one.
+    // This request has no cookie. The session tests cover the success case.
     Known { method: "POST", path: "/api/v1/sessions/refresh", who: Anybody, body: none, done: 401 },
     Known {
         method: "POST",
@@ -286,7 +286,7 @@ pub(super) const TABLE: &[Known] = &[
     },
 ];
 
-/// What takes a role or a link away, once others were tried with them.
+/// Routes that revoke a role or an invitation. They run after the routes that need those.
 pub(super) const AFTERWARDS: &[Known] = &[
     Known {
         method: "POST",
@@ -311,7 +311,7 @@ pub(super) const AFTERWARDS: &[Known] = &[
     },
 ];
 
-/// What ends the session of whoever tries it.
+/// Routes that end the caller's session.
 pub(super) const LAST: &[Known] = &[
     Known {
         method: "PUT",

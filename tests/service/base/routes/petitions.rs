@@ -41,7 +41,7 @@ macro_rules! public {
     };
 }
 
-/// The stories about petitions have the codes and the signers' passes.
+/// The petition tests cover the routes that need a valid code or signer token.
 pub(super) const TABLE: &[Known] = &[
     route(
         "GET",

@@ -6,10 +6,10 @@ use super::Who::{Anybody, Roles};
 use super::{Known, ROLES};
 use crate::support::server::{Person, Server};
 
-/// Polls in all states that routes ask for. What moves a poll has one of its own.
+/// Polls in every state that the routes need. Each transition gets its own poll.
 pub(super) struct Polls(Vec<String>);
 
-/// Which of them a route is tried on: a draft, or one whose roll is published.
+/// Returns the index of the poll on which a route is tested.
 fn place(template: &str) -> usize {
     // A teller who was dismissed from the last one could use none of its routes.
     if template.ends_with("/roles/{role}") {
@@ -38,7 +38,7 @@ fn place(template: &str) -> usize {
 const PUBLISHED: usize = 6;
 
 impl Polls {
-    /// With an objection to the last of them.
+    /// Creates the polls and files an objection to the last one.
     pub(super) fn new(
         server: &Server,
         chair: &Person<'_>,
@@ -49,6 +49,7 @@ impl Polls {
         let overlap = format!("{community}/roll/versions/{version}/overlaps/{pair}");
         let decided = chair.post(&overlap, &json!({ "reason": "一人两户，其中一户与他人共有" }));
         assert!(decided.status < 300, "{}", decided.text);
+
         let polls: Vec<String> = (0..=9)
             .map(|place| {
                 let item = if place == PUBLISHED { election() } else { matter() };
@@ -67,6 +68,7 @@ impl Polls {
                 id
             })
             .collect();
+
         let objections = format!("/api/v1/public/polls/{}/objections", polls.last().unwrap());
         server.post(&objections, &objection()).ok(201);
         Self(polls)
@@ -76,7 +78,7 @@ impl Polls {
         &self.0[place(template)]
     }
 
-    /// The version of what a route changes.
+    /// The ETag of the resource that a route changes.
     pub(super) fn etag(template: &str) -> &'static str {
         if template.contains("{poll}") && (PUBLISHED..9).contains(&place(template)) {
             "\"2\""
@@ -94,7 +96,7 @@ fn election() -> Value {
     json!({ "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5 })
 }
 
-fn asked() -> Value {
+fn poll_body() -> Value {
     json!({ "title": "业主大会", "items": [matter()] })
 }
 
@@ -127,7 +129,7 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/polls",
         who: Roles(PREPARE),
-        body: |_| asked(),
+        body: |_| poll_body(),
         done: 201,
     },
     Known {
@@ -230,7 +232,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "reason": "不再需要" }),
         done: 200,
     },
-    // Not announced, not cancelled: the stories about the course go on.
+    // This poll is neither announced nor cancelled. The lifecycle tests cover the success cases.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/open",
@@ -256,7 +258,7 @@ pub(super) const TABLE: &[Known] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/next",
         who: Roles(PREPARE),
-        body: |_| asked(),
+        body: |_| poll_body(),
         done: 201,
     },
     Known {
@@ -273,7 +275,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "changes": [] }),
         done: 200,
     },
-    // No result yet: the story of the whole goes on.
+    // There is no result yet. The end-to-end tests cover the success cases.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/revote",
@@ -288,7 +290,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 409,
     },
-    // Under these rules the owners would vote again: the stories about ties draw.
+    // These rules break ties by a run-off. The tie tests cover drawing lots.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/tie-lot",
@@ -335,7 +337,7 @@ pub(super) const TABLE: &[Known] = &[
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}",
         who: Roles(PREPARE),
-        body: |_| asked(),
+        body: |_| poll_body(),
         done: 200,
     },
     Known {
@@ -457,7 +459,7 @@ pub(super) const TABLE: &[Known] = &[
         body: none,
         done: 200,
     },
-    // Not announced yet: the stories about polls go on.
+    // The package does not exist until the poll is announced.
     Known {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/package.json",

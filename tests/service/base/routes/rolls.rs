@@ -5,7 +5,7 @@ use serde_json::json;
 use super::Who::{Roles, SignedIn};
 use super::{Known, WAITING, World, none};
 
-/// The address of the import that is asked for.
+/// The path of the import under test.
 fn import(world: &World<'_>) -> String {
     format!("/api/v1/communities/{}/roll/imports/{}", world.community, world.import.borrow())
 }
@@ -276,7 +276,7 @@ pub(super) const TABLE: &[Known] = &[
         body: |_| json!({ "purpose": "call" }),
         done: 200,
     },
-    // Nothing changes, so that the next one finds the same unit.
+    // This correction changes nothing, so the next route can use the same unit.
     Known {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/units/{unit}/correct",

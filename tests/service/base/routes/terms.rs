@@ -1,4 +1,4 @@
-//! The routes of the committee's term; `terms.rs` has the stories.
+//! The routes for committee terms.
 
 use serde_json::{Value, json};
 

@@ -1,5 +1,5 @@
-//! Measures the routes in an estate of a given size: between two polls, while one is open, and
-//! after its result.
+//! Measures the routes in a community of a given size: between polls, during voting and after the
+//! result.
 
 use std::cell::RefCell;
 
@@ -19,14 +19,14 @@ use crate::support::server::{PASSWORD, Request, Server};
 use crate::voting::casting::world::{Open, number};
 use crate::voting::opening::Announced;
 
-/// There is one line, signature, entry and issue for so many flats.
+/// The number of flats per response, signature, board entry and issue.
 const FLATS_PER_ITEM: usize = 8;
 /// The owners who ask for codes come first on the roll, [`REQUESTS`] of them for each route. Those
 /// on paper follow.
 const FIRST_ON_PAPER: usize = 6 * REQUESTS;
 const HEADINGS: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号,份额\n";
 
-/// Building, stair and room. Building 1 is that of [`OVERLAPPING`].
+/// Returns the building, stairwell and flat number. Building 1 is reserved for [`OVERLAPPING`].
 pub(super) fn locate(flat: usize) -> [usize; 3] {
     [2 + flat / 240, 1 + flat / 60 % 4, 100 * (1 + flat % 60 / 2) + 1 + flat % 2]
 }
@@ -60,7 +60,7 @@ fn write_rows(flats: usize) -> String {
     (0..flats).map(write_row).collect()
 }
 
-/// Copies the first entry of the board and the first issue, as of long ago. No page decrypts them.
+/// Adds old copies of the first board entry and the first issue. No measured request decrypts them.
 fn copy_entries_and_issues(world: &World<'_>, count: usize) {
     let community = &world.community;
     let copies = format!(
@@ -78,7 +78,7 @@ fn copy_entries_and_issues(world: &World<'_>, count: usize) {
     execute(world.server, &statements);
 }
 
-/// Measures a GET if it is answered in these circumstances.
+/// Measures a GET request if it succeeds in the current state.
 fn measure_read<'s>(
     meter: &Meter<'_>,
     operation: &Operation,
@@ -98,6 +98,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
     let community = &world.community;
     let staff = format!("/api/v1/communities/{community}");
     let public = format!("/api/v1/public/communities/{community}");
+
     let survey = json!({
         "purpose": "opinion",
         "title": "先问问大家",
@@ -108,6 +109,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         chair.post(&format!("{staff}/lists"), &survey).ok(201)["id"].as_str().unwrap()
     );
     chair.request("POST", &format!("{staff}/{list}/publish")).send().ok(200);
+
     let households = chair.get(&format!("{staff}/{list}/households")).ok(200);
     let enter_line = |index: usize| {
         let voter = &households["items"][FIRST_ON_PAPER + index]["voter"];
@@ -120,6 +122,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         });
         chair.post(&format!("{staff}/{list}/lines"), &line).ok(200);
     };
+
     let (petition, initiator_pass) = &world.petition;
     let own_petition = format!("{public}/initiator/petitions/{petition}");
     let as_initiator = |method: &str, rest: &str| {
@@ -130,6 +133,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
     let enter_signature = |index: usize| {
         as_initiator("POST", "/signatures").json(&identify(FIRST_ON_PAPER + index)).send().ok(200);
     };
+
     for index in REQUESTS..REQUESTS + item_count {
         enter_line(index);
         enter_signature(index);
@@ -143,6 +147,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
             request_as(&world, allowed(&world, known), known, |path| path + operation.query)
         });
     }
+
     meter.measure("lists_enter_line", "", enter_line);
     meter.measure("petitions_enter_signature", "", enter_signature);
     let signatures = as_initiator("GET", "").send().ok(200)["signatures"].clone();
@@ -150,6 +155,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         let id = signatures[index + 1]["id"].as_str().unwrap();
         as_initiator("DELETE", &format!("/signatures/{id}")).send().ok(204);
     });
+
     meter.measure("notices_post_entry", "", |_| {
         chair
             .post(
@@ -173,12 +179,14 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
             &claims::of(&format!("2-1-{}01", index + 1), "王小明", &phone(flats + index)),
         );
     });
+
     let forms = world.path("/api/v1/public/polls/{poll}/nominations/forms");
     meter.measure("nominations_submit_form", "", |_| {
         let form =
             json!({ "unit": election::unit("101"), "name": "张三", "form": election::form() });
         server.post(&forms, &form).ok(201);
     });
+
     let objections = world.path("/api/v1/public/polls/{poll}/objections");
     meter.measure("public_raise", "", |index| {
         let text = format!("第 {index} 间的面积不对");
@@ -191,6 +199,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         });
         server.post(&objections, &objection).ok(201);
     });
+
     measure_owners(server, meter, &public, &list, petition);
     measure_signed_in_owner(&world, meter, flats);
 
@@ -245,8 +254,7 @@ fn add_answered_comments(world: &World<'_>, households: &[Value]) {
     }
 }
 
-/// Leaves the world with an open import of the whole roll, in which some rows wait for an ID
-/// number.
+/// Leaves an open import of the whole roll, in which some rows are missing an ID number.
 fn measure_upload(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
     let drop_number = |(flat, row): (usize, &str)| {
         if flat % FLATS_PER_ITEM == 0 {
@@ -263,6 +271,7 @@ fn measure_upload(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
         let import = world.people["chair"].uploads(&world.community, file.as_bytes());
         world.import.replace(import.rsplit('/').next().unwrap().to_owned())
     };
+
     upload();
     meter.measure_whole_read("imports_begin", "", || {
         let path = format!("/api/v1/communities/{}/roll/imports/{}", world.community, upload());
@@ -271,8 +280,8 @@ fn measure_upload(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
     });
 }
 
-/// The routes that read everything, except those of a poll that has begun. `survey` is the list
-/// that has the lines.
+/// Measures the routes that read everything, except those that need an open poll. `survey` is the
+/// list with the responses.
 fn measure_whole_reads(
     world: &World<'_>,
     meter: &Meter<'_>,
@@ -288,6 +297,7 @@ fn measure_whole_reads(
         {
             continue;
         }
+
         let has_own_list = template.ends_with("/comments") || template.ends_with("/shares");
         let template = if has_own_list {
             template.to_owned()
@@ -305,7 +315,7 @@ fn measure_whole_reads(
     }
 }
 
-/// What owners do with a code: each request comes from another owner.
+/// Measures the routes that use verification codes, with a different owner for each request.
 fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, petition: &str) {
     let owner_code = format!("{public}/owner/code");
     let signer_code = format!("{public}/petitions/{petition}/code");
@@ -319,9 +329,10 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
             drop(server.post(path, &identify(group * REQUESTS + index)).ok(202));
         });
     }
+
     let create_passes = |operation: &str,
                          group: usize,
-                         (code_path, pass_path): (&str, &str),
+                         code_path: &str, pass_path: &str,
                          wrap: fn(Value) -> Value| {
         let prove = |flat: usize| {
             with_code(server, code_path, &identify(flat), &phone(flat), wrap(identify(flat)))
@@ -335,10 +346,11 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
         meter.measure_step(operation, create);
         passes.into_inner()
     };
+
     let passes = create_passes(
         "public_create_owner_pass",
         3,
-        (&owner_code, &format!("{public}/owner/pass")),
+        &owner_code, &format!("{public}/owner/pass"),
         |owner| owner,
     );
     let own = |method: &str, index: usize| {
@@ -351,6 +363,7 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
         drop(own("POST", index).json(&answer).send().ok(200));
     });
     meter.measure("lists_show_own_line", "", |index| drop(own("GET", index).send().ok(200)));
+
     let as_owner = |method: &str, rest: &str, index: usize| {
         server
             .request(method, &format!("{public}/owner/{rest}"))
@@ -363,11 +376,12 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
     meter.measure_step("public_remove_owner_phone", |index| {
         drop(as_owner("DELETE", "phone", index).ok(204));
     });
+
     let signer_pass = format!("{public}/petitions/{petition}/pass");
     let passes = create_passes(
         "petitions_create_signer_pass",
         4,
-        (&signer_code, &signer_pass),
+        &signer_code, &signer_pass,
         |owner| json!({ "owner": owner }),
     );
     let signature = format!("{public}/petitions/{petition}/signature");
@@ -412,6 +426,7 @@ fn measure_signed_in_owner(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
         chair.post(&format!("/api/v1/{lists}"), &vote).ok(201)["id"].as_str().unwrap()
     );
     chair.request("POST", &format!("/api/v1/{vote}/publish")).send().ok(200);
+
     let payers: Vec<Value> =
         (0..flats).map(|flat| json!({ "unit": identify(flat)["unit"], "weight": 100 })).collect();
     chair
@@ -420,6 +435,7 @@ fn measure_signed_in_owner(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
             &json!({ "amount": 100 * flats, "payers": payers }),
         )
         .ok(200);
+
     meter.measure("lists_show_own_line", "with a share", |_| {
         let own = server
             .request("GET", &format!("/api/v1/public/{vote}/own"))
@@ -444,13 +460,14 @@ fn measure_requests(meter: &Meter<'_>, open: &Open<'_>) {
             .send()
             .ok(200);
     });
+
     let (browser, pass) = sign_in(server, &open.poll.community, 0);
     meter.measure("public_show_owner_home", "with a request", |_| {
         browser.request("GET", "home").header("Yepiao-Secret", &pass).send().ok(200);
     });
 }
 
-/// The reads of one poll, by the chair or else by a teller.
+/// Measures a poll's read routes as the chair, falling back to a teller.
 fn measure_poll_reads(
     meter: &Meter<'_>,
     open: &Open<'_>,
@@ -460,6 +477,7 @@ fn measure_poll_reads(
     meter.settle();
     let people =
         [open.poll.chair.login.as_str(), teller].map(|login| open.server.signs_in(login, PASSWORD));
+
     for operation in
         list_measured_reads().iter().filter(|operation| operation.known.path.contains("{poll}"))
     {
@@ -475,9 +493,11 @@ fn measure_poll_reads(
             measure_read(meter, operation, circumstances, || person.request("GET", &path));
         }
     }
-    // The desk asks for this after most acts.
+
+    // The staff console requests this after most actions.
     let tasks = format!("/api/v1/communities/{}/tasks", open.poll.community);
     meter.measure("communities_list_tasks", circumstances, |_| drop(people[0].get(&tasks).ok(200)));
+
     let notices = people[0].get(&format!("{}/notices", open.poll.path)).ok(200);
     let notice = notices["items"][0]["id"].as_str().unwrap_or("none");
     for operation in
@@ -517,6 +537,7 @@ pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
         teller.post(&format!("{}/papers", open.poll.path), &json!({ "count": 100 })).ok(201);
     }
     meter.settle();
+
     meter.measure("voting_ask_challenge", "", |_| drop(open.nonce()));
     meter.measure("voting_begin", "", |index| drop(open.page(&open.voters[REQUESTS + index])));
     let voters = &open.voters[..REQUESTS];
@@ -527,6 +548,7 @@ pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
     meter.measure("voting_renew", "", |index| {
         drop(open.renew(&voters[index], &pages[index]).ok(200));
     });
+
     let ballots: Vec<(String, String)> = open.voters[2 * REQUESTS..3 * REQUESTS]
         .iter()
         .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
@@ -534,9 +556,11 @@ pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
     meter.measure_step("voting_cast_ballot", |index| {
         drop(open.cast(&ballots[index].0, &ballots[index].1, None).ok(201));
     });
+
     measure_requests(meter, &open);
     super::checks::measure_checks(meter, &open, &teller, flats);
     measure_poll_reads(meter, &open, &teller.login, "while voting");
+
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);

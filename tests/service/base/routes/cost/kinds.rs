@@ -1,6 +1,7 @@
-//! What the size of an estate means for each route. The routes are named by their operation ids.
+//! Classifies each route, by operation ID, according to how its cost grows with the community.
 
-/// A request of one owner, or the first page of a list. Ten times the data may cost twice the time.
+/// Single-owner requests and first pages of lists. Ten times the data may take at most twice as
+/// long.
 pub(super) const MEASURED: &str = "
     audit_list claims_list claims_state claims_submit communities_list communities_show communities_show_retention
     counting_certificate counting_how_far counting_keys counting_list counting_outcome
@@ -30,12 +31,11 @@ pub(super) const MEASURED: &str = "
 
 /// Routes that read everything for the same reason.
 pub(super) struct Reading {
-    /// They can be repeated, and are measured.
+    /// Routes that can be repeated and are measured.
     pub(super) measured: &'static str,
-    /// Not measured: each changes what it has read, so it happens once for its object.
+    /// Routes that are not measured because they can run only once per object.
     pub(super) once: &'static str,
-    /// Not measured: they can be repeated, but need something that the bench's estate does not
-    /// have.
+    /// Routes that are not measured because the benchmark does not create the data they need.
     pub(super) without_data: &'static str,
 }
 
@@ -55,11 +55,10 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "petitions_show_own_petition petitions_read_petition petitions_print_own_petition petitions_print_petition
             petitions_download_petition_evidence",
         once: "petitions_open_petition petitions_hand_in_petition",
-        // A petition that needed support, and has it.
+        // Needs a petition that has reached its threshold.
         without_data: "petitions_download_own_evidence",
     },
-    // Shows every line or comment. The households are taken along to the doors, where there may be
-    // no network.
+    // Lists every response or comment. Canvassers download all households for offline use.
     Reading {
         measured: "lists_list_households lists_list_lines lists_list_comments lists_list_public_comments
             lists_download_public_evidence lists_download_full_evidence",
@@ -72,7 +71,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "notices_post_entry notices_print_entry public_print_public_entry public_show_board_checkpoint
             public_show_board_log public_download_entry_evidence",
         once: "",
-        // A meeting whose resolutions are posted.
+        // Needs a meeting whose resolutions are posted.
         without_data: "meetings_download_meeting_evidence",
     },
     // Reads an uploaded roll.
@@ -80,7 +79,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "imports_begin imports_see imports_causes imports_changes imports_columns imports_corrections imports_decisions
             imports_questions imports_list_rows imports_look imports_show_import_question",
         once: "imports_answer imports_decide_cause imports_map imports_take imports_undo imports_answer_import_question",
-        // The roll as JSON.
+        // Needs the roll as JSON.
         without_data: "imports_begin_with_rows",
     },
     // Makes, checks or compares a version of the roll, whose digest covers every unit.
@@ -98,7 +97,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "slips_print slips_sheet papers_show_offline",
         once: "voters_freeze voters_import opening_prepare polls_open_voting papers_print papers_forms papers_prepare_offline
             papers_begin_anew papers_seal papers_tally voting_remind_stair slips_draft_delivery_notice",
-        // A credential authority.
+        // Needs a credential authority.
         without_data: "voters_export",
     },
     // Counts all votes.
@@ -106,7 +105,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "counting_show_secrecy",
         once: "lists_close_list lists_cancel_list counting_share counting_sign polls_publish_result
             polls_publish_result_before_answers polls_make_final polls_file",
-        // A trustee's link.
+        // Needs a trustee's link.
         without_data: "counting_look",
     },
     // Sums up every flat.
@@ -114,7 +113,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "lists_show_progress lists_show_list_shares units_roll_stairs slips_by_stair slips_list_doors voting_by_stair
             voting_count_by_day voters_show papers_show papers_show_boxes filing_show_filing communities_list_tasks",
         once: "",
-        // A count of paper ballots.
+        // Needs a paper ballot count.
         without_data: "papers_list_areas papers_totals",
     },
     // Prints or exports a table.
@@ -122,12 +121,13 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         measured: "lists_show_table lists_download_table lists_export_list_table lists_print_list_sheet slips_print_lists
             slips_print_register polls_print_shares polls_export_shares filing_print_sheet filing_download_bundle notices_sheet",
         once: "",
-        // A count of paper ballots.
+        // Needs a paper ballot count.
         without_data: "papers_print_sheet",
     },
-    // Reads one line while a list runs, and then the hashes of its end. It needs a receipt.
+    // Reads one response while a list is open, and the final hashes once it has closed. Needs a
+    // receipt.
     Reading { measured: "", once: "", without_data: "lists_show_receipt_status" },
-    // Erases an estate, or looks for a text or a file in all that was published.
+    // Erases a community, or searches everything published for a text or file.
     Reading {
         measured: "",
         once: "communities_end_rehearsal notices_take_entry_down notices_take_text_down notices_undo_take_down",

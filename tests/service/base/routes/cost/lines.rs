@@ -1,4 +1,4 @@
-//! Measures a line with its receipt, in a list that already has a given number of lines.
+//! Measures adding a response to a list that already has a given number of them.
 
 use serde_json::json;
 
@@ -15,9 +15,11 @@ pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_line
     let list = estate
         .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
     estate.step(&list, "publish").ok(200);
+
     let answer = json!({ "answers": [0] });
     estate.enter(&estate.chair, &list, &estate.line(&list, "3", 101, &answer)).ok(200);
     let door_lines: Vec<_> = (0..REQUESTS).map(|_| estate.line(&list, "3", 102, &answer)).collect();
+
     // The copies cannot be decrypted, so a request that opened them would fail.
     let copy_lines = format!(
         "WITH RECURSIVE copies (n) AS (SELECT 2 UNION ALL SELECT n + 1 FROM copies WHERE n < {earlier_lines})
@@ -26,6 +28,7 @@ pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_line
     );
     execute(server, &copy_lines);
     meter.settle();
+
     meter.measure("lists_enter_line", CIRCUMSTANCES, |index| {
         drop(estate.enter(&estate.chair, &list, &door_lines[index]).ok(200));
     });

@@ -1,4 +1,4 @@
-//! Takes the processor time that a service and its database spend on a request.
+//! Measures the CPU time that the service and its database spend on a request.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -9,17 +9,16 @@ use diesel::{Connection as _, PgConnection, QueryableByName, RunQueryDsl as _};
 
 use crate::support::server::Server;
 
-/// The cheapest of so many rounds counts, because the service's periodic work falls into some.
+/// Only the fastest round counts, because background jobs run during some rounds.
 const ROUNDS: usize = 3;
 const REQUESTS_PER_ROUND: usize = 3;
-/// How often [`Meter::measure`] asks. The first request is not counted.
+/// The number of requests that [`Meter::measure`] sends, including one warm-up.
 pub(super) const REQUESTS: usize = 1 + ROUNDS * REQUESTS_PER_ROUND;
 
 /// What one request costs, by operation id and circumstances.
 pub(super) type Costs = BTreeMap<(String, &'static str), Duration>;
 
-/// Whether `ROUTES` leaves this operation in. It has parts of operation ids, with commas between
-/// them.
+/// Whether the operation matches `ROUTES`, a comma-separated list of substrings.
 pub(super) fn is_wanted(operation: &str) -> bool {
     std::env::var("ROUTES")
         .map_or(true, |parts| parts.split(',').any(|part| operation.contains(part)))
@@ -51,7 +50,7 @@ impl<'s> Meter<'s> {
         Self { server, postgres, costs: RefCell::default() }
     }
 
-    /// What autovacuum would have done in the time that the data take to arrive.
+    /// Vacuums the database, as autovacuum would have done while real data accumulated.
     pub(super) fn settle(&self) {
         if let Some(connection) = &self.postgres {
             diesel::sql_query("VACUUM ANALYZE").execute(&mut *connection.borrow_mut()).unwrap();
@@ -65,6 +64,7 @@ impl<'s> Meter<'s> {
                      AND backend_type = 'client backend' AND pid <> pg_backend_pid()";
         let backends: Vec<Backend> =
             diesel::sql_query(query).load(&mut *connection.borrow_mut()).unwrap();
+
         // Linux's proc(5): the nanoseconds in schedstat; ppid, cutime and cstime in stat.
         let living: u64 =
             backends.iter().map(|backend| read_field(backend.pid.into(), "schedstat", 0)).sum();
@@ -85,7 +85,7 @@ impl<'s> Meter<'s> {
         circumstances: &'static str,
         ask: impl Fn(usize),
     ) {
-        self.measure_rounds(operation, circumstances, (REQUESTS_PER_ROUND, false), &ask);
+        self.measure_rounds(operation, circumstances, REQUESTS_PER_ROUND, false, &ask);
     }
 
     /// Like [`Self::measure`], for requests on which later ones build: they are sent even if
@@ -98,20 +98,19 @@ impl<'s> Meter<'s> {
         }
     }
 
-    /// For a request that has a database connection of its own, whose time is known only to a
-    /// hundredth of a second.
+    /// Measures a request that opens its own database connection, whose CPU time has a resolution
+    /// of only 10 ms.
     pub(super) fn measure_with_own_connection(
         &self,
         operation: &str,
         circumstances: &'static str,
         ask: impl Fn(usize),
     ) {
-        self.measure_rounds(operation, circumstances, (15, true), &ask);
+        self.measure_rounds(operation, circumstances, 15, true, &ask);
     }
 
-    /// For a route that reads everything, and is slow: the cheaper of two requests counts. Does
-    /// nothing if the route is measured already, or if `is_answered` says that it has no answer in
-    /// these circumstances.
+    /// Measures a slow route by the faster of two requests. Does nothing if the route has already
+    /// been measured or `is_answered` returns false.
     pub(super) fn measure_whole_read(
         &self,
         operation: &str,
@@ -123,6 +122,7 @@ impl<'s> Meter<'s> {
         {
             return;
         }
+
         let read = || self.server.processor() + self.read_postgres(false);
         let mut costs = Vec::new();
         while costs.len() < 2 {
@@ -141,20 +141,22 @@ impl<'s> Meter<'s> {
         &self,
         operation: &str,
         circumstances: &'static str,
-        (size, with_ended): (usize, bool),
+        size: usize, with_ended: bool,
         ask: &dyn Fn(usize),
     ) {
         if !is_wanted(operation) {
             return;
         }
+
         ask(0);
         let read = || self.server.processor() + self.read_postgres(with_ended);
         let rounds = (0..ROUNDS).filter_map(|round| {
             let before = read();
             (1..=size).for_each(|index| ask(round * size + index));
-            // A thread that has ended takes its time along.
+            // The total can decrease when a thread exits.
             read().checked_sub(before)
         });
+
         let cost = rounds.min().unwrap() / u32::try_from(size).unwrap();
         self.costs.borrow_mut().insert((operation.to_owned(), circumstances), cost);
     }

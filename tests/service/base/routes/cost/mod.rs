@@ -18,14 +18,14 @@ use crate::support::server::Server;
 
 /// The most that ten times the data may cost, in per cent.
 const MAX_RATIO: u128 = 200;
-/// The same for a route that must read everything.
+/// The limit for routes that must read everything.
 const MAX_RATIO_OF_EVERYTHING: u128 = 1200;
 
 /// A route of the table, as the document describes it.
 struct Operation {
     id: String,
     known: &'static Known,
-    /// What makes it a first page, as the desk asks for it.
+    /// The query with which the staff console requests the first page.
     query: &'static str,
 }
 
@@ -81,6 +81,7 @@ fn every_route_is_measured_or_says_why_not() {
     for id in groups.flat_map(str::split_whitespace) {
         assert!(named.insert(id), "{id} is named twice");
     }
+
     let forgotten: Vec<String> = list_operations()
         .into_iter()
         .map(|operation| operation.id)
@@ -93,21 +94,24 @@ fn every_route_is_measured_or_says_why_not() {
     assert!(named.is_empty(), "these are no routes: {named:?}");
 }
 
-/// The smaller size from a variable, and ten times as much. None if it is 0.
+/// Reads a size from an environment variable and returns it with ten times that size, or `None` for
+/// 0.
 fn read_sizes(variable: &str, otherwise: usize) -> Option<[usize; 2]> {
     let small = std::env::var(variable).map_or(otherwise, |text| text.parse().expect("a number"));
     (small > 0).then_some([small, 10 * small])
 }
 
-/// What an operator and a visitor see first of a service with so many estates.
+/// Measures the service-wide routes with the given number of communities.
 fn measure_service(server: &Server, meter: &Meter<'_>, estates: usize) {
     let operator = server.operator();
     (0..estates).for_each(|index| drop(operator.founds(&format!("小区{index}"))));
-    // The first look checks every audit log.
+
+    // The first request verifies every audit log.
     let look = |_| drop(operator.get("/api/v1/system/checks?fresh=true").ok(200));
     look(0);
     meter.settle();
     meter.measure_with_own_connection("system_show_checks", "by estates", look);
+
     for operation in
         list_measured_reads().iter().filter(|operation| !operation.known.path.contains('{'))
     {
@@ -120,25 +124,25 @@ fn measure_service(server: &Server, meter: &Meter<'_>, estates: usize) {
     }
 }
 
-/// Prints the ratios by their aim, the highest first, and returns the lines of those that are too
-/// high.
+/// Prints the ratios by target, highest first, and returns the rows that miss their target.
 fn print_ratios(small: &Costs, large: &Costs) -> Vec<String> {
     let mut rows = Vec::new();
     for (key @ (operation, circumstances), cost) in small {
-        let aim = if list_whole_read_ids().any(|id| id == operation) {
+        let target = if list_whole_read_ids().any(|id| id == operation) {
             MAX_RATIO_OF_EVERYTHING
         } else {
             MAX_RATIO
         };
-        // A route that only the smaller estate answers must not cost the figures of all others.
+        // If a route fails only in the larger community, still report the others.
         let Some(large) = large.get(key) else {
             rows.push((
-                aim,
+                target,
                 u128::MAX,
                 format!("refused in the larger estate | {operation} {circumstances}"),
             ));
             continue;
         };
+
         let small = cost.as_micros();
         let large = large.as_micros();
         let ratio = 100 * large / small.max(1);
@@ -146,18 +150,19 @@ fn print_ratios(small: &Costs, large: &Costs) -> Vec<String> {
             "{}.{:02} | aim {} | {small} µs | {large} µs",
             ratio / 100,
             ratio % 100,
-            aim / 100
+            target / 100
         );
-        rows.push((aim, ratio, format!("{figures} | {operation} {circumstances}")));
+        rows.push((target, ratio, format!("{figures} | {operation} {circumstances}")));
     }
+
     rows.sort_by(|one, other| other.cmp(one));
     for (.., row) in &rows {
         println!("{row}");
     }
-    rows.into_iter().filter(|(aim, ratio, _)| ratio > aim).map(|(.., row)| row).collect()
+    rows.into_iter().filter(|(target, ratio, _)| ratio > target).map(|(.., row)| row).collect()
 }
 
-/// Returns the lines of the routes that are too dear.
+/// Returns the rows for routes that are too slow.
 fn compare_sizes(
     create_database: fn() -> Option<Database>,
     flats: Option<[usize; 2]>,
@@ -170,7 +175,8 @@ fn compare_sizes(
         ("poll", flats, estate::measure_poll),
         ("service", estates, measure_service),
     ];
-    let mut too_dear = Vec::new();
+
+    let mut too_slow = Vec::new();
     let mut unmeasured: BTreeSet<&str> =
         MEASURED.split_whitespace().chain(list_whole_read_ids()).collect();
     for (name, sizes, measure) in parts {
@@ -180,6 +186,7 @@ fn compare_sizes(
             unmeasured.clear();
             continue;
         };
+
         let begun = Instant::now();
         let [small, large] = sizes.map(|size| {
             let server = Server::of_the_program_with(create_database(), &["--log", "warn"]);
@@ -188,21 +195,22 @@ fn compare_sizes(
             meter.into_costs()
         });
         println!("{name}, sizes {sizes:?}, after {:.0?}", begun.elapsed());
-        too_dear.extend(print_ratios(&small, &large));
+        too_slow.extend(print_ratios(&small, &large));
         unmeasured.retain(|id| is_wanted(id) && small.keys().all(|(operation, _)| operation != id));
     }
+
     assert!(unmeasured.is_empty(), "never answered: {unmeasured:?}");
-    too_dear
+    too_slow
 }
 
 fn check_ratios(create_database: fn() -> Option<Database>) {
-    let too_dear =
+    let too_slow =
         compare_sizes(create_database, read_sizes("FLATS", 800), read_sizes("ESTATES", 200));
-    assert!(too_dear.is_empty(), "{too_dear:#?}");
+    assert!(too_slow.is_empty(), "{too_slow:#?}");
 }
 
-/// Tries the bench itself, with sizes that a debug build can take. Their first pages are not full,
-/// so no ratio is judged.
+/// Tests the benchmark itself with sizes that suit a debug build. The first pages are not full, so
+/// the ratios are not checked.
 #[test]
 #[ignore = "measures; by hand"]
 fn every_measured_route_answers() {
