@@ -137,7 +137,8 @@ fn everything_that_the_manual_refers_to_exists() {
         for (at, line) in prose(&text) {
             let place = format!("{}:{}", page.display(), at + 1);
             wrong.extend(
-                broken_links(&page, line).map(|target| format!("{place}: the link {target} leads nowhere")),
+                broken_links(&page, line)
+                    .map(|target| format!("{place}: the link {target} leads nowhere")),
             );
             wrong.extend(
                 names(line)

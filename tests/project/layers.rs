@@ -30,7 +30,11 @@ struct Restriction {
     why: &'static str,
 }
 
-const fn restrict(path: &'static str, allowed_in: &'static [&'static str], why: &'static str) -> Restriction {
+const fn restrict(
+    path: &'static str,
+    allowed_in: &'static [&'static str],
+    why: &'static str,
+) -> Restriction {
     Restriction { path, allowed_in, why }
 }
 
@@ -368,7 +372,8 @@ fn touches(name: &Name, pattern: &str) -> bool {
         None => segment == wanted,
     };
 
-    let has_common_prefix = !name.segments.is_empty() && name.segments.iter().zip(&pattern).all(same);
+    let has_common_prefix =
+        !name.segments.is_empty() && name.segments.iter().zip(&pattern).all(same);
     let long_enough = name.segments.len() >= pattern.len();
     // A single identifier outside an import is a variable or a field.
     let is_path = name.segments.len() > 1 || name.imported;
@@ -512,8 +517,12 @@ fn the_rules_name_paths_that_exist() {
     let files = read_sources();
     let exists = |start: &str| files.iter().any(|(name, _)| name.starts_with(start));
 
-    let restriction = RESTRICTIONS.iter().flat_map(|restriction| restriction.allowed_in);
-    let listed = restriction.chain(AUDITABLE_COMMANDS).chain(&WITH_AREAS).chain(&[REACTIONS, STAFF_LISTS, POLLS]);
+    let allowed = RESTRICTIONS.iter().flat_map(|restriction| restriction.allowed_in);
+    let listed = allowed.chain(AUDITABLE_COMMANDS).chain(&WITH_AREAS).chain(&[
+        REACTIONS,
+        STAFF_LISTS,
+        POLLS,
+    ]);
     let mut gone: Vec<String> =
         listed.filter(|start| !exists(start)).map(ToString::to_string).collect();
 
@@ -607,7 +616,11 @@ fn imports_between_routes_and_upward_from_polls_are_reported() {
         "use crate::owners::claims::Claim;",
         &[(1, "yepiao_api_routes::owners::claims::Claim")],
     );
-    assert_violations(card, "use crate::voting::rolls;", &[(1, "yepiao_api_routes::voting::rolls")]);
+    assert_violations(
+        card,
+        "use crate::voting::rolls;",
+        &[(1, "yepiao_api_routes::voting::rolls")],
+    );
     assert_violations(card, "use crate::owners;", &[(1, "yepiao_api_routes::owners")]);
     assert_violations(card, "use crate;", &[(1, "yepiao_api_routes")]);
     assert_violations(
@@ -627,9 +640,17 @@ fn imports_between_routes_and_upward_from_polls_are_reported() {
     );
 
     let plan = "crates/flows/src/voting/polls/plan.rs";
-    assert_violations(plan, "use crate::voting::{counting, log};", &[(1, "yepiao_flows::voting::counting")]);
+    assert_violations(
+        plan,
+        "use crate::voting::{counting, log};",
+        &[(1, "yepiao_flows::voting::counting")],
+    );
     assert_violations(plan, "use crate::voting;", &[(1, "yepiao_flows::voting")]);
-    assert_violations("crates/flows/src/voting/timeline.rs", "use crate::voting::{counting, polls};", &[]);
+    assert_violations(
+        "crates/flows/src/voting/timeline.rs",
+        "use crate::voting::{counting, polls};",
+        &[],
+    );
 }
 
 #[test]
@@ -650,8 +671,16 @@ fn a_flow_cannot_import_from_a_later_area() {
         "fn f() { super::super::voting::polls::lock() }",
         &[(1, "yepiao_flows::voting::polls::lock")],
     );
-    assert_violations(staff, "use crate; use crate::*;", &[(1, "yepiao_flows"), (1, "yepiao_flows::*")]);
-    assert_violations(staff, "use crate::{CommunityAccess, reactions}; pub(in crate) fn f() {}", &[]);
+    assert_violations(
+        staff,
+        "use crate; use crate::*;",
+        &[(1, "yepiao_flows"), (1, "yepiao_flows::*")],
+    );
+    assert_violations(
+        staff,
+        "use crate::{CommunityAccess, reactions}; pub(in crate) fn f() {}",
+        &[],
+    );
     assert_violations(REACTIONS, "use crate::{base::fields, upkeep::retention};", &[]);
     assert_violations(
         "crates/flows/src/base/fields.rs",
@@ -665,7 +694,11 @@ fn a_flow_cannot_import_from_a_later_area() {
         "pub(crate) use voting::polls::Poll; use self::owners::rolls;",
         &[(1, "voting::polls::Poll"), (1, "yepiao_flows::owners::rolls")],
     );
-    assert_violations(head, "pub(crate) mod voting; use accounts::roles::Right; use base::vault::Vault;", &[]);
+    assert_violations(
+        head,
+        "pub(crate) mod voting; use accounts::roles::Right; use base::vault::Vault;",
+        &[],
+    );
 }
 
 #[test]
@@ -709,7 +742,11 @@ fn forbidden_dependencies_are_detected_in_every_form() {
         &[(1, "std::thread::sleep")],
     );
     assert_violations(tally, "use diesel_migrations::embed;", &[(1, "diesel_migrations::embed")]);
-    assert_violations(tally, "#[derive(diesel::Queryable)] struct Row;", &[(1, "diesel::Queryable")]);
+    assert_violations(
+        tally,
+        "#[derive(diesel::Queryable)] struct Row;",
+        &[(1, "diesel::Queryable")],
+    );
     assert_violations(tally, "extern crate getrandom as dice;", &[(1, "getrandom")]);
     assert_violations(tally, "use rand_core::OsRng;", &[(1, "rand_core::OsRng")]);
     assert_violations(tally, "fn f() { draw(&mut OsRng) }", &[(1, "OsRng")]);

@@ -99,9 +99,15 @@ fn a_retired_word_is_reported_unless_it_is_a_listed_exception() {
         find_retired_words("crates/api/src/http/problem.rs", "请用票单或纸质票，保留凭证", &words),
         ["票单", "纸质票", "凭证"]
     );
-    assert!(find_retired_words("crates/api/src/http/problem.rs", "纸质选票计票单", &words).is_empty());
+    assert!(
+        find_retired_words("crates/api/src/http/problem.rs", "纸质选票计票单", &words).is_empty()
+    );
     assert_eq!(
-        find_retired_words("crates/assembly/src/message/text.rs", "请用票单或纸质票，保留凭证", &words),
+        find_retired_words(
+            "crates/assembly/src/message/text.rs",
+            "请用票单或纸质票，保留凭证",
+            &words
+        ),
         ["凭证"]
     );
 }

@@ -182,12 +182,18 @@ fn rows_marked_as_outdated_need_review() {
         ("结束日期", "9999-12-31", "2024年3月1日"),
         ("备注", "", "Sold"),
     ] {
-        assert_eq!(outdated(&preview_sketch(&with_column(heading, usual, odd))), [3], "{heading} {odd}");
+        assert_eq!(
+            outdated(&preview_sketch(&with_column(heading, usual, odd))),
+            [3],
+            "{heading} {odd}"
+        );
     }
 
     let headings = "楼栋,房号,面积,业主,身份证";
     assert_eq!(
-        outdated(&preview_sketch(&format!("{headings}; 1,101,80,@张; 以下为已迁出业主; 1,102,70,@李"))),
+        outdated(&preview_sketch(&format!(
+            "{headings}; 1,101,80,@张; 以下为已迁出业主; 1,102,70,@李"
+        ))),
         [4]
     );
     assert_eq!(
@@ -324,7 +330,8 @@ fn infers_the_stairwell_column_from_adjacent_columns() {
 #[test]
 fn a_shop_does_not_inherit_the_stairwell_above() {
     let headings = "楼栋,单元,房号,面积,业主,身份证";
-    let preview = preview_sketch(&format!("{headings}; 1,2,101,80,@张; 1,,门市1,70,@李; 1,,102,60,@王"));
+    let preview =
+        preview_sketch(&format!("{headings}; 1,2,101,80,@张; 1,,门市1,70,@李; 1,,102,60,@王"));
     let mut found = units(&preview);
     found.sort();
     assert_eq!(found, ["1-2-101", "1-2-102", "1-门市1"]);

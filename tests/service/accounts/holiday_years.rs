@@ -59,9 +59,9 @@ fn read_roll_period(chair: &Person<'_>, poll: &str) -> Value {
 
 fn entered_holidays_apply_to_all_unpublished_polls(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let version = json!({ "roll_version": chair.takes(&community, ROLL.as_bytes())["id"] });
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let version = json!({ "roll_version": chair.import_roll(&community, ROLL.as_bytes())["id"] });
 
     let state = operator.get(HOLIDAYS).ok(200);
     assert_eq!((&state["is_due"], &state["entered"]), (&json!(false), &json!([])));
@@ -70,11 +70,10 @@ fn entered_holidays_apply_to_all_unpublished_polls(server: &Server) {
         |day: &str| wait_until(server, format!("{}-{day}T01:00:00Z", year - 1).parse().unwrap());
 
     advance_to("11-30");
-    assert_eq!(read_finding(&server.signs_in(&operator.login, PASSWORD)).unwrap()["level"], "note");
+    assert_eq!(read_finding(&server.sign_in(&operator.login, PASSWORD)).unwrap()["level"], "note");
 
     advance_to("12-27");
-    let [operator, chair] =
-        [operator, chair].map(|person| server.signs_in(&person.login, PASSWORD));
+    let [operator, chair] = [operator, chair].map(|person| server.sign_in(&person.login, PASSWORD));
     let reminder = read_finding(&operator).unwrap();
     assert!(
         reminder["level"] == "bad" && !reminder.to_string().contains("--holidays"),
@@ -153,9 +152,9 @@ fn entered_holidays_apply_to_all_unpublished_polls(server: &Server) {
     // A correction made on another instance applies to drafts but does not move published
     // deadlines.
     let later_draft = create_poll();
-    let beside = server.beside();
+    let beside = server.peer();
     wait_until(&beside, server.now() + jiff::SignedDuration::from_secs(1));
-    let there = beside.signs_in(&operator.login, PASSWORD);
+    let there = beside.sign_in(&operator.login, PASSWORD);
     assert_eq!(there.get(HOLIDAYS).ok(200)["entered"], json!([off_until("06")]));
     there.post(HOLIDAYS, &off_until("08")).ok(204);
     publish(&later_draft);

@@ -23,7 +23,7 @@ fn entries(person: &Person<'_>, community: &str, action: &str) -> Vec<Value> {
 
 fn an_invitation_shows_the_name_of_the_invitee(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     let invitations = format!("/api/v1/communities/{community}/invitations");
     let invite =
         |name: &str| operator.post(&invitations, &json!({ "role": "chair", "name": name }));
@@ -46,9 +46,10 @@ fn an_invitation_shows_the_name_of_the_invitee(server: &Server) {
 
 fn an_importer_can_see_full_names_and_the_access_is_logged(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let [chair, supervisor] = ["chair", "supervisor"].map(|role| operator.brings(&community, role));
-    let import = chair.uploads(&community, ROLL.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let [chair, supervisor] =
+        ["chair", "supervisor"].map(|role| operator.add_staff(&community, role));
+    let import = chair.upload_roll(&community, ROLL.as_bytes());
     let shown = |person: &Person<'_>, list: &str| {
         person.get(&format!("{import}/{list}")).ok(200).to_string()
     };
@@ -99,7 +100,7 @@ fn the_audit_log_identifies_poll_steps_and_viewed_nominations(server: &Server) {
         .collect();
     assert_eq!(steps, ["公布业主名册", "开始候选人报名"]);
 
-    let nominee = election.nominates("103", &form());
+    let nominee = election.nominate("103", &form());
     let nominations = format!("{}/nominations", election.path());
     assert_eq!(chair.get(&nominations).ok(200)["items"][0].get("name"), None);
     assert_eq!(entries(chair, community, "looked.nominees").len(), 0);
@@ -113,7 +114,7 @@ fn the_audit_log_identifies_poll_steps_and_viewed_nominations(server: &Server) {
     let look = entries(chair, community, "looked.nomination").remove(0);
     assert_eq!((&look["nominee"], &look["room"]), (&json!("王**"), &json!("1-1-103")));
     let look =
-        entries(&chair.brings(community, "auditor"), community, "looked.nomination").remove(0);
+        entries(&chair.add_staff(community, "auditor"), community, "looked.nomination").remove(0);
     assert_eq!((look.get("nominee"), look.get("room")), (None, None));
 }
 

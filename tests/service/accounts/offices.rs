@@ -52,18 +52,18 @@ pub(crate) struct Office {
 /// Assigns a community to a new subdistrict office with one staff member.
 pub(crate) fn supervise(server: &Server, community: &str) -> Office {
     // The first account in every test is the operator's.
-    let operator = server.signs_in("person-0", PASSWORD);
+    let operator = server.sign_in("person-0", PASSWORD);
     let office = create(&operator, "street", "湖滨街道", None);
     assign(&operator, community, &office);
 
     Office {
         overview: format!("/api/v1/offices/{office}/overview"),
-        login: server.accepts(&invite(&operator, &office)).login,
+        login: server.accept_invitation(&invite(&operator, &office)).login,
     }
 }
 
 pub(crate) fn read_first_row(server: &Server, office: &Office) -> Value {
-    server.signs_in(&office.login, PASSWORD).get(&office.overview).ok(200)["items"][0].take()
+    server.sign_in(&office.login, PASSWORD).get(&office.overview).ok(200)["items"][0].take()
 }
 
 fn community_details(name: &str) -> Value {
@@ -101,8 +101,8 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
     let link = invite(&operator, &street);
     let shown = server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200);
     assert_eq!((&shown["role"], &shown["office_name"]), (&json!("supervisor"), &json!("湖滨街道")));
-    let staff = server.accepts(&link);
-    let district_staff = server.accepts(&invite(&operator, &district));
+    let staff = server.accept_invitation(&link);
+    let district_staff = server.accept_invitation(&invite(&operator, &district));
     let me = staff.get("/api/v1/me").ok(200);
     assert_eq!(
         (&me["operator"], &me["roles"], &me["offices"][0]["id"]),
@@ -137,7 +137,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
         "湖光小区"
     );
 
-    let chair = staff.brings(&community, "chair");
+    let chair = staff.add_staff(&community, "chair");
     assert_eq!(names(&chair.get(&at("/office")).ok(200)["offices"]), ["朝阳区", "湖滨街道"]);
     assert_eq!(staff.get(&at("/petitions")).ok(200)["may_read_names"], true);
 
@@ -165,7 +165,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
     chair.put(&at(""), &chair.get(&at("")).etag(), &community_details("湖光小区")).ok(200);
     assert_eq!(chair.get(&at("")).ok(200)["office"], json!(street));
 
-    let member = chair.brings(&community, "member");
+    let member = chair.add_staff(&community, "member");
     let reset = || chair.request("POST", &at(&format!("/staff/{}/reset", member.id))).send();
     let early_link = secret(&text(&reset().ok(201)["link"]));
     member
@@ -182,7 +182,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
     assert_eq!(member.get(&at("/petitions")).ok(200)["may_read_names"], false);
 
     // Office staff cannot see a rehearsal.
-    chair.takes(&community, crate::base::routes::OVERLAPPING.as_bytes());
+    chair.import_roll(&community, crate::base::routes::OVERLAPPING.as_bytes());
     let rehearsal = text(&chair.request("POST", &at("/rehearsal")).send().ok(201)["id"]);
     staff.get(&format!("/api/v1/communities/{rehearsal}")).problem(404, "not_found");
     assert_eq!(
@@ -195,7 +195,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
 
     // Removing a staff member immediately revokes their access and the invitations that they
     // created.
-    let unused = staff.invites(&community, "chair");
+    let unused = staff.invite(&community, "chair");
     operator
         .request("DELETE", &format!("/api/v1/offices/{street}/staff/{}", staff.id))
         .send()
@@ -225,7 +225,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
 fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server) {
     let operator = server.operator();
     let street = create(&operator, "street", "湖滨街道", None);
-    let mut staff = server.accepts(&invite(&operator, &street));
+    let mut staff = server.accept_invitation(&invite(&operator, &street));
     let [calm, new, late] =
         ["Lake 100%", "南苑一区", "松涛苑"].map(|name| create_community(&staff, &street, name));
     let office = format!("/api/v1/offices/{street}");
@@ -233,14 +233,14 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
         staff.get(&format!("{office}/overview?{query}")).ok(200)["items"].take()
     };
 
-    let chair = staff.brings(&late, "chair");
+    let chair = staff.add_staff(&late, "chair");
     chair
-        .post("/api/v1/invitations/join", &json!({ "secret": staff.invites(&calm, "chair") }))
+        .post("/api/v1/invitations/join", &json!({ "secret": staff.invite(&calm, "chair") }))
         .ok(204);
 
     // An invited chair and a missing roll need attention, though it is not the office's turn. This
     // invitation will expire.
-    staff.invites(&new, "chair");
+    staff.invite(&new, "chair");
     let starting = overview(&staff, "state=attention");
     assert_eq!((names(&starting).len(), overview(&staff, "state=waiting")), (3, json!([])));
     let invited: Value = starting
@@ -259,8 +259,8 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
         [1, 2]
     );
 
-    chair.takes(&calm, crate::base::routes::OVERLAPPING.as_bytes());
-    chair.takes(&late, crate::base::routes::OVERLAPPING.as_bytes());
+    chair.import_roll(&calm, crate::base::routes::OVERLAPPING.as_bytes());
+    chair.import_roll(&late, crate::base::routes::OVERLAPPING.as_bytes());
     let members =
         json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
     let ends_on = day(server, 1000);
@@ -330,7 +330,7 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
 
     // People vary suffixes, brackets and full-width characters. Similar names are shown only if the
     // name as entered has no match.
-    let operator = server.signs_in(&operator.login, PASSWORD);
+    let operator = server.sign_in(&operator.login, PASSWORD);
     let garden = "南湖花园";
     let village = "南湖新村（二期）";
     let yard = "幸福１号院Ａ区";

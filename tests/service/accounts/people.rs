@@ -7,8 +7,8 @@ use crate::support::server::{PASSWORD, Server, secret};
 
 fn an_operator_creates_a_community_and_its_chair_invites_the_staff(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let path = format!("/api/v1/communities/{community}");
     let seen = chair.get(&path).ok(200);
@@ -18,7 +18,7 @@ fn an_operator_creates_a_community_and_its_chair_invites_the_staff(server: &Serv
     );
 
     for role in ["member", "teller", "canvasser", "auditor"] {
-        let person = chair.brings(&community, role);
+        let person = chair.add_staff(&community, role);
         let me = person.get("/api/v1/me").ok(200);
         assert_eq!(me["roles"], json!([{ "community": community, "role": role, "buildings": [] }]));
         assert_eq!(me["operator"], false);
@@ -37,8 +37,8 @@ fn an_operator_creates_a_community_and_its_chair_invites_the_staff(server: &Serv
 
 fn staff_cannot_appoint_their_own_superiors(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let path = format!("/api/v1/communities/{community}/invitations");
 
     for role in ["chair", "supervisor"] {
@@ -52,20 +52,20 @@ fn staff_cannot_appoint_their_own_superiors(server: &Server) {
     );
 
     for role in ["member", "teller", "canvasser", "auditor"] {
-        let person = chair.brings(&community, role);
+        let person = chair.add_staff(&community, role);
         person.post(&path, &json!({ "role": role })).problem(403, "forbidden");
     }
     operator
-        .brings(&community, "supervisor")
+        .add_staff(&community, "supervisor")
         .post(&path, &json!({ "role": "member" }))
         .problem(403, "forbidden");
 }
 
 fn an_invitation_is_rejected_once_used_withdrawn_or_a_week_old(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let used = operator.invites(&community, "chair");
-    let chair = server.accepts(&used);
+    let community = operator.create_community("湖光小区");
+    let used = operator.invite(&community, "chair");
+    let chair = server.accept_invitation(&used);
     let newcomer = |secret: &str, login: &str| {
         server.post(
             "/api/v1/invitations/accept",
@@ -84,10 +84,10 @@ fn an_invitation_is_rejected_once_used_withdrawn_or_a_week_old(server: &Server) 
     newcomer(&secret(made["link"].as_str().unwrap()), "second")
         .problem(410, "invitation_worthless");
 
-    let late = chair.invites(&community, "member");
+    let late = chair.invite(&community, "member");
     server.wait(7 * 24 * 3600);
     newcomer(&late, "second").problem(410, "invitation_worthless");
-    let chair = server.signs_in(&chair.login, PASSWORD);
+    let chair = server.sign_in(&chair.login, PASSWORD);
     let states: Vec<Value> = chair.get(&path).ok(200)["items"]
         .as_array()
         .unwrap()
@@ -99,9 +99,9 @@ fn an_invitation_is_rejected_once_used_withdrawn_or_a_week_old(server: &Server) 
 
 fn a_rejected_login_name_does_not_use_up_the_invitation(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let link = chair.invites(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let link = chair.invite(&community, "member");
     let accept = |login: &str, name: &str, phone: &str, password: &str| {
         let body = json!({
             "secret": link,
@@ -136,17 +136,17 @@ fn a_rejected_login_name_does_not_use_up_the_invitation(server: &Server) {
 
 fn one_account_can_hold_roles_in_two_communities(server: &Server) {
     let operator = server.operator();
-    let first = operator.founds("湖光小区");
-    let second = operator.founds("南湖小区");
-    let chair = operator.brings(&first, "chair");
+    let first = operator.create_community("湖光小区");
+    let second = operator.create_community("南湖小区");
+    let chair = operator.add_staff(&first, "chair");
 
-    let link = operator.invites(&second, "supervisor");
+    let link = operator.invite(&second, "supervisor");
     chair.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
     chair
         .post("/api/v1/invitations/join", &json!({ "secret": link }))
         .problem(410, "invitation_worthless");
 
-    let again = operator.invites(&second, "supervisor");
+    let again = operator.invite(&second, "supervisor");
     chair.post("/api/v1/invitations/join", &json!({ "secret": again })).problem(409, "role_held");
     let names: Vec<Value> = chair.get("/api/v1/communities").ok(200)["items"]
         .as_array()
@@ -162,10 +162,10 @@ fn one_account_can_hold_roles_in_two_communities(server: &Server) {
 
 fn another_community_is_reported_as_not_found(server: &Server) {
     let operator = server.operator();
-    let ours = operator.founds("湖光小区");
-    let theirs = operator.founds("南湖小区");
-    let chair = operator.brings(&ours, "chair");
-    let stranger = operator.brings(&theirs, "chair");
+    let ours = operator.create_community("湖光小区");
+    let theirs = operator.create_community("南湖小区");
+    let chair = operator.add_staff(&ours, "chair");
+    let stranger = operator.add_staff(&theirs, "chair");
 
     let nowhere = chair
         .get("/api/v1/communities/01890000-0000-7000-8000-000000000000")
@@ -194,9 +194,9 @@ fn another_community_is_reported_as_not_found(server: &Server) {
 
 fn revoking_a_role_takes_effect_immediately(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let member = chair.brings(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let member = chair.add_staff(&community, "member");
     let path = format!("/api/v1/communities/{community}");
     member.get(&path).ok(200);
 
@@ -210,14 +210,14 @@ fn revoking_a_role_takes_effect_immediately(server: &Server) {
 
 fn dismissed_staff_cannot_return_through_an_earlier_link(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let first = operator.brings(&community, "chair");
-    let second = operator.brings(&community, "chair");
-    let member = second.brings(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let first = operator.add_staff(&community, "chair");
+    let second = operator.add_staff(&community, "chair");
+    let member = second.add_staff(&community, "member");
     let path = format!("/api/v1/communities/{community}");
 
     // Create both an invitation and a password reset link for another account.
-    let link = first.invites(&community, "member");
+    let link = first.invite(&community, "member");
     let reset = first.request("POST", &format!("{path}/staff/{}/reset", member.id)).send().ok(201);
     let reset = secret(reset["link"].as_str().unwrap());
 
@@ -248,16 +248,16 @@ fn dismissed_staff_cannot_return_through_an_earlier_link(server: &Server) {
     );
 
     // Invitations from the remaining chair still work.
-    accept(&second.invites(&community, "member"), "third").ok(201);
+    accept(&second.invite(&community, "member"), "third").ok(201);
 }
 
 fn replaying_a_stored_response_checks_current_permissions(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let member = chair.brings(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let member = chair.add_staff(&community, "member");
     let path = format!("/api/v1/communities/{community}");
-    let version = chair.takes(
+    let version = chair.import_roll(
         &community,
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n1,1,101,89.56,张三,990104194702218134,13904317788\n".as_bytes(),
     );
@@ -287,13 +287,13 @@ fn replaying_a_stored_response_checks_current_permissions(server: &Server) {
 
 fn the_last_chair_cannot_be_removed(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let role = format!("/api/v1/communities/{community}/staff/{}/roles/chair", chair.id);
     chair.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(403, "not_superior");
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(409, "last_chair");
 
-    let [second, third] = [(); 2].map(|()| operator.brings(&community, "chair"));
+    let [second, third] = [(); 2].map(|()| operator.add_staff(&community, "chair"));
     second.request("DELETE", &role).header("If-Match", "\"1\"").send().problem(403, "not_superior");
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
     third
@@ -305,8 +305,8 @@ fn the_last_chair_cannot_be_removed(server: &Server) {
 
 fn concurrent_edits_do_not_overwrite_each_other(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let path = format!("/api/v1/communities/{community}");
     let etag = operator.get(&path).etag();
     let about = |name: &str| json!({ "name": name, "address": "湖光路1号", "rules": "national" });
@@ -328,8 +328,8 @@ fn concurrent_edits_do_not_overwrite_each_other(server: &Server) {
 
 fn canvassers_are_assigned_buildings_and_property_staff_cannot_handle_votes(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let path = format!("/api/v1/communities/{community}");
     let invitations = format!("{path}/invitations");
 
@@ -345,7 +345,7 @@ fn canvassers_are_assigned_buildings_and_property_staff_cannot_handle_votes(serv
     let made = chair
         .post(&invitations, &json!({ "role": "canvasser", "buildings": ["1栋", " 2栋 ", "1栋"] }))
         .ok(201);
-    let canvasser = server.accepts(&secret(made["link"].as_str().unwrap()));
+    let canvasser = server.accept_invitation(&secret(made["link"].as_str().unwrap()));
     assert_eq!(canvasser.get("/api/v1/me").ok(200)["roles"][0]["buildings"], json!(["1栋", "2栋"]));
     canvasser.get(&format!("{path}/staff")).problem(403, "forbidden");
 
@@ -372,9 +372,9 @@ fn canvassers_are_assigned_buildings_and_property_staff_cannot_handle_votes(serv
 
 fn viewing_a_phone_number_is_logged(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let member = chair.brings(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let member = chair.add_staff(&community, "member");
     let path = format!("/api/v1/communities/{community}");
     let contact = format!("{path}/staff/{}/contact", member.id);
 
@@ -382,7 +382,7 @@ fn viewing_a_phone_number_is_logged(server: &Server) {
     assert_eq!(chair.post(&contact, &json!({ "purpose": "call" })).ok(200)["phone"], "13804312345");
     operator.post(&contact, &json!({ "purpose": "call" })).problem(403, "forbidden");
     chair
-        .brings(&community, "auditor")
+        .add_staff(&community, "auditor")
         .post(&contact, &json!({ "purpose": "call" }))
         .problem(403, "forbidden");
 
@@ -403,11 +403,11 @@ fn viewing_a_phone_number_is_logged(server: &Server) {
 
 fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let path = format!("/api/v1/communities/{community}/audit");
     for _ in 0..4 {
-        chair.invites(&community, "member");
+        chair.invite(&community, "member");
     }
 
     let mut entries = Vec::new();
@@ -434,10 +434,10 @@ fn the_audit_log_forms_one_hash_chain_across_pages(server: &Server) {
     }
 
     for role in ["member", "teller", "canvasser"] {
-        chair.brings(&community, role).get(&path).problem(403, "forbidden");
+        chair.add_staff(&community, role).get(&path).problem(403, "forbidden");
     }
     operator.get(&path).problem(403, "forbidden");
-    operator.brings(&community, "supervisor").get(&path).ok(200);
+    operator.add_staff(&community, "supervisor").get(&path).ok(200);
 }
 
 stories!(

@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::upkeep::durability::changes_the_key;
+use crate::upkeep::durability::rotate_vault_key;
 
-/// The phone number of every account created by [`Server::accepts`].
+/// The phone number of every account created by [`Server::accept_invitation`].
 const PHONE: &str = "13804312345";
 const NEW_PHONE: &str = "13904310002";
 const OTHER_PASSWORD: &str = "秋天的湖光也好看2021";
@@ -25,13 +25,13 @@ macro_rules! tests_with_fourth_set {
 
             #[test]
             fn sqlite() {
-                super::$name(&Server::of_the_program_with(None, &FOURTH_SET));
+                super::$name(&Server::spawn_with(None, &FOURTH_SET));
             }
 
             #[test]
             #[ignore = "needs PostgreSQL"]
             fn postgres() {
-                super::$name(&Server::of_the_program_with(Some(Database::migrated()), &FOURTH_SET));
+                super::$name(&Server::spawn_with(Some(Database::migrated()), &FOURTH_SET));
             }
         }
     )+};
@@ -101,8 +101,8 @@ fn set_second_factor(operator: &Person<'_>, body: &Value) -> Answer {
 /// id.
 fn set_up_second_factor(server: &Server) -> (Person<'_>, String, Person<'_>) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     set_second_factor(&operator, &json!({ "is_on": true, "code": own_code(server, &operator) }))
         .ok(200);
     (operator, community, chair)
@@ -189,7 +189,7 @@ fn a_new_browser_needs_a_code_and_is_remembered_for_thirty_days(server: &Server)
 
 fn links_do_not_bypass_the_code_and_the_member_is_notified_of_a_reset(server: &Server) {
     let (_, community, chair) = set_up_second_factor(server);
-    let link = chair.invites(&community, "member");
+    let link = chair.invite(&community, "member");
     assert_eq!(
         server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["needs_code"],
         true
@@ -284,10 +284,10 @@ fn an_api_client_can_sign_in_with_a_token_until_it_is_revoked(server: &Server) {
     let token = made["token"].as_str().unwrap();
     let path = format!("/api/v1/tokens/{}", made["id"].as_str().unwrap());
     assert_eq!(operator.get(SWITCH).ok(200)["programs"], json!([operator.login]));
-    assert!(server.stolen().is_none_or(|disk| !disk.contains(token)));
+    assert!(server.raw_database().is_none_or(|disk| !disk.contains(token)));
 
     server.try_sign_in(&operator.login, token).problem(401, "sign_in_failed");
-    let program = server.signs_in(&chair.login, token);
+    let program = server.sign_in(&chair.login, token);
     program.get(&format!("/api/v1/communities/{community}")).ok(200);
     make(token, Some(own_code(server, &chair))).problem(401, "sign_in_failed");
     let listed = operator.get("/api/v1/system/tokens").ok(200)["items"][0].clone();
@@ -319,7 +319,7 @@ fn enabling_the_second_factor_cannot_lock_the_operator_out(server: &Server) {
     save(json!({ "name": "王小明" }));
     set_second_factor(&operator, &json!({ "is_on": true, "code": code }))
         .problem(403, "phone_required");
-    server.signs_in(&operator.login, PASSWORD);
+    server.sign_in(&operator.login, PASSWORD);
 
     save(json!({ "name": "王小明", "phone": PHONE }));
     assert_eq!(
@@ -329,7 +329,7 @@ fn enabling_the_second_factor_cannot_lock_the_operator_out(server: &Server) {
     set_second_factor(&operator, &json!({ "is_on": false })).problem(403, "sign_in_code_required");
     set_second_factor(&operator, &json!({ "is_on": false, "code": own_code(server, &operator) }))
         .ok(200);
-    server.signs_in(&operator.login, PASSWORD);
+    server.sign_in(&operator.login, PASSWORD);
 }
 
 tests_with_fourth_set!(
@@ -342,11 +342,11 @@ tests_with_fourth_set!(
 
 #[test]
 fn a_cli_sign_in_code_works_when_the_phone_number_cannot_be_decrypted() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let login = server.operator().login;
     assert_eq!(admin(&server, &["second-factor", "on", "--sms-templates", "4"], "").0, 0);
-    changes_the_key(&server)();
-    let server = server.started_again();
+    rotate_vault_key(&server)();
+    let server = server.restarted();
 
     server.try_sign_in(&login, PASSWORD).problem(403, "sign_in_code_required");
     let (_, printed) = admin(&server, &["sign-in-code", &login], "");
@@ -357,9 +357,9 @@ fn a_cli_sign_in_code_works_when_the_phone_number_cannot_be_decrypted() {
 
 #[test]
 fn a_powershell_script_is_listed_as_an_api_client() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let operator = server.operator();
-    let link = operator.invites(&operator.founds("湖光小区"), "chair");
+    let link = operator.invite(&operator.create_community("湖光小区"), "chair");
     server
         .post(
             "/api/v1/invitations/accept",
@@ -389,12 +389,12 @@ fn a_powershell_script_is_listed_as_an_api_client() {
 #[test]
 fn community_staff_cannot_exhaust_the_code_quota_of_supervisors_and_operators() {
     // This daily quota allows 200 staff codes.
-    let server =
-        Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-per-day", "1000"]);
+    let server = Server::spawn_with(None, &["--sms-templates", "4", "--sms-per-day", "1000"]);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let [chair, supervisor] = ["chair", "supervisor"].map(|role| operator.brings(&community, role));
-    let members: Vec<Person<'_>> = (0..20).map(|_| chair.brings(&community, "member")).collect();
+    let community = operator.create_community("湖光小区");
+    let [chair, supervisor] =
+        ["chair", "supervisor"].map(|role| operator.add_staff(&community, role));
+    let members: Vec<Person<'_>> = (0..20).map(|_| chair.add_staff(&community, "member")).collect();
     set_second_factor(&operator, &json!({ "is_on": true, "code": own_code(&server, &operator) }))
         .ok(200);
 
@@ -418,14 +418,14 @@ fn community_staff_cannot_exhaust_the_code_quota_of_supervisors_and_operators() 
 /// The server uses template set 1, so it cannot send staff codes.
 #[test]
 fn the_cli_restores_access_when_no_code_can_be_sent() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let operator = server.operator();
     assert!(operator.get(SWITCH).ok(200)["obstacle"]["zh"].is_string());
     set_second_factor(&operator, &json!({ "is_on": true, "code": "000000" }))
         .problem(409, "staff_code_not_sent");
     let (code, printed) = admin(&server, &["second-factor", "on"], "");
     assert!(code == 2 && printed.contains("--sms-templates 4"), "{printed}");
-    server.signs_in(&operator.login, PASSWORD);
+    server.sign_in(&operator.login, PASSWORD);
 
     let (code, printed) = admin(&server, &["second-factor", "on", "--sms-templates", "4"], "");
     assert!(code == 0 && printed.contains("sign-in-code"), "{printed}");
@@ -453,7 +453,7 @@ fn the_cli_restores_access_when_no_code_can_be_sent() {
 
     assert_eq!(admin(&server, &["second-factor", "off"], "").0, 0);
     assert_eq!(
-        server.signs_in(&operator.login, PASSWORD).get("/api/v1/me/profile").ok(200)["phone"],
+        server.sign_in(&operator.login, PASSWORD).get("/api/v1/me/profile").ok(200)["phone"],
         NEW_PHONE
     );
 }

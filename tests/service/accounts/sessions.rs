@@ -15,7 +15,7 @@ fn a_wrong_password_and_an_unknown_login_look_the_same(server: &Server) {
         server.try_sign_in("nobody-of-this-name", "wrong password").problem(401, "sign_in_failed");
     assert_eq!(wrong["title"], unknown["title"]);
     server.try_sign_in(&"x".repeat(101), PASSWORD).problem(401, "sign_in_failed");
-    server.signs_in(&operator.login.to_uppercase(), PASSWORD);
+    server.sign_in(&operator.login.to_uppercase(), PASSWORD);
 }
 
 fn repeated_wrong_passwords_lock_a_login_for_increasing_periods(server: &Server) {
@@ -36,11 +36,11 @@ fn repeated_wrong_passwords_lock_a_login_for_increasing_periods(server: &Server)
     server.wait(31);
     server.try_sign_in(&operator.login, PASSWORD).problem(429, "locked");
     server.wait(31);
-    server.signs_in(&operator.login, PASSWORD);
+    server.sign_in(&operator.login, PASSWORD);
 
     // A successful sign-in resets the failure count.
     server.try_sign_in(&operator.login, "wrong password").problem(401, "sign_in_failed");
-    server.signs_in(&operator.login, PASSWORD);
+    server.sign_in(&operator.login, PASSWORD);
 }
 
 fn an_access_token_lasts_fifteen_minutes_and_can_be_renewed(server: &Server) {
@@ -75,7 +75,7 @@ fn reusing_a_refresh_cookie_ends_the_session_for_both_holders(server: &Server) {
     operator.get("/api/v1/me").problem(401, "session_ended");
 
     // Other sessions of the same account are not affected.
-    server.signs_in(&operator.login, PASSWORD).get("/api/v1/me").ok(200);
+    server.sign_in(&operator.login, PASSWORD).get("/api/v1/me").ok(200);
 }
 
 fn only_the_original_caller_can_repeat_a_renewal_whose_response_was_lost(server: &Server) {
@@ -160,11 +160,11 @@ fn signing_out_ends_the_session_at_once(server: &Server) {
 
 fn a_session_expires_when_idle_and_after_two_weeks_at_most(server: &Server) {
     let operator = server.operator();
-    let other = server.signs_in(&operator.login, PASSWORD);
+    let other = server.sign_in(&operator.login, PASSWORD);
     server.wait(12 * 3600);
     server.refresh(&other.cookie).problem(401, "session_ended");
 
-    let mut cookie = server.signs_in(&operator.login, PASSWORD).cookie;
+    let mut cookie = server.sign_in(&operator.login, PASSWORD).cookie;
     let mut hours = 0;
     let ended = loop {
         let answer = server.refresh(&cookie);
@@ -183,7 +183,7 @@ fn a_session_expires_when_idle_and_after_two_weeks_at_most(server: &Server) {
 
 fn a_new_password_ends_all_other_sessions(server: &Server) {
     let operator = server.operator();
-    let elsewhere = server.signs_in(&operator.login, PASSWORD);
+    let elsewhere = server.sign_in(&operator.login, PASSWORD);
     let change = |old: &str, new: &str| {
         operator
             .request("PUT", "/api/v1/me/password")
@@ -198,15 +198,15 @@ fn a_new_password_ends_all_other_sessions(server: &Server) {
     operator.get("/api/v1/me").ok(200);
     elsewhere.get("/api/v1/me").problem(401, "session_ended");
     server.try_sign_in(&operator.login, PASSWORD).problem(401, "sign_in_failed");
-    server.signs_in(&operator.login, OTHER_PASSWORD);
+    server.sign_in(&operator.login, OTHER_PASSWORD);
 }
 
 fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
     let operator = server.operator();
-    let ours = operator.founds("湖光小区");
-    let theirs = operator.founds("南湖小区");
-    let chair = operator.brings(&ours, "chair");
-    let member = chair.brings(&ours, "member");
+    let ours = operator.create_community("湖光小区");
+    let theirs = operator.create_community("南湖小区");
+    let chair = operator.add_staff(&ours, "chair");
+    let member = chair.add_staff(&ours, "member");
     let reset = |community: &str, account: &str| {
         format!("/api/v1/communities/{community}/staff/{account}/reset")
     };
@@ -226,10 +226,10 @@ fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
     reset_with(&link, OTHER_PASSWORD).ok(204);
     reset_with(&link, OTHER_PASSWORD).problem(410, "invitation_worthless");
     member.get("/api/v1/me").problem(401, "session_ended");
-    let member = server.signs_in(&member.login, OTHER_PASSWORD);
+    let member = server.sign_in(&member.login, OTHER_PASSWORD);
 
     // A chair cannot reset an account that has a higher role in another community.
-    let elsewhere = operator.invites(&theirs, "chair");
+    let elsewhere = operator.invite(&theirs, "chair");
     member.post("/api/v1/invitations/join", &json!({ "secret": elsewhere })).ok(204);
     chair.request("POST", &reset(&ours, &member.id)).send().problem(403, "not_superior");
     operator.request("POST", &reset(&ours, &member.id)).send().ok(201);
@@ -239,7 +239,7 @@ fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
     let reset_secret = secret(link["link"].as_str().unwrap());
     let accept = json!({ "secret": reset_secret, "login": "newcomer", "name": "李四", "password": PASSWORD });
     server.post("/api/v1/invitations/accept", &accept).problem(422, "invitation_of_other_kind");
-    let invited = chair.invites(&ours, "auditor");
+    let invited = chair.invite(&ours, "auditor");
     server
         .post(
             "/api/v1/invitations/reset",
@@ -269,7 +269,7 @@ stories!(
 /// secrets and a test clock.
 #[test]
 fn the_binary_hashes_passwords_at_full_cost() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     server.operator();
-    assert!(server.stolen().unwrap().contains("$argon2id$v=19$m=19456,t=2,p=1$"));
+    assert!(server.raw_database().unwrap().contains("$argon2id$v=19$m=19456,t=2,p=1$"));
 }

@@ -12,7 +12,7 @@ fn entries(reader: &Person<'_>, path: &str) -> Vec<Value> {
 
 fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
     let operator = server.operator();
-    let chair = operator.brings(&operator.founds("湖光小区"), "chair");
+    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
 
     for login in [
         "typed-password-here",
@@ -48,7 +48,7 @@ fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
     assert_eq!(own[0]["client"], "Mozilla/5.0 (Guesser)");
     assert!(
         server
-            .stolen()
+            .raw_database()
             .is_none_or(|disk| !disk.contains("Guesser") && !disk.contains("typed-password-here"))
     );
 
@@ -61,18 +61,18 @@ fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
 
     let of_chair = format!("/api/v1/system/sign-ins?q={}", chair.login);
     (0..6).for_each(|_| server.wait(183 * 86_400 / 6));
-    assert_eq!(entries(&server.signs_in(&operator.login, PASSWORD), &of_chair).len(), 6);
+    assert_eq!(entries(&server.sign_in(&operator.login, PASSWORD), &of_chair).len(), 6);
 
     server.wait(2 * 86_400);
-    let operator = server.signs_in(&operator.login, PASSWORD);
+    let operator = server.sign_in(&operator.login, PASSWORD);
     wait_for("old entries are erased", || entries(&operator, &of_chair).is_empty());
     assert_eq!(entries(&operator, "/api/v1/me/sign-ins").len(), 2);
 }
 
 fn ending_other_sessions_affects_only_the_callers_account(server: &Server) {
     let operator = server.operator();
-    let chair = operator.brings(&operator.founds("湖光小区"), "chair");
-    let elsewhere = server.signs_in(&chair.login, PASSWORD);
+    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
+    let elsewhere = server.sign_in(&chair.login, PASSWORD);
     assert_eq!(
         chair.get("/api/v1/me/security").ok(200),
         json!({ "needs_code": false, "other_sessions": 1 })

@@ -20,10 +20,10 @@ fn task_count(reader: &Person<'_>, kind: &str) -> Option<Value> {
 
 fn the_supervisor_is_warned_of_many_logged_accesses_in_one_day(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     let [chair, member, supervisor] =
-        ["chair", "member", "supervisor"].map(|role| operator.brings(&community, role));
-    chair.takes(&community, OVERLAPPING.as_bytes());
+        ["chair", "member", "supervisor"].map(|role| operator.add_staff(&community, role));
+    chair.import_roll(&community, OVERLAPPING.as_bytes());
     let path = format!("/api/v1/communities/{community}");
     let unit = chair.get(&format!("{path}/roll/units")).ok(200)["items"][0]["id"]
         .as_str()
@@ -31,14 +31,14 @@ fn the_supervisor_is_warned_of_many_logged_accesses_in_one_day(server: &Server) 
         .to_owned();
 
     let view_owner = |times| {
-        let member = server.signs_in(&member.login, PASSWORD);
+        let member = server.sign_in(&member.login, PASSWORD);
         for _ in 0..times {
             member
                 .post(&format!("{path}/roll/units/{unit}/look"), &json!({ "purpose": "call" }))
                 .ok(200);
         }
     };
-    let sign_in_again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
+    let sign_in_again = |person: &Person<'_>| server.sign_in(&person.login, PASSWORD);
 
     view_owner(5);
     server.wait(2 * 86_400);
@@ -62,9 +62,9 @@ fn the_supervisor_is_warned_of_many_logged_accesses_in_one_day(server: &Server) 
 
 fn the_supervisor_is_warned_of_accounts_still_active_after_their_term(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds_under("湖光小区", "national");
-    let [chair, _, _, supervisor] =
-        ["chair", "member", "auditor", "supervisor"].map(|role| operator.brings(&community, role));
+    let community = operator.create_community_with_rules("湖光小区", "national");
+    let [chair, _, _, supervisor] = ["chair", "member", "auditor", "supervisor"]
+        .map(|role| operator.add_staff(&community, role));
 
     let members =
         json!([{ "name": "周五", "office": "director" }, { "name": "吴八" }, { "name": "赵六" }]);
@@ -79,16 +79,16 @@ fn the_supervisor_is_warned_of_accounts_still_active_after_their_term(server: &S
 
     (0..10).for_each(|_| server.wait(43 * 86_400));
     let [operator, chair, supervisor] =
-        [operator, chair, supervisor].map(|person| server.signs_in(&person.login, PASSWORD));
+        [operator, chair, supervisor].map(|person| server.sign_in(&person.login, PASSWORD));
     assert_eq!(
         [&supervisor, &chair].map(|reader| task_count(reader, "accounts_outlived")),
         [Some(json!(2)), None]
     );
 
     // A new account for the next election is not flagged, unless the former chair invited it.
-    operator.brings(&community, "member");
+    operator.add_staff(&community, "member");
     assert_eq!(task_count(&supervisor, "accounts_outlived"), Some(json!(2)));
-    chair.brings(&community, "member");
+    chair.add_staff(&community, "member");
     assert_eq!(task_count(&supervisor, "accounts_outlived"), Some(json!(3)));
 }
 

@@ -33,7 +33,7 @@ fn casting_has_no_cors_headers_by_default() {
 #[test]
 fn only_listed_origins_get_cors_headers_and_only_for_casting_and_public_data() {
     let list = "http://localhost:5173, https://App.example.cn:443/";
-    let server = Server::of_the_program_with(None, &["--cors-origins", list]);
+    let server = Server::spawn_with(None, &["--cors-origins", list]);
 
     // The poll does not exist, which also shows that an app can read errors.
     for (method, rest) in [("GET", ""), ("GET", "/turnout"), ("POST", "/ballots")] {
@@ -86,7 +86,7 @@ fn cors_option_is_refused_unless_every_entry_is_an_origin() {
     ] {
         let list = format!("{APP},{entry}");
         let error =
-            program(&["demo", "--empty", "--port", "0", "--cors-origins", &list]).impossible();
+            program(&["demo", "--empty", "--port", "0", "--cors-origins", &list]).expect_error();
         assert!(error.contains(&format!("--cors-origins: {entry}:")), "{error}");
     }
 }

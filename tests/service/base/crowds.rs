@@ -95,7 +95,7 @@ fn flood_objections(server: &Server) {
 }
 
 fn flood_claims(server: &Server) {
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let held = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
     held.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
     execute(
@@ -120,7 +120,7 @@ fn flood_claims(server: &Server) {
     // Each community has its own quota.
     let other = submit(
         server,
-        &server.operator().founds("东风小区"),
+        &server.operator().create_community("东风小区"),
         &of("1-1-101", "张三", "13904310003"),
     );
     other.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
@@ -153,8 +153,9 @@ fn a_flood_of_objections_does_not_block_disputing_a_ballot() {
 fn the_issue_limit_applies_per_community() {
     let server = Server::on_sqlite();
     let operator = server.operator();
-    let [flooded, other] = ["湖光小区", "东风小区"]
-        .map(|name| format!("/api/v1/public/communities/{}/issues", operator.founds(name)));
+    let [flooded, other] = ["湖光小区", "东风小区"].map(|name| {
+        format!("/api/v1/public/communities/{}/issues", operator.create_community(name))
+    });
     let raise = |path: &str, text: &str| {
         server.post(
             path,
@@ -175,10 +176,10 @@ fn the_issue_limit_applies_per_community() {
 
 #[test]
 fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
-    let server = Server::of_the_program_with(None, &["--proxies", "1"]);
+    let server = Server::spawn_with(None, &["--proxies", "1"]);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
     let stall = |address: &str| {
         let mut stream = TcpStream::connect(server.address()).unwrap();
@@ -198,13 +199,13 @@ fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
 
     let _many: Vec<TcpStream> = (2..34).map(|last| stall(&format!("203.0.113.{last}"))).collect();
     held.asks(&server).ok(200);
-    chair.uploads(&community, ROLL.as_bytes());
+    chair.upload_roll(&community, ROLL.as_bytes());
 }
 
 #[test]
 #[ignore = "tests scale"]
 fn large_uploads_are_queued_until_the_address_reaches_its_quota() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let open = Open::new(&server, 6);
     let teller = open.poll.appoints("teller");
     let ballots: Vec<_> = open
@@ -213,7 +214,7 @@ fn large_uploads_are_queued_until_the_address_reaches_its_quota() {
         .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
         .collect();
 
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let claims: Vec<_> = (0..4)
         .map(|_| submit(&server, &community, &of("3-2-501", "王小明", "13904310001")))
         .collect();

@@ -29,7 +29,7 @@ fn a_deadlock_is_retried_and_counted_when_the_server_speaks_another_language() {
     PgConnection::establish(server.database()).unwrap().batch_execute(DEADLOCK_ONCE).unwrap();
     let retries = read_metric(&server, "yepiao_database_retries_total");
 
-    operator.founds("湖光小区");
+    operator.create_community("湖光小区");
 
     assert_eq!(read_metric(&server, "yepiao_database_retries_total"), retries + 1);
 }

@@ -152,7 +152,10 @@ fn every_schema_has_a_unique_name() {
 
     let mut names = Vec::new();
     for folder in ["crates/api/src", "crates/api-routes/src"] {
-        collect_schema_names(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut names);
+        collect_schema_names(
+            &std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder),
+            &mut names,
+        );
     }
     assert!(names.len() > 100, "the sources are read");
 

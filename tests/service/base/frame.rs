@@ -140,7 +140,7 @@ fn a_repeated_idempotency_key_replays_the_response_without_acting_twice(server: 
 
     // Keys expire after a day.
     server.wait(24 * 3600);
-    let operator = server.signs_in(&operator.login, PASSWORD);
+    let operator = server.sign_in(&operator.login, PASSWORD);
     let later = operator
         .request("POST", "/api/v1/communities")
         .header("Idempotency-Key", "k1")
@@ -150,7 +150,7 @@ fn a_repeated_idempotency_key_replays_the_response_without_acting_twice(server: 
 }
 
 fn a_visitor_can_retry_with_an_idempotency_key(server: &Server) {
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let path = format!("/api/v1/public/communities/{community}/claims");
     let claim = |name: &str| claims::of("3-2-501", name, "13904310001");
     let send = |body: &serde_json::Value| {
@@ -194,8 +194,8 @@ fn concurrent_requests_with_one_idempotency_key_act_once(server: &Server) {
 
 fn concurrent_writes_all_succeed(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let path = format!("/api/v1/communities/{community}/invitations");
 
     std::thread::scope(|scope| {
@@ -220,9 +220,9 @@ fn concurrent_writes_all_succeed(server: &Server) {
 
 fn pagination_is_stable_while_items_are_added(server: &Server) {
     let operator = server.operator();
-    let ids: Vec<String> = (0..5).map(|n| operator.founds(&format!("小区{n}"))).collect();
+    let ids: Vec<String> = (0..5).map(|n| operator.create_community(&format!("小区{n}"))).collect();
     let first = operator.get("/api/v1/communities?limit=2").ok(200);
-    operator.founds("后来的");
+    operator.create_community("后来的");
 
     let mut seen: Vec<String> = Vec::new();
     let mut page = first;
@@ -261,7 +261,7 @@ stories!(
 /// New connections are refused while the request is finishing.
 #[test]
 fn a_graceful_shutdown_finishes_requests_in_flight() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let mut stream = TcpStream::connect(server.address()).unwrap();
     stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
     let body = json!({ "login": "nobody", "password": "wrong password" }).to_string();
@@ -282,7 +282,7 @@ fn a_graceful_shutdown_finishes_requests_in_flight() {
     stream.write_all(first.as_bytes()).unwrap();
     server.get("/health/live").ok(200);
 
-    server.told_to_stop();
+    server.request_stop();
     wait_for("it takes no more connections", || TcpStream::connect(server.address()).is_err());
 
     stream.write_all(rest.as_bytes()).unwrap();

@@ -54,10 +54,10 @@ pub(crate) fn saves(person: &Person<'_>, path: &str) -> Answer {
 
 fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let teller = operator.brings(&community, "teller");
-    chair.takes(&community, ROLL.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let teller = operator.add_staff(&community, "teller");
+    chair.import_roll(&community, ROLL.as_bytes());
 
     let units = format!("/api/v1/communities/{community}/roll/units");
     let search = |person: &Person<'_>, words: &str| {
@@ -102,10 +102,10 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
 
 fn searching_voters_by_full_name_requires_permission(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let teller = operator.brings(&community, "teller");
-    let version = chair.takes(&community, ROLL.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let teller = operator.add_staff(&community, "teller");
+    let version = chair.import_roll(&community, ROLL.as_bytes());
 
     let voters = format!(
         "/api/v1/communities/{community}/roll/versions/{}/voters",
@@ -137,8 +137,8 @@ fn searching_voters_by_full_name_requires_permission(server: &Server) {
 
 fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let numbers: Vec<String> = ["3-2-501", "1-1-101", "1-1-102", "2-1-101"]
         .map(|unit| {
             claims::submit(
@@ -220,9 +220,9 @@ fn claims_can_be_filtered_sorted_and_paginated(server: &Server) {
 
 fn an_export_matches_the_list_and_is_logged(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    chair.takes(&community, ROLL.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    chair.import_roll(&community, ROLL.as_bytes());
 
     let units = format!("/api/v1/communities/{community}/roll/units");
     let saved = saves(&chair, &format!("{units}?order=largest&state=residential&limit=1"));
@@ -310,7 +310,7 @@ fn objections_and_nominations_are_listed_as_open_until_handled(server: &Server) 
     assert!(saved[1].contains(&"=某户面积与证不符".to_owned()), "{saved:?}");
 
     let election = Election::nominating(server);
-    let nominee = election.nominates("103", &form());
+    let nominee = election.nominate("103", &form());
     let list = format!("{}/nominations", election.path());
     let page = |query: &str| column(&election.chair.get(&format!("{list}?{query}")).ok(200), "id");
     assert_eq!(

@@ -14,7 +14,7 @@ fn built(page: &str) -> bool {
         || Path::new(env!("CARGO_MANIFEST_DIR")).join("src/web/dist").join(page).exists()
 }
 
-pub(crate) fn protected(answer: &Answer) {
+pub(crate) fn assert_security_headers(answer: &Answer) {
     assert_eq!(answer.header("referrer-policy"), Some("no-referrer"));
     assert_eq!(answer.header("x-content-type-options"), Some("nosniff"));
     let policy = answer.header("content-security-policy").unwrap();
@@ -34,7 +34,7 @@ fn pages_send_their_security_policy_or_report_that_they_were_not_built(server: &
         ("/trustee", "trustee.html"),
     ] {
         let answer = server.get(address);
-        protected(&answer);
+        assert_security_headers(&answer);
         assert!(answer.header("content-type").unwrap().starts_with("text/html"), "{address}");
         if built(file) {
             assert_eq!(answer.status, 200, "{address}");
@@ -90,7 +90,7 @@ fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
     let title = format!("湖光小区 · {}", poll["title"].as_str().unwrap());
 
     let page = server.get(&address);
-    protected(&page);
+    assert_security_headers(&page);
     for tag in [
         format!("<title>{title}</title>"),
         format!("<meta property=\"og:title\" content=\"{title}\">"),
@@ -103,7 +103,7 @@ fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
     assert_eq!((again(&page.etag()), again(&unknown.etag())), (304, 200));
 
     let estate = server.get(&format!("/e/{}", election.community));
-    protected(&estate);
+    assert_security_headers(&estate);
     assert!(
         estate.text.contains("<meta property=\"og:title\" content=\"湖光小区\">")
             && estate.text.contains("og:image")
@@ -160,7 +160,7 @@ fn urls_entered_by_hand_return_an_html_page(server: &Server) {
     for address in ["/vote%EF%BC%8C", "/vote", "/p/1/2", "//example.cn"] {
         server.get(address).problem(404, "not_found");
         let answer = server.request("GET", address).header("Accept", "text/html,*/*;q=0.8").send();
-        protected(&answer);
+        assert_security_headers(&answer);
         assert_eq!(answer.status, if built("start.html") { 404 } else { 503 }, "{address}");
         assert!(answer.header("content-type").unwrap().starts_with("text/html"), "{address}");
     }
@@ -210,7 +210,7 @@ fn hashed_assets_are_cached_as_immutable(server: &Server) {
             "text/javascript; charset=utf-8"
         };
         assert_eq!(answer.header("content-type"), Some(media), "{name}");
-        protected(&answer);
+        assert_security_headers(&answer);
     }
 }
 
@@ -222,7 +222,7 @@ fn each_part_of_the_manual_is_served_with_its_pictures(server: &Server) {
             continue;
         };
         let page = server.get(&format!("/help/{}", part.replace("README", "")));
-        protected(&page);
+        assert_security_headers(&page);
         let source = std::fs::read_to_string(&path).unwrap();
         let title = source.lines().next().unwrap().trim_start_matches("# ");
         assert!(
@@ -252,7 +252,7 @@ fn the_service_serves_its_openapi_document(server: &Server) {
             == crate::base::document::document()
     );
     for (address, answer) in [("/api/openapi.yaml", yaml), ("/api/openapi.json", json)] {
-        protected(&answer);
+        assert_security_headers(&answer);
         assert_eq!(
             server.request("GET", address).header("If-None-Match", &answer.etag()).send().status,
             304,
@@ -278,7 +278,7 @@ fn the_api_viewer_is_served_with_its_licences_and_may_only_add_style_attributes(
     for name in &named {
         let answer = server.get(name);
         assert_eq!(answer.status, 200, "{name}");
-        protected(&answer);
+        assert_security_headers(&answer);
     }
     let licences = server.get(named.iter().find(|name| name.ends_with(".txt")).unwrap());
     assert_eq!(licences.header("content-type"), Some("text/plain; charset=utf-8"));

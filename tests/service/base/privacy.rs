@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::assert_no_owner_data_leaks::claims;
+use crate::owners::claims;
 use crate::support::cluster::Database;
 use crate::support::election::{Election, codes, form};
 use crate::support::pictures::{GPS, photo};
@@ -14,7 +14,7 @@ const PHONE: &str = "13904317788";
 const PASSWORD: &str = "谁也猜不到的密码7788";
 
 /// Asserts that `text` contains none of the labelled values.
-pub(crate) fn nowhere(location: &str, text: &str, what: &[(&str, &str)]) {
+pub(crate) fn assert_not_leaked(location: &str, text: &str, what: &[(&str, &str)]) {
     for (name, value) in what {
         assert!(!text.contains(value), "{location} holds the {name}");
     }
@@ -37,8 +37,8 @@ fn a_code_is_distinguished_from_similar_digits() {
 
 fn assert_no_staff_data_leaks(server: Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let invitations = format!("/api/v1/communities/{community}/invitations");
     let link = chair
@@ -93,7 +93,7 @@ fn assert_no_staff_data_leaks(server: Server) {
             .send(),
     );
 
-    let member = server.signs_in(LOGIN, PASSWORD);
+    let member = server.sign_in(LOGIN, PASSWORD);
     errors.push(member.post(
         &format!("/api/v1/communities/{community}/staff/{}/contact", chair.id),
         &json!({ "purpose": PHONE }),
@@ -121,29 +121,29 @@ fn assert_no_staff_data_leaks(server: Server) {
 
     for (at, error) in errors.iter().enumerate() {
         assert!(error.status >= 400, "{at}: {}", error.text);
-        nowhere(&format!("error {at}"), &error.text, &secrets);
-        nowhere(&format!("error {at}"), &error.text, &person);
+        assert_not_leaked(&format!("error {at}"), &error.text, &secrets);
+        assert_not_leaked(&format!("error {at}"), &error.text, &person);
     }
-    nowhere("the list of staff", &staff, &secrets);
-    nowhere("the list of staff", &staff, &[("phone", PHONE)]);
+    assert_not_leaked("the list of staff", &staff, &secrets);
+    assert_not_leaked("the list of staff", &staff, &[("phone", PHONE)]);
     for (location, text) in [("the audit log", &audit), ("the figures", &metrics)] {
-        nowhere(location, text, &secrets);
-        nowhere(location, text, &person);
+        assert_not_leaked(location, text, &secrets);
+        assert_not_leaked(location, text, &person);
     }
 
     // Check what a stolen database file would reveal.
-    if let Some(text) = server.stolen() {
-        nowhere("the database", &text, &secrets);
-        nowhere("the database", &text, &[("phone", PHONE)]);
+    if let Some(text) = server.raw_database() {
+        assert_not_leaked("the database", &text, &secrets);
+        assert_not_leaked("the database", &text, &[("phone", PHONE)]);
     }
 
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     assert!(
         log.lines().filter(|line| line.contains("\"answered\"")).count() > 15,
         "requests are logged: {log}"
     );
-    nowhere("the log", &log, &secrets);
-    nowhere("the log", &log, &person);
+    assert_not_leaked("the log", &log, &secrets);
+    assert_not_leaked("the log", &log, &person);
     assert!(!log.contains("fault"), "{log}");
 }
 
@@ -186,13 +186,14 @@ fn assert_no_owner_data_leaks(server: Server) {
     form["occupation"] = note.into();
     // The nominee must not share a name with the test staff, because account names are stored in
     // plain text.
-    let nominee = election.nominates("104", &form);
+    let nominee = election.nominate("104", &form);
     let code = codes(&server, "13900000004").remove(0);
-    let sent = election.asks_for_code("101", "张三").ok(202);
+    let sent = election.request_code("101", "张三").ok(202);
     form["resume"] = format!("{name}\u{202e}").into();
-    errors.push(election.tries(("101", "张三"), &sent["challenge"], &code, &form));
-    errors.push(election.tries(
-        ("101", name),
+    errors.push(election.try_nominate("101", "张三", &sent["challenge"], &code, &form));
+    errors.push(election.try_nominate(
+        "101",
+        name,
         &sent["challenge"],
         &code,
         &crate::support::election::form(),
@@ -240,43 +241,43 @@ fn assert_no_owner_data_leaks(server: Server) {
 
     for (at, error) in errors.iter().enumerate() {
         assert!(error.status >= 400, "{at}: {}", error.text);
-        nowhere(&format!("error {at}"), &error.text, &people);
-        nowhere(&format!("error {at}"), &error.text, &secrets[..2]);
+        assert_not_leaked(&format!("error {at}"), &error.text, &people);
+        assert_not_leaked(&format!("error {at}"), &error.text, &secrets[..2]);
     }
     for text in listed.iter().chain(&open).chain(&answered) {
-        nowhere("a list", text, &people);
-        nowhere("a list", text, &secrets[..2]);
+        assert_not_leaked("a list", text, &people);
+        assert_not_leaked("a list", text, &secrets[..2]);
     }
-    if let Some(text) = server.stolen() {
-        nowhere("the database", &text, &people);
-        nowhere("the database", &text, &secrets[..2]);
+    if let Some(text) = server.raw_database() {
+        assert_not_leaked("the database", &text, &people);
+        assert_not_leaked("the database", &text, &secrets[..2]);
     }
 
-    let log = server.stopped();
-    nowhere("the log", &log, &people);
-    nowhere("the log", &log, &secrets);
+    let log = server.stop_and_read_log();
+    assert_not_leaked("the log", &log, &people);
+    assert_not_leaked("the log", &log, &secrets);
     assert!(!has_code(&log, &code), "the log holds the code");
     assert!(!log.contains("fault"), "{log}");
 }
 
 #[test]
 fn no_owner_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
-    assert_no_owner_data_leaks(Server::of_the_program(None));
+    assert_no_owner_data_leaks(Server::spawn(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_owner_data_leaks_into_logs_errors_or_metrics_postgres() {
-    assert_no_owner_data_leaks(Server::of_the_program(Some(Database::new())));
+    assert_no_owner_data_leaks(Server::spawn(Some(Database::new())));
 }
 
 #[test]
 fn no_personal_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
-    assert_no_staff_data_leaks(Server::of_the_program(None));
+    assert_no_staff_data_leaks(Server::spawn(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_personal_data_leaks_into_logs_errors_or_metrics_postgres() {
-    assert_no_staff_data_leaks(Server::of_the_program(Some(Database::new())));
+    assert_no_staff_data_leaks(Server::spawn(Some(Database::new())));
 }

@@ -3,7 +3,7 @@
 
 use serde_json::json;
 
-use crate::base::privacy::{has_code, nowhere};
+use crate::base::privacy::{assert_not_leaked, has_code};
 use crate::owners::claims;
 use crate::support::cluster::Database;
 use crate::support::election::{Election, OWNERS, codes, form, id_number};
@@ -27,9 +27,11 @@ const NOMINEE: &str = "欧阳春";
 
 /// Imports a file with a row that needs a manual correction. This version is never published.
 fn import_with_correction(election: &Election<'_>) -> Vec<Answer> {
-    let file =
-        format!("{}2,1,201,77.00,上官云,{INVALID_ID},13904317788\n", crate::support::election::roll());
-    let import = election.chair.uploads(&election.community, file.as_bytes());
+    let file = format!(
+        "{}2,1,201,77.00,上官云,{INVALID_ID},13904317788\n",
+        crate::support::election::roll()
+    );
+    let import = election.chair.upload_roll(&election.community, file.as_bytes());
     let row = election.chair.get(&format!("{import}/rows?state=waiting"));
     let line = row.ok(200)["items"][0]["line"].clone();
 
@@ -108,7 +110,7 @@ fn submit_claim_and_objection(server: &Server, election: &Election<'_>) -> Vec<A
 
 /// Publishes a candidate, posts a notice and announces the meeting.
 fn announce_election(server: &Server, election: &Election<'_>) -> (String, Vec<Answer>) {
-    let nominee = election.nominates("104", &form());
+    let nominee = election.nominate("104", &form());
     let shown = nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(60, 40)).send();
     shown.ok(200);
     election.accept(&nominee);
@@ -185,11 +187,11 @@ fn assert_no_leaks(server: Server) {
 
     for (at, answer) in answers.iter().enumerate() {
         assert!(answer.status < 300, "{at}: {}", answer.text);
-        nowhere(&format!("answer {at}, {}", answer.text), &answer.text, &personal);
-        nowhere(&format!("answer {at}"), &answer.text, &secrets);
+        assert_not_leaked(&format!("answer {at}, {}", answer.text), &answer.text, &personal);
+        assert_not_leaked(&format!("answer {at}"), &answer.text, &secrets);
         for (name, value) in &answer.headers {
-            nowhere(&format!("header {name}"), value, &personal);
-            nowhere(&format!("header {name}"), value, &secrets);
+            assert_not_leaked(&format!("header {name}"), value, &personal);
+            assert_not_leaked(&format!("header {name}"), value, &secrets);
         }
     }
 
@@ -202,26 +204,26 @@ fn assert_no_leaks(server: Server) {
     assert!(asked.len() > 60 && asked.iter().any(|path| path.contains("place=")), "{asked:?}");
     for path in &asked {
         let readable = readable(path);
-        nowhere(&format!("the address {path}"), &readable, &personal);
-        nowhere(&format!("the address {path}"), &readable, &secrets);
+        assert_not_leaked(&format!("the address {path}"), &readable, &personal);
+        assert_not_leaked(&format!("the address {path}"), &readable, &secrets);
         assert!(!has_code(&readable, &code), "the address {path} holds the code");
     }
 
-    if let Some(text) = server.stolen() {
+    if let Some(text) = server.raw_database() {
         // The published candidate's name is stored in plain text.
         let stolen: Vec<_> =
             personal.iter().copied().filter(|(_, value)| *value != NOMINEE).collect();
-        nowhere("the database", &text, &stolen);
-        nowhere("the database", &text, &secrets);
+        assert_not_leaked("the database", &text, &stolen);
+        assert_not_leaked("the database", &text, &secrets);
     }
 
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     assert!(
         log.lines().filter(|line| line.contains("\"answered\"")).count() > 60,
         "requests are logged: {log}"
     );
-    nowhere("the log", &log, &personal);
-    nowhere("the log", &log, &secrets);
+    assert_not_leaked("the log", &log, &personal);
+    assert_not_leaked("the log", &log, &secrets);
     assert!(!has_code(&log, &code), "the log holds the code");
     assert!(!log.contains("fault"), "{log}");
 }
@@ -251,11 +253,11 @@ fn readable(path: &str) -> String {
 #[test]
 fn no_personal_data_leaks_during_a_whole_poll_sqlite() {
     assert_eq!(readable("a%E6%A5%BC%2"), "a楼%2");
-    assert_no_leaks(Server::of_the_program(None));
+    assert_no_leaks(Server::spawn(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_personal_data_leaks_during_a_whole_poll_postgres() {
-    assert_no_leaks(Server::of_the_program(Some(Database::new())));
+    assert_no_leaks(Server::spawn(Some(Database::new())));
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::nowhere;
+use crate::base::privacy::assert_not_leaked;
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, Server};
 
@@ -49,13 +49,13 @@ fn file() -> String {
 
 fn assert_no_leaks(server: Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let auditor = operator.brings(&community, "auditor");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let auditor = operator.add_staff(&community, "auditor");
     let rolls = format!("/api/v1/communities/{community}/roll");
 
     let mut responses: Vec<Answer> = Vec::new();
-    let import = chair.uploads(&community, file().as_bytes());
+    let import = chair.upload_roll(&community, file().as_bytes());
     let decide = |etag: &str, decision: Value| {
         chair
             .request("POST", &format!("{import}/decisions"))
@@ -140,9 +140,9 @@ fn assert_no_leaks(server: Server) {
     responses.push(server.get("/metrics"));
 
     for (at, answer) in responses.iter().enumerate() {
-        nowhere(&format!("answer {at}, {}", answer.text), &answer.text, &PERSONAL);
+        assert_not_leaked(&format!("answer {at}, {}", answer.text), &answer.text, &PERSONAL);
         for (name, value) in &answer.headers {
-            nowhere(&format!("header {name}"), value, &PERSONAL);
+            assert_not_leaked(&format!("header {name}"), value, &PERSONAL);
         }
     }
 
@@ -150,26 +150,26 @@ fn assert_no_leaks(server: Server) {
     if let Some(path) = server.database().strip_prefix("sqlite:") {
         for end in ["", "-wal"] {
             let bytes = std::fs::read(format!("{path}{end}")).unwrap_or_default();
-            nowhere("the database", &String::from_utf8_lossy(&bytes), &PERSONAL);
+            assert_not_leaked("the database", &String::from_utf8_lossy(&bytes), &PERSONAL);
         }
     }
 
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     assert!(
         log.lines().filter(|line| line.contains("\"answered\"")).count() > 30,
         "requests are logged: {log}"
     );
-    nowhere("the log", &log, &PERSONAL);
+    assert_not_leaked("the log", &log, &PERSONAL);
     assert!(!log.contains("fault"), "{log}");
 }
 
 #[test]
 fn no_roll_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
-    assert_no_leaks(Server::of_the_program(None));
+    assert_no_leaks(Server::spawn(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_roll_data_leaks_into_logs_errors_or_metrics_postgres() {
-    assert_no_leaks(Server::of_the_program(Some(Database::new())));
+    assert_no_leaks(Server::spawn(Some(Database::new())));
 }

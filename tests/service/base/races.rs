@@ -29,7 +29,7 @@ fn changes(server: &Server, text: &str) {
 
 /// Sends concurrent requests while a transaction holds the locks taken by `lock_sql`. Once every
 /// request is blocked or finished, runs `change_sql`, commits and returns the results.
-pub(crate) fn meet<T: Send>(
+pub(crate) fn race_many_with_lock<T: Send>(
     server: &Server,
     lock_sql: &str,
     request_count: usize,
@@ -51,14 +51,14 @@ pub(crate) fn meet<T: Send>(
     })
 }
 
-/// Like [`meet`], for a single request.
-pub(crate) fn meets<T: Send>(
+/// Like [`race_many_with_lock`], for a single request.
+pub(crate) fn race_with_lock<T: Send>(
     server: &Server,
     lock_sql: &str,
     ask: impl Fn() -> T + Sync,
     change_sql: &str,
 ) -> T {
-    meet(server, lock_sql, 1, ask, change_sql).pop().unwrap()
+    race_many_with_lock(server, lock_sql, 1, ask, change_sql).pop().unwrap()
 }
 
 /// Needs the real binary, whose slow password hashing makes the guesses overlap.
@@ -77,14 +77,14 @@ fn only_five_concurrent_password_guesses_are_checked(server: &Server) {
 
 #[test]
 fn only_five_concurrent_password_guesses_are_checked_on_sqlite() {
-    only_five_concurrent_password_guesses_are_checked(&Server::of_the_program(None));
+    only_five_concurrent_password_guesses_are_checked(&Server::spawn(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn only_five_concurrent_password_guesses_are_checked_on_postgres() {
     let database = Database::migrated();
-    only_five_concurrent_password_guesses_are_checked(&Server::of_the_program(Some(database)));
+    only_five_concurrent_password_guesses_are_checked(&Server::spawn(Some(database)));
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_password_that_was_just_replaced_opens_no_session() {
     let server = Server::on_postgres();
     let operator = server.operator();
     let replaced = format!("UPDATE accounts SET password = 'another' WHERE id = '{}'", operator.id);
-    meets(&server, &replaced, || server.try_sign_in(&operator.login, PASSWORD), "")
+    race_with_lock(&server, &replaced, || server.try_sign_in(&operator.login, PASSWORD), "")
         .problem(401, "sign_in_failed");
     assert_eq!(count(&server, "SELECT count(*) AS count FROM sessions"), 1, "the one of before");
 }
@@ -106,7 +106,7 @@ fn a_password_change_does_not_undo_a_concurrent_reset() {
     let reset = format!("UPDATE accounts SET password = 'another' WHERE id = '{}'", operator.id);
     let change = json!({ "old": PASSWORD, "password": OTHER });
     let changes = || operator.request("PUT", "/api/v1/me/password").json(&change).send();
-    meets(&server, &reset, changes, "").problem(401, "sign_in_failed");
+    race_with_lock(&server, &reset, changes, "").problem(401, "sign_in_failed");
     server.try_sign_in(&operator.login, OTHER).problem(401, "sign_in_failed");
 }
 
@@ -115,8 +115,8 @@ fn a_password_change_does_not_undo_a_concurrent_reset() {
 fn only_the_newer_of_two_reset_links_is_valid() {
     let server = Server::on_postgres();
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let create_link = || {
         operator
             .request("POST", &format!("/api/v1/communities/{community}/staff/{}/reset", chair.id))
@@ -131,7 +131,7 @@ fn only_the_newer_of_two_reset_links_is_valid() {
          invited_by, created_at, expires_at, NULL FROM invitations WHERE role = 'reset'",
         chair.id
     );
-    meets(&server, &another, create_link, "").ok(201);
+    race_with_lock(&server, &another, create_link, "").ok(201);
     let good = "SELECT count(*) AS count FROM invitations WHERE role = 'reset' AND ended IS NULL";
     assert_eq!(count(&server, good), 1);
 }
@@ -141,7 +141,7 @@ fn only_the_newer_of_two_reset_links_is_valid() {
 fn a_request_reads_one_consistent_snapshot() {
     let server = Server::on_postgres();
     let operator = server.operator();
-    let chair = operator.brings(&operator.founds("湖光小区"), "chair");
+    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
     let leaves = format!(
         "UPDATE accounts SET name = '别人' WHERE id = '{}'; DELETE FROM memberships WHERE account_id = '{}'",
         chair.id, chair.id
@@ -149,7 +149,7 @@ fn a_request_reads_one_consistent_snapshot() {
 
     // The name is read before the roles.
     let lock = "LOCK TABLE memberships IN ACCESS EXCLUSIVE MODE";
-    let me = meets(&server, lock, || chair.get("/api/v1/me").ok(200), &leaves);
+    let me = race_with_lock(&server, lock, || chair.get("/api/v1/me").ok(200), &leaves);
     assert_eq!(
         (me["name"].as_str(), me["roles"].as_array().map(Vec::len)),
         (Some("王小明"), Some(1)),
@@ -168,7 +168,7 @@ fn a_request_reads_one_consistent_snapshot() {
 #[ignore = "needs PostgreSQL"]
 fn doctor_accepts_an_audit_log_that_grows_during_the_check() {
     let server = Server::on_postgres();
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let last = format!("chain = '{community}' AND seq = 0");
 
     // Remove the entry first, so that it can be added during the check.
@@ -187,7 +187,12 @@ fn doctor_accepts_an_audit_log_that_grows_during_the_check() {
     );
 
     let doctor = || program(&["doctor", "--database", server.database()]).out;
-    let output = meets(&server, "LOCK TABLE audit_entries IN ACCESS EXCLUSIVE MODE", doctor, &append_entry);
+    let output = race_with_lock(
+        &server,
+        "LOCK TABLE audit_entries IN ACCESS EXCLUSIVE MODE",
+        doctor,
+        &append_entry,
+    );
     assert!(output.contains(&format!("good  audit log {community}: 0 entries")), "{output}");
     assert!(doctor().contains(&format!("good  audit log {community}: 1 entries")), "{}", doctor());
 }
@@ -197,9 +202,9 @@ fn doctor_accepts_an_audit_log_that_grows_during_the_check() {
 fn two_concurrent_requests_with_one_key_get_the_same_response() {
     let server = Server::on_postgres();
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let link = json!({ "secret": chair.invites(&community, "auditor") });
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let link = json!({ "secret": chair.invite(&community, "auditor") });
     let joins = || {
         let request =
             chair.request("POST", "/api/v1/invitations/join").header("Idempotency-Key", "once");
@@ -207,7 +212,7 @@ fn two_concurrent_requests_with_one_key_get_the_same_response() {
     };
 
     let held = "UPDATE invitations SET ended = ended WHERE role = 'auditor'";
-    let both: Vec<Answer> = meet(&server, held, 2, joins, "");
+    let both: Vec<Answer> = race_many_with_lock(&server, held, 2, joins, "");
     for one in &both {
         one.ok(204);
     }

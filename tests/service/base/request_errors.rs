@@ -69,8 +69,8 @@ fn body_errors_name_the_field_and_what_was_expected(server: &Server) {
 
 fn body_errors_reach_into_agenda_items(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let draft = |items: Vec<Value>| {
         let request = chair.request("POST", &format!("{COMMUNITIES}/{community}/polls"));
         list_errors(request.json(&json!({ "title": "业主大会", "items": items })), "bad_body")
@@ -98,7 +98,7 @@ fn body_errors_reach_into_agenda_items(server: &Server) {
 
 fn query_and_header_errors_say_what_to_send(server: &Server) {
     let operator = server.operator();
-    let community = format!("{COMMUNITIES}/{}", operator.founds("湖光小区"));
+    let community = format!("{COMMUNITIES}/{}", operator.create_community("湖光小区"));
 
     let proof = format!("/api/v1/public/polls/any/log/inclusion?size=1&index=x{PHONE}");
     let errors = list_errors(server.request("GET", &proof), "bad_page");

@@ -103,12 +103,12 @@ impl<'s> World<'s> {
     /// The roll must begin with [`OVERLAPPING`].
     fn with_roll(server: &'s Server, roll: &str) -> Self {
         let operator = server.operator();
-        let community = operator.founds_under("湖光小区", "national");
-        let other = operator.founds("南湖小区");
-        let stranger = operator.brings(&other, "chair");
+        let community = operator.create_community_with_rules("湖光小区", "national");
+        let other = operator.create_community("南湖小区");
+        let stranger = operator.add_staff(&other, "chair");
         let mut people = BTreeMap::new();
         for role in &ROLES[1..] {
-            people.insert(*role, operator.brings(&community, role));
+            people.insert(*role, operator.add_staff(&community, role));
         }
 
         let made = operator
@@ -121,7 +121,8 @@ impl<'s> World<'s> {
         people.extend([("operator", operator), ("street", street)]);
 
         let chair = &people["chair"];
-        let version = chair.takes(&community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
+        let version =
+            chair.import_roll(&community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
         let rolls = format!("/api/v1/communities/{community}/roll");
         let units = chair.get(&format!("{rolls}/units")).ok(200);
         let overlaps = chair.get(&format!("{rolls}/versions/{version}/overlaps")).ok(200);
@@ -222,8 +223,8 @@ impl<'s> World<'s> {
                 chair.get(&format!("/api/v1/communities/{}/roll/words", self.community)).ok(200);
             let id = known["words"][0]["id"].as_str().map(str::to_owned);
             *self.word.borrow_mut() = id.unwrap_or_else(|| {
-                let import =
-                    chair.uploads(&self.community, crate::owners::rolls_brought::CODED.as_bytes());
+                let import = chair
+                    .upload_roll(&self.community, crate::owners::rolls_brought::CODED.as_bytes());
                 let id = crate::owners::rolls_brought::explain(chair, &import);
                 chair.request("DELETE", &import).header("If-Match", "\"2\"").send().ok(204);
                 id
@@ -246,7 +247,7 @@ impl<'s> World<'s> {
             assert!([204, 409].contains(&discarded.status), "{}", discarded.text);
         }
 
-        let import = chair.uploads(&self.community, file.as_bytes());
+        let import = chair.upload_roll(&self.community, file.as_bytes());
         if template.contains("{decision}") {
             let decision = json!({ "line": 2, "action": "confirm", "code": "id_missing" });
             let made = chair
@@ -379,12 +380,12 @@ enum Who {
 }
 
 /// A route's test case: who may call it, a valid body and the expected status.
-struct Known {
+struct RouteCase {
     method: &'static str,
     path: &'static str,
     who: Who,
     body: fn(&World<'_>) -> Value,
-    done: u16,
+    status: u16,
 }
 
 fn none(_: &World<'_>) -> Value {
@@ -405,7 +406,7 @@ fn possession() -> Value {
 }
 
 /// All test cases in the order in which they run. Destructive routes come last.
-fn table() -> impl Iterator<Item = &'static Known> {
+fn table() -> impl Iterator<Item = &'static RouteCase> {
     let tables = [
         polls::TABLE,
         nominations::TABLE,
@@ -437,7 +438,7 @@ fn table() -> impl Iterator<Item = &'static Known> {
 
 /// A documented route and its test case.
 struct Route {
-    known: &'static Known,
+    known: &'static RouteCase,
     place: String,
     takes_body: bool,
     /// Whether the body is a raw file.
@@ -513,7 +514,7 @@ fn routes() -> Vec<Route> {
 }
 
 /// Somebody who may use a route.
-fn allowed<'w, 's>(world: &'w World<'s>, known: &Known) -> Option<&'w Person<'s>> {
+fn allowed<'w, 's>(world: &'w World<'s>, known: &RouteCase) -> Option<&'w Person<'s>> {
     match known.who {
         Who::Anybody => None,
         Who::SignedIn => Some(&world.people["auditor"]),
@@ -524,7 +525,7 @@ fn allowed<'w, 's>(world: &'w World<'s>, known: &Known) -> Option<&'w Person<'s>
 fn request<'s>(
     world: &World<'s>,
     person: Option<&Person<'s>>,
-    known: &Known,
+    known: &RouteCase,
 ) -> crate::support::server::Request<'s> {
     request_as(world, person, known, |path| path)
 }
@@ -533,7 +534,7 @@ fn request<'s>(
 fn request_as<'s>(
     world: &World<'s>,
     person: Option<&Person<'s>>,
-    known: &Known,
+    known: &RouteCase,
     at: impl FnOnce(String) -> String,
 ) -> crate::support::server::Request<'s> {
     let path = world.path(known.path);
@@ -551,8 +552,8 @@ fn request_as<'s>(
 
     match known.path {
         "/api/v1/sessions/refresh" => request.header("Yepiao-Session", "refresh"),
-        "/api/v1/messages/reports" => request.signed(&GatewayKey::of_the_demo()),
-        "/api/v1/identity/confirmations" => request.signed(&GatewayKey::of_real_names()),
+        "/api/v1/messages/reports" => request.signed(&GatewayKey::demo()),
+        "/api/v1/identity/confirmations" => request.signed(&GatewayKey::demo_identity()),
         path if path.contains("/public/nominations/") => {
             request.header("Yepiao-Secret", &world.nominations.secret())
         }
@@ -588,7 +589,7 @@ fn every_list_with_a_count_can_be_searched_sorted_and_exported(server: &Server) 
         let ask = |query: &str| {
             request_as(&world, allowed(&world, known), known, |path| format!("{path}?{query}"))
         };
-        if known.done != 200 {
+        if known.status != 200 {
             continue;
         }
 

@@ -52,7 +52,11 @@ fn forgeries(token: &str, jwks: &Value) -> Vec<(&'static str, String)> {
         ),
         (
             "a file as key",
-            with_header(token, &json!({ "alg": "EdDSA", "kid": "../../../dev/null" }), Some(signature)),
+            with_header(
+                token,
+                &json!({ "alg": "EdDSA", "kid": "../../../dev/null" }),
+                Some(signature),
+            ),
         ),
         (
             "a key of its own",
@@ -120,7 +124,7 @@ fn forged_tokens_are_rejected(server: &Server) {
 fn credentials_from_one_poll_are_rejected_by_another(server: &Server) {
     let operator = server.operator();
     let first = Open::by(server, &operator, 0, 2);
-    let operator = server.signs_in(&operator.login, PASSWORD);
+    let operator = server.sign_in(&operator.login, PASSWORD);
     let second = Open::by(server, &operator, first.poll.waited, 2);
     let teller = second.poll.appoints("teller");
     let own = &second.voters[0];
@@ -182,8 +186,8 @@ fn serials_cannot_be_found_by_guessing(server: &Server) {
             "serial": voter.serial, "nonce": nonce, "proof": open.proof(voter, &nonce, ORIGIN) });
     let wrong = json!({ "credential": voter.credential.to_string(), "serial": voter.serial, "nonce": nonce,
             "proof": open.proof(&open.voters[1], &nonce, ORIGIN) });
-    let [nobody, wrong] =
-        [nobody, wrong].map(|body| normalize_problem(&server.post(&open.path("cast-sessions"), &body)));
+    let [nobody, wrong] = [nobody, wrong]
+        .map(|body| normalize_problem(&server.post(&open.path("cast-sessions"), &body)));
     assert_eq!(nobody, wrong);
 
     // The failed attempts do not lock the voter out.

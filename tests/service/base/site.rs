@@ -2,7 +2,7 @@
 
 use yepiao::crypto::hash::Digest;
 
-use crate::base::pages::protected;
+use crate::base::pages::assert_security_headers;
 use crate::support::gateway::Gateway;
 use crate::support::server::{Server, program};
 
@@ -20,7 +20,7 @@ const SETTINGS: [&str; 8] = [
 #[test]
 #[ignore = "needs the pages"]
 fn pages_show_the_filing_numbers_and_offline_pages_are_unchanged() {
-    let filed = Server::of_the_program_with(None, &SETTINGS);
+    let filed = Server::spawn_with(None, &SETTINGS);
     let plain = Server::on_sqlite();
     let poll = "111111111111111111111a";
     let vote = format!("/v/{poll}");
@@ -83,8 +83,7 @@ fn pages_show_the_filing_numbers_and_offline_pages_are_unchanged() {
 #[test]
 fn the_privacy_notice_reflects_the_settings_and_the_retention_table() {
     let gateway = Gateway::new();
-    let server =
-        Server::of_the_program_with(None, &[&SETTINGS[..], &["--sms-url", &gateway.url]].concat());
+    let server = Server::spawn_with(None, &[&SETTINGS[..], &["--sms-url", &gateway.url]].concat());
     let security = concat!(
         include_str!("../../../docs/manual/security.md"),
         include_str!("../../../docs/reference/privacy.md")
@@ -95,7 +94,7 @@ fn the_privacy_notice_reflects_the_settings_and_the_retention_table() {
         ("/privacy/en", "| what | why |", "SMS company"),
     ] {
         let page = server.get(path);
-        protected(&page);
+        assert_security_headers(&page);
         for text in ["湖西街道&lt;办事处&gt;", "0431-88880000", sms] {
             assert!(page.text.contains(text), "{text}: {}", page.text);
         }

@@ -43,7 +43,7 @@ fn a_chair_facing_recall_cannot_change_the_roll_or_the_property_company(server: 
 
     // Owners cannot see a draft, so the director can still do her routine work.
     invite_company(&working.director).ok(201);
-    let import = working.director.uploads(&community, file(&[(107, "甲一")]).as_bytes());
+    let import = working.director.upload_roll(&community, file(&[(107, "甲一")]).as_bytes());
     let notice = json!({ "kind": "notice", "title": "罢免的理由", "text": "缺席会议。" });
     let entry = working.member.post(&format!("{path}/board"), &notice).ok(201)["id"].take();
 
@@ -91,7 +91,7 @@ fn a_chair_facing_recall_cannot_change_the_roll_or_the_property_company(server: 
     working.wait(40);
     invite_teller(&working).problem(403, "own_recall");
     step(
-        &server.signs_in(&caretaker.login, PASSWORD),
+        &server.sign_in(&caretaker.login, PASSWORD),
         &poll,
         "cancel",
         &json!({ "reason": "提议人撤回" }),
@@ -113,13 +113,13 @@ fn a_published_recall_suspends_the_members_earlier_invitations(server: &Server) 
     assert!(refused.text.contains("invitation_worthless"), "{}", refused.text);
 
     step(&caretaker, &poll, "cancel", &json!({ "reason": "提议人撤回" })).ok(200);
-    server.accepts(&link);
+    server.accept_invitation(&link);
 }
 
 fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(server: &Server) {
     let working = Working::new(server, 900);
     // Every test account is named 王小明.
-    let unlinked = working.director.brings(&working.estate.community, "member");
+    let unlinked = working.director.add_staff(&working.estate.community, "member");
 
     let recall =
         json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
@@ -149,7 +149,7 @@ fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(ser
     }
 
     // The restriction ends once another account is linked to the seat.
-    server.accepts(&working.estate.invite(&working.director, "王小明"));
+    server.accept_invitation(&working.estate.invite(&working.director, "王小明"));
     take_down(&unlinked).ok(200);
 }
 
@@ -160,7 +160,7 @@ fn rename(person: &Person<'_>, name: &str) {
 
 fn a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days(server: &Server) {
     let mut working = Working::new(server, 900);
-    let unlinked = working.operator.brings(&working.estate.community, "chair");
+    let unlinked = working.operator.add_staff(&working.estate.community, "chair");
     rename(&unlinked, "老王");
 
     let recall =
@@ -174,12 +174,12 @@ fn a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days(s
     let cancel = |by: &Person<'_>| step(by, &poll, "cancel", &json!({ "reason": "草稿无人办理" }));
     cancel(&unlinked).problem(403, "own_recall");
     working.wait(30);
-    cancel(&server.signs_in(&unlinked.login, PASSWORD)).ok(200);
+    cancel(&server.sign_in(&unlinked.login, PASSWORD)).ok(200);
 }
 
 fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(server: &Server) {
     let mut working = Working::new(server, 900);
-    let colleague = server.accepts(&working.estate.invite(&working.director, "王小明"));
+    let colleague = server.accept_invitation(&working.estate.invite(&working.director, "王小明"));
     let poll = draft_recall(&working, &working.member);
 
     working.wait(29);
@@ -195,7 +195,7 @@ fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(serve
 
     draft_recall(&working, &working.member);
     invite_teller(&working).ok(201);
-    draft_recall(&working, &server.signs_in(&colleague.login, PASSWORD));
+    draft_recall(&working, &server.sign_in(&colleague.login, PASSWORD));
     invite_teller(&working).problem(403, "own_recall");
 
     for _ in 0..8 {
@@ -234,8 +234,12 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
         publish_poll(director, convener).problem(409, "term_ended");
     }
     // The director cannot bypass the restriction by inviting another account.
-    publish_list(&director.brings(&estate.community, "member"), "residents_committee", json!([]))
-        .problem(409, "term_ended");
+    publish_list(
+        &director.add_staff(&estate.community, "member"),
+        "residents_committee",
+        json!([]),
+    )
+    .problem(409, "term_ended");
 
     // Adding the matter to an election does not bypass the restriction either.
     let items = json!([{
@@ -262,8 +266,12 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
     let caretaker = working.bring_caretaker();
     publish_poll(&caretaker, "owners_committee").problem(409, "term_ended");
     publish_poll(&caretaker, "residents_committee").ok(200);
-    publish_list(&caretaker.brings(&estate.community, "member"), "residents_committee", json!([]))
-        .ok(200);
+    publish_list(
+        &caretaker.add_staff(&estate.community, "member"),
+        "residents_committee",
+        json!([]),
+    )
+    .ok(200);
 }
 
 /// Creates a committee of 张三, 李四, 王小明, 欧阳春 and 丁一, and a poll that is open for nominations. None of
@@ -274,10 +282,10 @@ fn open_nominations<'s>(
     departures: &[(&str, &str)],
 ) -> (Estate<'s>, Election<'s>) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
-    let version = chair.takes(&community, roll().as_bytes())["id"].clone();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let members = [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
+    let version = chair.import_roll(&community, roll().as_bytes())["id"].clone();
 
     let estate = Estate::new(
         server,
@@ -309,7 +317,7 @@ fn read_nomination(election: &Election<'_>, nominee: &Nominee) -> Value {
 fn a_sitting_member_cannot_win_a_vacant_seat(server: &Server) {
     let (_, election) =
         open_nominations(server, "by_election", &[("recalled", "欧阳春"), ("sold_flat", "丁一")]);
-    let nominees = ["102", "104", "105"].map(|room| election.nominates(room, &form()));
+    let nominees = ["102", "104", "105"].map(|room| election.nominate(room, &form()));
     assert_eq!(
         nominees.each_ref().map(|nominee| read_nomination(&election, nominee)["seat"].take()),
         ["sitting", "recalled", "sold_flat"]
@@ -327,10 +335,10 @@ fn a_sitting_member_cannot_win_a_vacant_seat(server: &Server) {
 
 fn a_candidate_on_the_staff_is_recognised_by_seat_even_with_another_phone_number(server: &Server) {
     let (estate, election) = open_nominations(server, "renewal", &[]);
-    let director = server.accepts(&estate.invite(&election.chair, "张三"));
-    let sent = election.asks_for_code("101", "张三").ok(202);
+    let director = server.accept_invitation(&estate.invite(&election.chair, "张三"));
+    let sent = election.request_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
-    let stand = || election.tries(("101", "张三"), &sent["challenge"], &code, &form());
+    let stand = || election.try_nominate("101", "张三", &sent["challenge"], &code, &form());
     stand().problem(409, "candidate_in_group");
 
     let entry = json!({
@@ -347,7 +355,7 @@ fn a_candidate_on_the_staff_is_recognised_by_seat_even_with_another_phone_number
     let role = format!("{}/staff/{}/roles/chair", estate.path, director.id);
     director.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
     let own = Nominee::of(&stand().ok(201));
-    let rival = election.nominates("102", &form());
+    let rival = election.nominate("102", &form());
 
     // The director rejoins the staff after being nominated.
     let link = election

@@ -167,7 +167,7 @@ fn posters_and_notices_show_the_community_fingerprint(server: &Server) {
         (&read_checkpoint(&stage.community), 2)
     );
 
-    let other = format!("/api/v1/communities/{}", server.operator().founds("另一个小区"));
+    let other = format!("/api/v1/communities/{}", server.operator().create_community("另一个小区"));
     assert_ne!(read_checkpoint(&other)["fingerprint"], head["fingerprint"]);
 }
 
@@ -229,7 +229,7 @@ fn an_older_board_joins_the_log_and_reports_when_its_proof_begins(server: &Serve
     execute(server, &migration[migration.find("INSERT INTO").unwrap()..]);
     let upgraded_at =
         i64::try_from(SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_millis()).unwrap();
-    drop(server.beside_with_real_clock());
+    drop(server.peer_with_real_clock());
 
     let newer = post("周末消杀");
     let [older, newer] =
@@ -251,7 +251,7 @@ stories!(
 
 #[test]
 fn only_notices_lost_in_a_restore_are_reported_as_lost() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
     let place = [
@@ -265,12 +265,12 @@ fn only_notices_lost_in_a_restore_are_reported_as_lost() {
     ];
 
     let link = program(&[&["admin", "invite", "--role", "operator"], &place[..]].concat()).ok();
-    let operator = server.accepts(link.trim().split_once('#').unwrap().1);
-    let id = operator.founds("湖光小区");
-    let chair = operator.brings(&id, "chair").login;
+    let operator = server.accept_invitation(link.trim().split_once('#').unwrap().1);
+    let id = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&id, "chair").login;
     let community = format!("/api/v1/communities/{id}");
     let post = |server: &Server, text: &str| {
-        post_and_print(server, &server.signs_in(&chair, PASSWORD), &community, text)
+        post_and_print(server, &server.sign_in(&chair, PASSWORD), &community, text)
     };
 
     let kept = post(&server, "工程款 8 万元");
@@ -280,7 +280,7 @@ fn only_notices_lost_in_a_restore_are_reported_as_lost() {
 
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
-    let server = server.serving(&restored);
+    let server = server.restarted_on(&restored);
     assert_eq!(check_printout(&server, &kept, &lost), "lost");
 
     let later = post(&server, "后天停电");

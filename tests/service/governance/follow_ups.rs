@@ -38,13 +38,14 @@ fn contract(server: &Server, from: i64, until: i64) -> Value {
 /// its three owners vote yes.
 fn decide<'s>(server: &'s Server, items: &[Value], voters: usize) -> Announced<'s> {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    chair.brings(&community, "property_company");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    chair.add_staff(&community, "property_company");
     post(&chair, &community, &contract(server, -900, 150));
     assert_eq!(list_kinds(&chair), ["vote_on_contract"]);
 
-    let version = chair.takes(&community, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
+    let version =
+        chair.import_roll(&community, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
     let mut open =
         Open::of(server, Announced::of(server, chair, community, &version, 0, &json!(items), &[]));
     let teller = open.poll.appoints("teller");
@@ -105,7 +106,7 @@ fn choosing_a_company_creates_contract_and_account_duties(server: &Server) {
 
     let accounts = format!("/api/v1/communities/{community}/company-staff");
     let earlier = chair.get(&accounts).ok(200)["items"][0]["account"].take();
-    chair.brings(community, "property_company");
+    chair.add_staff(community, "property_company");
     assert_eq!(list_kinds(chair), ["change_company_account"]);
     chair.request("DELETE", &format!("{accounts}/{}", earlier.as_str().unwrap())).send().ok(204);
     assert_eq!(list_kinds(chair), [""; 0]);

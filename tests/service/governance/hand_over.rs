@@ -21,12 +21,12 @@ fn read_own_hand_overs(person: &Person<'_>) -> Value {
 
 fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let leader = operator.brings(&community, "chair");
-    let helper = leader.brings(&community, "member");
-    let teller = leader.brings(&community, "teller");
+    let community = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community, "chair");
+    let helper = leader.add_staff(&community, "member");
+    let teller = leader.add_staff(&community, "teller");
     let estate = Estate::new(server, &leader, &community, &SEVEN, &[], 1000);
-    let director = server.accepts(&estate.invite(&leader, "张三"));
+    let director = server.accept_invitation(&estate.invite(&leader, "张三"));
     let print = |person: &Person<'_>| person.get(&format!("{}/hand-over/print", estate.term));
     let leader_name = leader.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
 
@@ -64,13 +64,13 @@ fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &S
 
 fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let leader = operator.brings(&community, "chair");
-    let teller = leader.brings(&community, "teller");
+    let community = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community, "chair");
+    let teller = leader.add_staff(&community, "teller");
     assert_eq!(read_titles(&leader), json!([false, null]));
 
     let estate = Estate::new(server, &leader, &community, &SEVEN, &[], 1000);
-    let director = server.accepts(&estate.invite(&leader, "张三"));
+    let director = server.accept_invitation(&estate.invite(&leader, "张三"));
     let link = estate.invite(&leader, "李四");
     let looked = server
         .request("POST", "/api/v1/invitations/look")
@@ -79,7 +79,7 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
         .ok(200);
     assert_eq!(looked["has_committee"], true);
 
-    let member = server.accepts(&link);
+    let member = server.accept_invitation(&link);
     assert_eq!([&leader, &teller].map(read_titles), [json!([false, null]), json!([false, null])]);
     assert_eq!(
         [&director, &member].map(read_titles),
@@ -92,8 +92,8 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
 
 fn a_completed_handover_task_does_not_return_when_a_member_joins(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let leader = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community, "chair");
     let office = supervise(server, &community);
 
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
@@ -131,11 +131,11 @@ fn a_completed_handover_task_does_not_return_when_a_member_joins(server: &Server
         );
     }
 
-    let director = server.accepts(&secret(invitation["link"].as_str().unwrap()));
+    let director = server.accept_invitation(&secret(invitation["link"].as_str().unwrap()));
     assert_eq!(read_handover_tasks(&leader), ["hand_over"; 2]);
 
     director.request("POST", &format!("{path}/hand-over")).send().ok(204);
-    director.brings(&community, "member");
+    director.add_staff(&community, "member");
     assert_eq!(read_handover_tasks(&director), [""; 2]);
 }
 

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::nowhere;
+use crate::base::privacy::assert_not_leaked;
 use crate::stories;
 use crate::support::pictures::{GPS, contains, photo};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
@@ -82,14 +82,14 @@ fn count_tasks(person: &Person<'_>) -> [i64; 3] {
 
 fn create_community(server: &Server) -> (String, Person<'_>) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     (community, chair)
 }
 
 fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
     let (community, mut chair) = create_community(server);
-    let mut company = chair.brings(&community, "property_company");
+    let mut company = chair.add_staff(&community, "property_company");
     let all = format!("/api/v1/public/communities/{community}/issues");
     let refused =
         server.post(&all, &with_field(with_field(leak(), "text", json!(" ")), "name", json!("")));
@@ -164,7 +164,7 @@ fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
         ([1, 0, 1], &json!(true))
     );
 
-    company = server.signs_in(&company.login, PASSWORD);
+    company = server.sign_in(&company.login, PASSWORD);
     issue.reply(&company, &json!({ "text": "已修好", "closes": true })).ok(200);
     for answer in [
         issue.look(&company),
@@ -195,12 +195,12 @@ fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
         ("text", "卧室顶上"),
         ("secret", issue.secret.as_str()),
     ];
-    nowhere("the public list", &listed.text, &private);
-    nowhere("the public list", &listed.text, &[("surname", "慕")]);
+    assert_not_leaked("the public list", &listed.text, &private);
+    assert_not_leaked("the public list", &listed.text, &[("surname", "慕")]);
     let audit = chair.get(&format!("/api/v1/communities/{community}/audit?limit=200")).text;
     assert_eq!(audit.matches("\"looked.issue\"").count(), 3);
-    nowhere("the audit log", &audit, &private);
-    nowhere("the database", &server.stolen().unwrap_or_default(), &private);
+    assert_not_leaked("the audit log", &audit, &private);
+    assert_not_leaked("the database", &server.raw_database().unwrap_or_default(), &private);
 
     let reopened = issue
         .reply(&chair, &json!({ "text": "又漏了，请物业再看", "party": "owners_committee" }))
@@ -211,16 +211,16 @@ fn an_issue_is_tracked_from_submission_to_its_closing_reply(server: &Server) {
 
 fn the_chair_appoints_and_removes_the_company(server: &Server) {
     let operator = server.operator();
-    let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
-    let chair = operator.brings(&community, "chair");
+    let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.create_community(name));
+    let chair = operator.add_staff(&community, "chair");
     let estate = format!("/api/v1/communities/{community}");
 
-    let link = chair.invites(&community, "property_company");
+    let link = chair.invite(&community, "property_company");
     assert_eq!(
         server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200)["role"],
         "property_company"
     );
-    let company = server.accepts(&link);
+    let company = server.accept_invitation(&link);
     let me = company.get("/api/v1/me").ok(200);
     assert_eq!(
         (&me["roles"], &me["company_of"]),
@@ -235,13 +235,13 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
         person.post("/api/v1/invitations/join", &json!({ "secret": link }))
     };
     assert!(
-        join(&company, chair.invites(&community, "property_company")).text.contains("role_held")
+        join(&company, chair.invite(&community, "property_company")).text.contains("role_held")
     );
 
-    let canvasser = chair.brings(&community, "canvasser");
+    let canvasser = chair.add_staff(&community, "canvasser");
     for (person, role) in [(&company, "canvasser"), (&canvasser, "property_company")] {
         assert!(
-            join(person, chair.invites(&community, role)).text.contains("conflict_of_interest"),
+            join(person, chair.invite(&community, role)).text.contains("conflict_of_interest"),
             "{role}"
         );
     }
@@ -250,7 +250,7 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
     // read that community's issues.
     let reset = || chair.request("POST", &format!("{estate}/staff/{}/reset", company.id)).send();
     let earlier = secret(reset().ok(201)["link"].as_str().unwrap());
-    join(&company, operator.invites(&other, "property_company")).ok(204);
+    join(&company, operator.invite(&other, "property_company")).ok(204);
     reset().problem(403, "not_superior");
     assert_eq!(
         server.post("/api/v1/invitations/look", &json!({ "secret": earlier })).ok(200)["state"],
@@ -274,7 +274,7 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
 
 fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
     let (community, mut chair) = create_community(server);
-    chair.takes(
+    chair.import_roll(
         &community,
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,990104194702218134\n"
             .as_bytes(),
@@ -368,7 +368,7 @@ fn the_encrypted_details_of_an_issue_are_erased_after_three_years(server: &Serve
     wait_for("the issue is erased", || chair.get(&issue.path).ok(200)["name"] == "**");
     assert_eq!(count_rows(server, ["raisers"]), [0], "nothing says any more whose it was");
     let left = issue.look(&chair);
-    nowhere(
+    assert_not_leaked(
         "what is left",
         &left.text,
         &[("name", NAME), ("room", ROOM), ("phone", PHONE), ("text", "卧室顶上")],

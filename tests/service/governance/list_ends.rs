@@ -122,7 +122,7 @@ impl<'s> Vote<'s> {
 
     /// Imports a roll, however many flats it drops.
     pub(super) fn import(&self, roll: &str) {
-        let import = self.estate.chair.uploads(&self.estate.community, roll.as_bytes());
+        let import = self.estate.chair.upload_roll(&self.estate.community, roll.as_bytes());
         let request = self
             .estate
             .chair

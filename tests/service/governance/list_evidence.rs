@@ -12,7 +12,7 @@ use yepiao::election::log::tree::leaf_hash;
 
 use super::named_lists::{Estate, counted, id_number, merge, name_of, phone_of};
 use super::petitions;
-use crate::base::privacy::nowhere;
+use crate::base::privacy::assert_not_leaked;
 use crate::owners::large::execute;
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server, program};
@@ -127,7 +127,7 @@ pub(super) fn assert_evidence_passes(estate: &Estate<'_>, list: &str) {
 
 fn evidence_passes_when_a_list_closes_with_its_text_taken_down(server: &Server) {
     let estate = Estate::new(server);
-    let supervisor = server.operator().brings(&estate.community, "supervisor");
+    let supervisor = server.operator().add_staff(&estate.community, "supervisor");
     for scope in ["text", "everything"] {
         let list = publish(&estate, &survey());
         enter(&estate, &list, 101, &json!({ "answers": [1] }));
@@ -177,7 +177,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     let first =
         estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200)["receipts"][0].take();
     assert_eq!(leaf_hash(text(&first["line"]).as_bytes()).to_string(), read_hash(&first, 4));
-    nowhere(
+    assert_not_leaked(
         "a line",
         text(&first["line"]),
         &[("phone", &phone_of(101)), ("ID number", &id_number(101))],
@@ -235,10 +235,14 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     // The hashes in the public evidence use salts that appear only in the full evidence.
     let public_text = json!(unpack(&public)).to_string();
     let lines = unpack(&full).remove("list/lines.jsonl").unwrap();
-    nowhere("the public form", &public_text, &[("name", &name_of(101)), ("agent", "司马代")]);
+    assert_not_leaked(
+        "the public form",
+        &public_text,
+        &[("name", &name_of(101)), ("agent", "司马代")],
+    );
     let mut salts = BTreeSet::new();
     for line in lines.lines().map(|line| serde_json::from_str::<Value>(line).unwrap()) {
-        nowhere(
+        assert_not_leaked(
             "the public form",
             &public_text,
             &[("salt", text(&line["salt"])), ("key", text(&line["voter"]))],
@@ -340,7 +344,7 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
         .post(&estate.path(&format!("{list}/cancel")), &json!({ "reason": "重写" }))
         .ok(200);
     let public = download_public(&estate, &list);
-    nowhere(
+    assert_not_leaked(
         "the public form",
         &json!(unpack(&public)).to_string(),
         &[("text", "司马"), ("comment", "太贵")],
@@ -362,7 +366,9 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
 
 fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Server) {
     let estate = petitions::Estate::new(server);
-    estate.chair.takes(&estate.community, petitions::roll("3", petitions::phone_of).as_bytes());
+    estate
+        .chair
+        .import_roll(&estate.community, petitions::roll("3", petitions::phone_of).as_bytes());
     let read_public_views =
         || ["board", "lists"].map(|rest| server.get(&estate.public(rest)).ok(200));
     let views_before = read_public_views();
@@ -388,7 +394,7 @@ fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Se
 
     let file = to_zip(estate.as_initiator("GET", &petition, "/evidence.zip"));
     assert_eq!(check_receipt(&file, &receipt), "included counts");
-    nowhere(
+    assert_not_leaked(
         "the initiator's file",
         &json!(unpack(&file)).to_string(),
         &[("silent neighbour", &petitions::name_of(105))],
@@ -470,7 +476,7 @@ fn a_petition_without_a_roll_is_counted_against_the_declared_totals(server: &Ser
 
 #[test]
 fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let answer = json!({ "answers": [0] });
     let backup = server.folder().join("backup.db");
     let (community, chair, [list, draft], kept, lost, next_line) = {
@@ -488,9 +494,9 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
 
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
-    let server = server.serving(&restored);
+    let server = server.restarted_on(&restored);
     server.wait(60);
-    let chair = server.signs_in(&chair, PASSWORD);
+    let chair = server.sign_in(&chair, PASSWORD);
     let path = format!("/api/v1/communities/{community}/{list}");
 
     let later = chair.post(&format!("{path}/lines"), &next_line).ok(200)["receipt"].take();

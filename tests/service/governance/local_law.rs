@@ -12,7 +12,7 @@ use crate::governance::petitions::with_code;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 use crate::upkeep::retention::wait_days;
-use crate::upkeep::tasks::{find_task, freeze_notice, hang_notice, list_kinds, read_list};
+use crate::upkeep::tasks::{find_task, freeze_notice, list_kinds, read_list, record_posting};
 use crate::voting::polls::matter;
 
 const SIGNATURE: &str = "M20 150L580 160";
@@ -49,9 +49,10 @@ fn create_communities<'s, const N: usize>(
     server.wait_until(9);
     let operator = server.operator();
     std::array::from_fn(|number| {
-        let community = operator.founds_under(&format!("湖光小区{number}期"), places[number]);
+        let community =
+            operator.create_community_with_rules(&format!("湖光小区{number}期"), places[number]);
         let fixture =
-            Fixture { server, chair: operator.brings(&community, "chair"), community, number };
+            Fixture { server, chair: operator.add_staff(&community, "chair"), community, number };
         let row = |room: u32| {
             let area = if room <= 105 { 30 } else { 100 };
             let name = owner(room)["name"].as_str().unwrap().to_owned();
@@ -61,7 +62,7 @@ fn create_communities<'s, const N: usize>(
             "楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}",
             (101..=120).map(row).collect::<String>()
         );
-        fixture.chair.takes(&fixture.community, roll.as_bytes());
+        fixture.chair.import_roll(&fixture.community, roll.as_bytes());
         fixture
     })
 }
@@ -461,7 +462,7 @@ fn the_office_sees_the_committees_dates_and_warning_for_a_petition(server: &Serv
     let petition = fixture.open_petition("meeting", 106);
     fixture.enter_signatures(&petition, &[107, 108, 109, 110]);
     fixture.hand_in(&petition).ok(204);
-    let mut supervisor = server.operator().brings(&fixture.community, "supervisor");
+    let mut supervisor = server.operator().add_staff(&fixture.community, "supervisor");
 
     wait_days(server, &mut fixture.chair, 14);
     wait_days(server, &mut supervisor, 0);
@@ -499,7 +500,7 @@ fn a_poll_that_answers_a_petition_inherits_its_duty_and_deadline(server: &Server
 
     fixture.enter_signatures(&petition, &[107, 108, 109, 110]);
     fixture.hand_in(&petition).ok(204);
-    let supervisor = server.operator().brings(&fixture.community, "supervisor");
+    let supervisor = server.operator().add_staff(&fixture.community, "supervisor");
     let due = fixture.find_duty("answer_petition")["due"].take();
 
     let has_petition_task = |fixture: &Fixture<'_>| {
@@ -625,7 +626,7 @@ fn a_poll_that_answers_a_petition_inherits_its_duty_and_deadline(server: &Server
     };
     take_step(&fixture.chair, "publish-roll", &json!({ "roll_version": version }));
     assert_eq!((read_public("cancelled_poll"), find_answer().is_string()), (Value::Null, true));
-    hang_notice(&fixture.chair, &freeze_notice(&fixture.chair, &again, "roll"));
+    record_posting(&fixture.chair, &freeze_notice(&fixture.chair, &again, "roll"));
     let waiting = read_list(&fixture.chair, &fixture.community)["polls"].to_string();
     assert!(
         waiting.contains("公示到 3月17日；已经赶不上联名的期限，3月18日就要办下一步"),

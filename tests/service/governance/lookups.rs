@@ -153,7 +153,7 @@ fn a_developers_response_is_found_after_an_id_number_is_corrected(server: &Serve
 
 #[test]
 fn a_flat_corrected_under_the_wrong_lookup_key_is_found_once_the_key_is_restored() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let estate = Estate::new(&server);
     let list = publish_survey(&estate, &json!([]));
     let line = estate.line(&list, "3", 101, &json!({ "answers": [0] }));
@@ -171,15 +171,15 @@ fn a_flat_corrected_under_the_wrong_lookup_key_is_found_once_the_key_is_restored
     let secrets = fs::read_to_string(&file).unwrap();
 
     fs::write(&file, secrets.replace(&own_key, &other_key)).unwrap();
-    let server = server.started_again();
+    let server = server.restarted();
     server
-        .signs_in(&login, PASSWORD)
+        .sign_in(&login, PASSWORD)
         .post(&correct, &json!({ "reason": "核对产权证", "area_centi_m2": 6000 }))
         .ok(200);
 
     fs::write(&file, secrets).unwrap();
-    let server = server.started_again();
-    assert_eq!(server.signs_in(&login, PASSWORD).post(&lines, &line).ok(200)["counts"], true);
+    let server = server.restarted();
+    assert_eq!(server.sign_in(&login, PASSWORD).post(&lines, &line).ok(200)["counts"], true);
 }
 
 fn signing_a_petition_does_not_read_other_flats_or_signatures(server: &Server) {
@@ -188,7 +188,7 @@ fn signing_a_petition_does_not_read_other_flats_or_signatures(server: &Server) {
         format!("3,1,{room},60.00,{},{},{}\n", name_of(room), id_number(room), phone_of(room))
     };
     let rows = [101, 102, 103, 104].map(write_row).concat();
-    estate.chair.takes(
+    estate.chair.import_roll(
         &estate.community,
         format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{rows}").as_bytes(),
     );
@@ -253,9 +253,9 @@ stories!(
 
 #[test]
 fn the_service_checks_new_audit_entries_and_doctor_checks_all() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let operator = server.operator();
-    let communities: Vec<String> = (0..21).map(|_| operator.founds("湖光小区")).collect();
+    let communities: Vec<String> = (0..21).map(|_| operator.create_community("湖光小区")).collect();
     let list_broken = || -> Vec<Value> {
         let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
         let is_broken =

@@ -32,9 +32,10 @@ struct Community<'s> {
 impl<'s> Community<'s> {
     fn new(server: &'s Server, rules: &str) -> Self {
         let operator = server.operator();
-        let id = operator.founds_under("送达公告小区", rules);
-        let chair = operator.brings(&id, "chair");
-        let roll_version = chair.takes(&id, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
+        let id = operator.create_community_with_rules("送达公告小区", rules);
+        let chair = operator.add_staff(&id, "chair");
+        let roll_version =
+            chair.import_roll(&id, roll(3).as_bytes())["id"].as_str().unwrap().to_owned();
         Self { chair, path: format!("/api/v1/communities/{id}"), id, roll_version }
     }
 
@@ -316,8 +317,8 @@ fn changed_seats_are_noticed_however_the_call_for_candidates_is_worded(server: &
 
 fn a_recall_does_not_pass_to_a_namesake_when_its_member_resigns(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let estate = Estate::new(server, &chair, &community, &SEVEN, &[], 400);
     let recall = json!({ "member": estate.id("李四"), "grounds": "长期缺席。" });
     estate.begin(&chair, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);

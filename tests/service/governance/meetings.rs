@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::base::privacy::nowhere;
+use crate::base::privacy::assert_not_leaked;
 use crate::governance::issues::{Raised, assign, leak};
 use crate::stories;
 use crate::support::pictures::PAPER;
@@ -87,9 +87,9 @@ struct Fixture<'s> {
 impl<'s> Fixture<'s> {
     fn new(server: &'s Server, place: &str, starts_on: &str, ends_on: &str) -> Self {
         let operator = server.operator();
-        let community = operator.founds_under("湖光小区", place);
-        let chair = operator.brings(&community, "chair");
-        let supervisor = operator.brings(&community, "supervisor");
+        let community = operator.create_community_with_rules("湖光小区", place);
+        let chair = operator.add_staff(&community, "chair");
+        let supervisor = operator.add_staff(&community, "supervisor");
         let path = format!("/api/v1/communities/{community}");
         chair
             .post(&format!("{path}/meetings"), &plan(&json!("2026-03-02")))
@@ -109,8 +109,8 @@ impl<'s> Fixture<'s> {
 
     fn wait(&mut self, days: u32) {
         self.server.wait(days * DAY);
-        self.chair = self.server.signs_in(&self.chair.login, PASSWORD);
-        self.supervisor = self.server.signs_in(&self.supervisor.login, PASSWORD);
+        self.chair = self.server.sign_in(&self.chair.login, PASSWORD);
+        self.supervisor = self.server.sign_in(&self.supervisor.login, PASSWORD);
     }
 
     fn resign(&self, name: &str) {
@@ -253,9 +253,9 @@ fn a_meeting_can_be_called_recorded_and_published(server: &Server) {
     assert_eq!(fixture.supervisor.get(&signed).text, PAPER);
     for text in [notice, chair.get(&format!("{}/audit?limit=200", fixture.path)).text]
         .into_iter()
-        .chain(server.stolen())
+        .chain(server.raw_database())
     {
-        nowhere("what others can read", &text, &[("guest", GUEST)]);
+        assert_not_leaked("what others can read", &text, &[("guest", GUEST)]);
     }
 
     // Two members resign. The earlier meeting still has seven members, and a cancelled meeting does
@@ -486,8 +486,8 @@ fn minutes_record_the_discussion_and_distinguish_opposition_from_abstention(serv
 
     let notice = fixture.entry(&step(chair, &meeting, "notice").ok(200)["notice_entry"]);
     assert!(notice.contains("3 人同意、2 人反对、1 人弃权，同意的不足 4 人，未通过"), "{notice}");
-    for text in std::iter::once(notice).chain(server.stolen()) {
-        nowhere("what others can read", &text, &[("discussion", discussion)]);
+    for text in std::iter::once(notice).chain(server.raw_database()) {
+        assert_not_leaked("what others can read", &text, &[("discussion", discussion)]);
     }
 }
 

@@ -88,9 +88,9 @@ impl<'s> Estate<'s> {
 
     pub(super) fn with_roll(server: &'s Server, roll: &str) -> Self {
         let operator = server.operator();
-        let community = operator.founds_under("湖光小区", "national");
-        let chair = operator.brings(&community, "chair");
-        chair.takes(&community, roll.as_bytes());
+        let community = operator.create_community_with_rules("湖光小区", "national");
+        let chair = operator.add_staff(&community, "chair");
+        chair.import_roll(&community, roll.as_bytes());
         Self { server, chair, community, serial: Cell::new(0) }
     }
 
@@ -240,8 +240,8 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
     let invitation = chair
         .post(&estate.path("invitations"), &json!({ "role": "canvasser", "buildings": ["5号楼"] }))
         .ok(201);
-    let canvasser =
-        server.accepts(&crate::support::server::secret(invitation["link"].as_str().unwrap()));
+    let canvasser = server
+        .accept_invitation(&crate::support::server::secret(invitation["link"].as_str().unwrap()));
 
     for (invalid, pointer) in [
         (json!({ "purpose": "petition", "text": "罢免" }), "/purpose"),
@@ -372,7 +372,7 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
     );
 
     let public = server.get(&estate.public("lists")).text + &posted;
-    let stolen = server.stolen().unwrap_or_default();
+    let stolen = server.raw_database().unwrap_or_default();
     for personal in ["欧阳", "司马代", "车位不够用", SIGNATURE] {
         assert!(!public.contains(personal) && !stolen.contains(personal), "{personal}");
     }
@@ -460,7 +460,7 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
     // Correcting an ID number does not count as a sale.
     estate
         .chair
-        .takes(&estate.community, sold.replace(&id_number(402), &id_number(998)).as_bytes());
+        .import_roll(&estate.community, sold.replace(&id_number(402), &id_number(998)).as_bytes());
     estate.enter(&estate.chair, &list, &for_seller).problem(409, "voter_gone");
     assert_eq!(estate.count_task("lists_to_close"), 0);
 
@@ -490,7 +490,7 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
         json!([counted(13, 84_620), counted(4, 26_270), counted(0, 0)])
     );
 
-    estate.chair.takes(&estate.community, roll().as_bytes());
+    estate.chair.import_roll(&estate.community, roll().as_bytes());
     let file = estate.chair.get(&estate.path(&format!("{list}/table.csv"))).bytes;
     assert_eq!(closed["digest"], Digest::of(&file).to_string());
     assert!(
@@ -640,7 +640,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         crate::base::lists::rows(&estate.chair.get(&estate.path(&format!("{passed}/table.xlsx"))));
     assert_eq!(saved[1][..4], ["3栋1单元101", "欧阳一一", "58.1", "反对"]);
     assert_eq!(saved.last().unwrap()[..4], ["3栋1单元602", "欧阳六二", "1.5", "4.28"]);
-    let teller = estate.chair.brings(&estate.community, "teller");
+    let teller = estate.chair.add_staff(&estate.community, "teller");
     teller.get(&estate.path(&format!("{passed}/sheets/table"))).problem(403, "forbidden");
 
     estate.wait_days(3 * 365 - 10);
@@ -762,8 +762,7 @@ stories!(
 
 #[test]
 fn a_comments_author_is_notified_only_of_the_first_reply() {
-    let server =
-        Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
+    let server = Server::spawn_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
     server.wait_until(12);
     let estate = Estate::new(&server);
     let list =
@@ -795,7 +794,7 @@ fn a_comments_author_is_notified_only_of_the_first_reply() {
 #[test]
 fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it() {
     for (templates, is_notified) in [("2", false), ("3", true)] {
-        let server = Server::of_the_program_with(
+        let server = Server::spawn_with(
             None,
             &["--sms-templates", templates, "--sms-signature", "湖光社区"],
         );

@@ -86,7 +86,7 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
     let election = Election::nominating(server);
     let chair = &election.chair;
     let community = &election.community;
-    let company = chair.brings(community, "property_company");
+    let company = chair.add_staff(community, "property_company");
     let (_, name, phone) = OWNERS[0];
 
     let raise_as_guest = |name: &str, contact: &str| {
@@ -225,7 +225,7 @@ stories!(an_owner_reads_and_adds_to_their_own_issues, an_owner_withdraws_objecti
 #[test]
 fn replies_trigger_an_sms_if_the_templates_support_it() {
     for (templates, notices) in [("3", 0), ("4", 3)] {
-        let server = Server::of_the_program_with(
+        let server = Server::spawn_with(
             None,
             &["--sms-templates", templates, "--sms-signature", "湖光社区"],
         );

@@ -139,7 +139,7 @@ fn a_seller_loses_access_to_my_home_and_the_buyer_sees_none_of_their_history(ser
     raise.json(&json!({ "text": "楼道渗水" })).send().ok(201);
     assert_eq!(pick(&get_home(&estate, &seller).ok(200)["issues"], "/text"), json!(["楼道渗水"]));
 
-    estate.chair.takes(&estate.community, write_roll(105).as_bytes());
+    estate.chair.import_roll(&estate.community, write_roll(105).as_bytes());
     get_home(&estate, &seller).problem(403, "former_owner");
     let home = get_home(&estate, &estate.pass("3", 101, 105)).ok(200);
     assert_eq!((pick(&home["lists"], "/response"), &home["issues"]), (json!([null]), &json!([])));
@@ -175,7 +175,7 @@ fn removing_ones_own_phone_number_requires_a_fresh_code(server: &Server) {
     assert_eq!(pick(&removals, "/room"), json!(["3-1-101"]));
 
     // When staff add a number again, the owner sees the time of the change.
-    estate.chair.takes(
+    estate.chair.import_roll(
         &estate.community,
         write_roll(101).replace(&phone_of(101), "13904319876").as_bytes(),
     );
@@ -215,7 +215,7 @@ fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server
 
 fn my_home_is_unchanged_after_opening_and_signing_petitions(server: &Server) {
     let estate = petitions::Estate::new(server);
-    estate.chair.takes(&estate.community, petitions::roll("3", phone_of).as_bytes());
+    estate.chair.import_roll(&estate.community, petitions::roll("3", phone_of).as_bytes());
     let passes = [101, 102]
         .map(|room| sign_in(server, &estate.community, &petitions::owner(room), &phone_of(room)));
     let read_homes = || {

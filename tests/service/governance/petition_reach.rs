@@ -16,7 +16,7 @@ fn open_recall(estate: &Estate<'_>) -> Opened {
 }
 
 fn import(estate: &Estate<'_>, file: &str) {
-    estate.chair.takes(&estate.community, file.as_bytes());
+    estate.chair.import_roll(&estate.community, file.as_bytes());
 }
 
 /// Builds the roll with the chair's phone number on one flat.
@@ -78,7 +78,7 @@ fn only_a_supervisor_changes_or_lifts_a_supervisors_hold(server: &Server) {
     chair
         .post(
             "/api/v1/invitations/join",
-            &json!({ "secret": estate.operator.invites(&estate.community, "supervisor") }),
+            &json!({ "secret": estate.operator.invite(&estate.community, "supervisor") }),
         )
         .ok(204);
     assert_chair_cannot_change_hold();
@@ -312,7 +312,7 @@ fn a_withdrawal_counts_on_an_instance_whose_clock_is_behind(server: &Server) {
     let petition = open_recall(&estate);
     let pass = estate.pass(&petition, &owner(102), &phone_of(102));
 
-    let behind = server.beside();
+    let behind = server.peer();
     behind.wait(u32::try_from(server.now().as_second() - behind.now().as_second()).unwrap());
     server.wait(60);
 

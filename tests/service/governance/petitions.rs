@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::base::privacy::nowhere;
+use crate::base::privacy::assert_not_leaked;
 use crate::governance::named_lists::{counted, id_number, merge};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
@@ -123,9 +123,9 @@ impl<'s> Estate<'s> {
     pub(super) fn under(server: &'s Server, place: &str) -> Self {
         server.wait_until(9);
         let operator = server.operator();
-        let community = operator.founds_under("湖光小区", place);
-        let chair = operator.brings(&community, "chair");
-        let supervisor = operator.brings(&community, "supervisor");
+        let community = operator.create_community_with_rules("湖光小区", place);
+        let chair = operator.add_staff(&community, "chair");
+        let supervisor = operator.add_staff(&community, "supervisor");
         Self { server, operator, chair, supervisor, community }
     }
 
@@ -140,7 +140,7 @@ impl<'s> Estate<'s> {
     /// Lets days pass, and signs the staff in again.
     pub(super) fn wait_days(&mut self, days: u32) {
         wait_days(self.server, &mut self.chair, days);
-        self.supervisor = self.server.signs_in(&self.supervisor.login, PASSWORD);
+        self.supervisor = self.server.sign_in(&self.supervisor.login, PASSWORD);
     }
 
     /// Triggers the erasure notices by placing and lifting a hold, then waits out their 30 days.
@@ -206,7 +206,7 @@ impl<'s> Estate<'s> {
 
 fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: &Server) {
     let mut estate = Estate::new(server);
-    estate.chair.takes(&estate.community, roll("3", phone_of).as_bytes());
+    estate.chair.import_roll(&estate.community, roll("3", phone_of).as_bytes());
     let chair = &estate.chair;
     let before = estate.list_chairs_views();
 
@@ -295,7 +295,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         chair
             .post(
                 "/api/v1/invitations/join",
-                &json!({ "secret": inviter.invites(&estate.community, role) }),
+                &json!({ "secret": inviter.invite(&estate.community, role) }),
             )
             .ok(204);
         for rest in ["", "/table"] {
@@ -310,7 +310,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     // The chair replaces the initiator's and a signer's phone numbers with his own. The resulting
     // tokens give no access to the petition.
     let forged = roll("3", |room| if room <= 102 { CHAIRS_PHONE.into() } else { phone_of(room) });
-    chair.takes(&estate.community, forged.as_bytes());
+    chair.import_roll(&estate.community, forged.as_bytes());
     let proof =
         with_code(server, &estate.public("owner/code"), &owner(102), CHAIRS_PHONE, owner(102));
     let estate_pass = secret(&server.post(&estate.public("owner/pass"), &proof).ok(201));
@@ -354,7 +354,7 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
 
     // The chair replaces every flat on the roll, changes the jurisdiction and lets erasure run.
     let import =
-        chair.uploads(&estate.community, roll("东区9", |_| CHAIRS_PHONE.into()).as_bytes());
+        chair.upload_roll(&estate.community, roll("东区9", |_| CHAIRS_PHONE.into()).as_bytes());
     chair
         .request("POST", &format!("{import}/take"))
         .header("If-Match", "\"1\"")
@@ -419,8 +419,12 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     );
 
     let private = [("name", "慕容"), ("phone", "139043101")];
-    nowhere("the chair's views", &json!(estate.list_chairs_views()).to_string(), &private);
-    nowhere("the database", &server.stolen().unwrap_or_default(), &private);
+    assert_not_leaked(
+        "the chair's views",
+        &json!(estate.list_chairs_views()).to_string(),
+        &private,
+    );
+    assert_not_leaked("the database", &server.raw_database().unwrap_or_default(), &private);
 
     let csv = estate.as_initiator("GET", &petition, "").ok(200)["csv"].as_str().unwrap().to_owned();
     assert_eq!(submitted["digest"], Digest::of(csv.as_bytes()).to_string());
@@ -531,7 +535,7 @@ fn owners_can_petition_for_a_first_assembly_before_a_roll_exists(server: &Server
     );
 
     // Signatures are compared with a roll imported later, but none is removed.
-    estate.chair.takes(&estate.community, roll("3", phone_of).as_bytes());
+    estate.chair.import_roll(&estate.community, roll("3", phone_of).as_bytes());
     assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["check"], Value::Null);
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
     let read = estate.supervisor.get(&estate.path(&format!("petitions/{id}"))).ok(200);
@@ -563,7 +567,7 @@ fn owners_can_petition_for_a_first_assembly_before_a_roll_exists(server: &Server
     let others: Vec<Value> = (0..4).map(|_| open_another().ok(201)).collect();
     open_another().problem(409, "too_many_petitions");
 
-    let mut chair = server.signs_in(&estate.chair.login, PASSWORD);
+    let mut chair = server.sign_in(&estate.chair.login, PASSWORD);
     wait_days(server, &mut chair, 180);
     let lapsed = estate.public(&format!("petitions/{}", others[0]["id"].as_str().unwrap()));
     assert_eq!(chair.get(&lapsed).ok(200)["state"], "lapsed");
@@ -577,14 +581,13 @@ stories!(
 
 #[test]
 fn an_owner_is_notified_of_a_paper_signature_and_can_withdraw_it() {
-    let server =
-        Server::of_the_program_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
+    let server = Server::spawn_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
     let estate = Estate::new(&server);
-    estate.chair.takes(&estate.community, roll("3", phone_of).as_bytes());
+    estate.chair.import_roll(&estate.community, roll("3", phone_of).as_bytes());
     let petition =
         estate.open(&owner(101), &phone_of(101), &json!({ "kind": "recall", "text": DEMAND }));
 
-    estate.chair.takes(&estate.community, roll("3", |_| CHAIRS_PHONE.into()).as_bytes());
+    estate.chair.import_roll(&estate.community, roll("3", |_| CHAIRS_PHONE.into()).as_bytes());
     estate.enter(&petition, &owner(102)).ok(200);
     is_told_of(&server, &phone_of(102), "line_entered");
 

@@ -16,7 +16,7 @@ fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: 
     let estate = Estate::new(server);
     let operator = server.operator();
     let [member, supervisor] =
-        ["member", "supervisor"].map(|role| operator.brings(&estate.community, role));
+        ["member", "supervisor"].map(|role| operator.add_staff(&estate.community, role));
     let post = |signer: &str| {
         let entry = json!({
             "kind": "notice",

@@ -26,13 +26,13 @@ impl<'s> Working<'s> {
     /// `days_left` days to run.
     pub(super) fn new(server: &'s Server, days_left: i64) -> Self {
         let operator = server.operator();
-        let community = operator.founds("湖光小区");
-        let leader = operator.brings(&community, "chair");
-        let supervisor = operator.brings(&community, "supervisor");
-        let roll = leader.takes(&community, file(&[]).as_bytes())["id"].clone();
+        let community = operator.create_community("湖光小区");
+        let leader = operator.add_staff(&community, "chair");
+        let supervisor = operator.add_staff(&community, "supervisor");
+        let roll = leader.import_roll(&community, file(&[]).as_bytes())["id"].clone();
         let estate = Estate::new(server, &leader, &community, &SEVEN[..5], &[], days_left + 1);
         let [director, member] =
-            ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
+            ["张三", "李四"].map(|name| server.accept_invitation(&estate.invite(&leader, name)));
         estate.hand_over(&director).ok(204);
         let mut working = Self { server, estate, operator, director, member, supervisor, roll };
         working.wait(1);
@@ -45,7 +45,7 @@ impl<'s> Working<'s> {
         for person in
             [&mut self.operator, &mut self.director, &mut self.member, &mut self.supervisor]
         {
-            *person = server.signs_in(&person.login, PASSWORD);
+            *person = server.sign_in(&person.login, PASSWORD);
         }
     }
 
@@ -72,7 +72,8 @@ impl<'s> Working<'s> {
     }
 
     pub(super) fn bring_caretaker(&self) -> Person<'s> {
-        self.server.accepts(&secret(self.invite_caretaker().ok(201)["link"].as_str().unwrap()))
+        self.server
+            .accept_invitation(&secret(self.invite_caretaker().ok(201)["link"].as_str().unwrap()))
     }
 }
 
@@ -124,7 +125,7 @@ fn a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approv
     let Working { estate, operator, director, member, .. } = &working;
     let street = offices::create(operator, "street", "湖滨街道", None);
     offices::assign(operator, &estate.community, &street);
-    let clerk = server.accepts(&offices::invite(operator, &street));
+    let clerk = server.accept_invitation(&offices::invite(operator, &street));
 
     assert_eq!(working.enter(&clerk, 0, 1000).ok(202)["id"], estate.first["id"]);
     assert!(
@@ -159,7 +160,7 @@ fn a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approv
     let link = clerk
         .post(&format!("{term}/invitations"), &json!({ "member": next["members"][0]["id"] }))
         .ok(201);
-    let successor = server.accepts(&secret(link["link"].as_str().unwrap()));
+    let successor = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
     clerk.request("POST", &format!("{term}/hand-over")).send().ok(204);
     assert_eq!(
         [director, member, &successor].map(|person| estate.has_access(person)),
@@ -221,10 +222,10 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
 
 fn a_supervisor_cannot_replace_a_chair_whose_account_is_not_linked_to_a_seat(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let supervisor = operator.brings(&community, "supervisor");
-    let helper = chair.brings(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let supervisor = operator.add_staff(&community, "supervisor");
+    let helper = chair.add_staff(&community, "member");
     let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], 900);
 
     supervisor
@@ -257,7 +258,7 @@ fn extending_a_term_needs_a_supervisors_approval(server: &Server) {
     working.decide(&working.operator, "confirm").problem(403, "not_second_party");
 
     // Holding a second role does not let anyone approve their own proposal.
-    let link = working.operator.invites(&working.estate.community, "supervisor");
+    let link = working.operator.invite(&working.estate.community, "supervisor");
     let joined = working.director.post("/api/v1/invitations/join", &json!({ "secret": link }));
     assert!(joined.status < 300, "{}", joined.text);
     working.decide(&working.director, "confirm").problem(403, "not_second_party");
@@ -274,8 +275,8 @@ fn extending_a_term_needs_a_supervisors_approval(server: &Server) {
 
 fn without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], 1);
     assert!(estate.public("terms/current").contains("\"unconfirmed\":false"));
 
@@ -292,15 +293,15 @@ fn without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed(server: &S
 
     decide(&chair, &estate.path, "reject").problem(403, "not_second_party");
     decide(&operator, &estate.path, "confirm").problem(403, "not_second_party");
-    decide(&operator.brings(&community, "supervisor"), &estate.path, "confirm").ok(204);
+    decide(&operator.add_staff(&community, "supervisor"), &estate.path, "confirm").ok(204);
     assert!(estate.public("terms/current").contains("\"unconfirmed\":false"));
 }
 
 fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     let [chair, colleague, _] =
-        ["chair", "chair", "supervisor"].map(|role| operator.brings(&community, role));
+        ["chair", "chair", "supervisor"].map(|role| operator.add_staff(&community, role));
     let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], -30);
     assert_eq!(
         (&estate.first["has_ended"], &estate.first["outlook"]["may_correct"]),
@@ -316,7 +317,7 @@ fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     // On a later day, a correction can restore the original end date but needs approval to extend
     // it.
     server.wait(DAY);
-    let chair = server.signs_in(&chair.login, PASSWORD);
+    let chair = server.sign_in(&chair.login, PASSWORD);
     set(&chair, &community, "ends_on", json!(day(server, -30))).ok(200);
     set(&chair, &community, "ends_on", json!(day(server, 335))).ok(202);
     enter(server, &chair, &estate.path, -500, 1000).ok(202);
@@ -324,7 +325,7 @@ fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     set(&chair, &community, "ends_on", json!(day(server, -30))).ok(200);
 
     server.wait(DAY);
-    set(&server.signs_in(&chair.login, PASSWORD), &community, "ends_on", json!(day(server, 100)))
+    set(&server.sign_in(&chair.login, PASSWORD), &community, "ends_on", json!(day(server, 100)))
         .problem(409, "term_ended");
 }
 

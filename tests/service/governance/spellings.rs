@@ -232,7 +232,7 @@ fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) 
 
     let operator = server.operator();
     for name in ["南湖花园（二期）", "南湖花园（十二期）", "東方明珠3號院"] {
-        operator.founds(name);
+        operator.create_community(name);
     }
     for (words, name) in [
         ("南湖花园2期", "南湖花园（二期）"),
@@ -333,7 +333,7 @@ fn household_search_excludes_addresses_that_conflict_with_the_query(server: &Ser
 
 fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
-    let company = estate.chair.brings(&estate.community, "property_company");
+    let company = estate.chair.add_staff(&estate.community, "property_company");
     let rest = "101 102 201 202 四户都停水，2027-10-15 - 2027-10-18";
     let text = format!(
         "我是3栋1单元601杜春生，601室漏水，打199.0001.0002或(199)0001-0002或199　0001　0002。{rest}"

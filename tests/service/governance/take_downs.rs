@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::base::privacy::nowhere;
+use crate::base::privacy::assert_not_leaked;
 use crate::governance::issues::{Raised, assign, leak};
 use crate::governance::named_lists::{Estate, merge, name_of, phone_of};
 use crate::governance::petitions::with_code;
@@ -33,7 +33,7 @@ impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
         let estate = Estate::new(server);
         let operator = server.operator();
-        Self { supervisor: operator.brings(&estate.community, "supervisor"), estate, operator }
+        Self { supervisor: operator.add_staff(&estate.community, "supervisor"), estate, operator }
     }
 
     fn attach(&self, name: &str) -> Value {
@@ -141,9 +141,13 @@ fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server
         json!(["chair", "text", "personal_data"])
     );
     for place in [shown.to_string(), fixture.public("board").text, fixture.read_audit()] {
-        nowhere("what the staff and the public see", &place, &HIDDEN);
+        assert_not_leaked("what the staff and the public see", &place, &HIDDEN);
     }
-    nowhere("the database", &server.stolen().unwrap_or_default(), &[("reason", "本人要求")]);
+    assert_not_leaked(
+        "the database",
+        &server.raw_database().unwrap_or_default(),
+        &[("reason", "本人要求")],
+    );
 
     let [copy] = <[String; 1]>::try_from(fixture.list_copies()).unwrap();
     let kept_file = format!("{copy}/annexes/{}", text(&file["sha256"]));
@@ -342,7 +346,11 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
         text(&left["remainder"]["text"]).contains("第 1 项：1 人同意，不足 3 人，未通过"),
         "{left}"
     );
-    nowhere("the entry", &left.to_string(), &[("resolution", "门禁"), ("member", "赵一")]);
+    assert_not_leaked(
+        "the entry",
+        &left.to_string(),
+        &[("resolution", "门禁"), ("member", "赵一")],
+    );
 }
 
 fn taking_down_a_list_hides_its_text_and_keeps_its_totals(server: &Server) {
@@ -363,7 +371,7 @@ fn taking_down_a_list_hides_its_text_and_keeps_its_totals(server: &Server) {
         (404, ACCUSATION)
     );
     take_down(chair, "text").ok(200);
-    nowhere("the list", &fixture.public(&list).text, &HIDDEN[1..]);
+    assert_not_leaked("the list", &fixture.public(&list).text, &HIDDEN[1..]);
 
     fixture.close_survey(&list);
     let totals = fixture.public(&list).ok(200)["totals"].clone();
@@ -383,7 +391,7 @@ fn taking_down_a_list_hides_its_text_and_keeps_its_totals(server: &Server) {
             .contains("“选项 1” 1 人、58.10 平方米")
     );
     for place in ["lists", "board", &entry, &format!("{entry}/frozen"), &format!("{entry}/print")] {
-        nowhere(place, &fixture.public(place).text, &HIDDEN);
+        assert_not_leaked(place, &fixture.public(place).text, &HIDDEN);
     }
 
     let copies = fixture.list_copies();
@@ -405,7 +413,7 @@ fn taking_down_a_list_hides_its_text_and_keeps_its_totals(server: &Server) {
         |person| fixture.undo(person, &fixture.public(&list).ok(200)["taken_down"]).ok(204);
     undo_newest(&fixture.operator);
     assert_eq!(fixture.entry(&result["id"])["content"], result["content"]);
-    nowhere("the list", &fixture.public(&list).text, &HIDDEN[1..]);
+    assert_not_leaked("the list", &fixture.public(&list).text, &HIDDEN[1..]);
 
     undo_newest(chair);
     assert_eq!(
@@ -466,7 +474,7 @@ fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server)
         json!([shown["answer"]["adopted"], shown["taken_down"]["ground"]]),
         json!([false, "abuse"])
     );
-    nowhere("the comment", &shown.to_string(), &HIDDEN);
+    assert_not_leaked("the comment", &shown.to_string(), &HIDDEN);
     assert!(fixture.supervisor.get(&fixture.list_copies()[0]).text.contains(accusation));
 
     fixture.undo(&fixture.estate.chair, &shown["taken_down"]).ok(204);
@@ -485,8 +493,8 @@ fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
     let petition = format!("petitions/{}", text(&id));
 
     // A member who is a supervisor too counts as a member.
-    let both = fixture.operator.brings(&fixture.estate.community, "member");
-    let invitation = fixture.operator.invites(&fixture.estate.community, "supervisor");
+    let both = fixture.operator.add_staff(&fixture.estate.community, "member");
+    let invitation = fixture.operator.invite(&fixture.estate.community, "supervisor");
     assert!(both.post("/api/v1/invitations/join", &json!({ "secret": invitation })).status < 300);
     let audit = fixture.read_audit();
 
@@ -513,7 +521,7 @@ fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
         json!([shown["state"], shown["signers"], shown["taken_down"]["by"]]),
         json!(["open", 1, "operator"])
     );
-    nowhere("the petition", &shown.to_string(), &HIDDEN);
+    assert_not_leaked("the petition", &shown.to_string(), &HIDDEN);
 
     let copy = fixture.list_copies().remove(0);
     let original = fixture.supervisor.get(&copy).ok(200);

@@ -147,11 +147,11 @@ pub(super) fn file(replaced: &[(u32, &str)]) -> String {
 
 fn staff_access_follows_the_handover_and_later_membership_changes(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let leader = operator.brings(&community, "chair");
-    let helper = leader.brings(&community, "member");
-    let teller = leader.brings(&community, "teller");
-    leader.takes(&community, file(&[]).as_bytes());
+    let community = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community, "chair");
+    let helper = leader.add_staff(&community, "member");
+    let teller = leader.add_staff(&community, "teller");
+    leader.import_roll(&community, file(&[]).as_bytes());
 
     let terms = format!("/api/v1/communities/{community}/terms");
     let typed = json!({
@@ -196,7 +196,7 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
     // valid after their creator leaves.
     let links = ["张三", "王小明", "赵六", "孙七"].map(|name| estate.invite(&leader, name));
     estate.hand_over(&leader).problem(409, "no_successor");
-    let director = server.accepts(&links[0]);
+    let director = server.accept_invitation(&links[0]);
     let leaves = |person: &Person<'_>| {
         current(person, &estate.community)["outlook"]["caller_leaves"] == true
     };
@@ -208,8 +208,8 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
         [false, false, true, true]
     );
 
-    let wang = server.accepts(&links[1]);
-    let zhao = server.accepts(&links[2]);
+    let wang = server.accept_invitation(&links[1]);
+    let zhao = server.accept_invitation(&links[2]);
     estate.record(&wang, "resigned", "赵六").problem(403, "forbidden");
 
     // Respelling a name does not unseat a member. Without an ID number, staff must confirm that it
@@ -236,13 +236,15 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
 
     // Importing the wrong file flags members for review, and the correct file clears the flags. 李四
     // sells one of two flats.
-    director.takes(&community, file(&[(103, "汪晓明"), (105, "甲一"), (106, "乙二")]).as_bytes());
+    director
+        .import_roll(&community, file(&[(103, "汪晓明"), (105, "甲一"), (106, "乙二")]).as_bytes());
     assert_eq!(
         (names(&now(&wang), "left").len(), &member(&now(&wang), "孙七")["in_doubt"]),
         (0, &json!(true))
     );
 
-    let right = director.takes(&community, file(&[(102, "周五"), (103, "汪晓明")]).as_bytes());
+    let right =
+        director.import_roll(&community, file(&[(102, "周五"), (103, "汪晓明")]).as_bytes());
     assert!(!now(&wang).to_string().contains("\"in_doubt\":true"));
     assert_eq!(member(&now(&wang), "李四")["unit"]["room"], "110");
 
@@ -328,13 +330,13 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
 
 fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let leader = operator.brings(&community, "chair");
-    let supervisor = operator.brings(&community, "supervisor");
-    let version = leader.takes(&community, roll(3).as_bytes())["id"].clone();
+    let community = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community, "chair");
+    let supervisor = operator.add_staff(&community, "supervisor");
+    let version = leader.import_roll(&community, roll(3).as_bytes())["id"].clone();
     let estate = Estate::new(server, &leader, &community, &SEVEN[..5], &[], 1000);
     let [director, deputy] =
-        ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
+        ["张三", "李四"].map(|name| server.accept_invitation(&estate.invite(&leader, name)));
     estate.hand_over(&director).ok(204);
 
     let invitations = format!("{}/invitations", estate.term);
@@ -353,7 +355,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
         .problem(403, "no_caretaker_needed");
 
     // A seat is linked to one account, and only a chair can reassign it.
-    let [earlier, successor] = ["member"; 2].map(|role| director.brings(&community, role));
+    let [earlier, successor] = ["member"; 2].map(|role| director.add_staff(&community, role));
     let seat = format!("{}/members/{}", estate.term, estate.id("孙七").as_str().unwrap());
     let give_seat = |by: &Person<'_>, to: &Person<'_>| {
         let body = json!({ "name": "孙七", "account": to.get("/api/v1/me").ok(200)["id"] });
@@ -365,7 +367,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     assert!(!estate.has_access(&earlier) && estate.has_access(&successor));
 
     // A supervisor's invitation is revoked when they lose the role.
-    let dismissed = operator.brings(&community, "supervisor");
+    let dismissed = operator.add_staff(&community, "supervisor");
     let link = json!({ "secret": estate.invite(&dismissed, SEVEN[2]) });
     let state = || server.post("/api/v1/invitations/look", &link).ok(200)["state"].take();
     assert_eq!(state(), "good");
@@ -377,7 +379,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     // The same applies to an invitation from a subdistrict office employee.
     let street = crate::accounts::offices::create(&operator, "street", "湖滨街道", None);
     crate::accounts::offices::assign(&operator, &community, &street);
-    let employee = server.accepts(&crate::accounts::offices::invite(&operator, &street));
+    let employee = server.accept_invitation(&crate::accounts::offices::invite(&operator, &street));
     let link = json!({ "secret": estate.invite(&employee, SEVEN[2]) });
     let state = || server.post("/api/v1/invitations/look", &link).ok(200)["state"].take();
     assert_eq!(state(), "good");
@@ -440,7 +442,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
         .send()
         .problem(403, "own_recall");
 
-    let chair = server.accepts(&secret(link["link"].as_str().unwrap()));
+    let chair = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
     let mut poll = Announced { chair, community: community.clone(), poll: id, path, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 13 * DAY);
@@ -470,7 +472,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
         (names(&term, "left"), &term["events"][0]["kind"]),
         (vec!["张三"], &json!("recalled"))
     );
-    assert!(!estate.has_access(&server.signs_in(&director.login, PASSWORD)));
+    assert!(!estate.has_access(&server.sign_in(&director.login, PASSWORD)));
     let event = format!("{}/events/{}", estate.term, term["events"][0]["id"].as_str().unwrap());
     open.poll.chair.request("DELETE", &event).send().problem(409, "event_stands");
 
@@ -486,16 +488,17 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
         "director": estate.id("李四")
     });
     open.poll.chair.put(&estate.term, &format!("\"{}\"", term["version"]), &offices).ok(200);
-    estate.hand_over(&server.signs_in(&deputy.login, PASSWORD)).ok(204);
+    estate.hand_over(&server.sign_in(&deputy.login, PASSWORD)).ok(204);
     assert!(!estate.has_access(&open.poll.chair));
 }
 
 fn major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_ends(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds_under("湖光小区", "shanghai");
-    let chair = operator.brings(&community, "chair");
-    let supervisor = operator.brings(&community, "supervisor");
-    let version = json!({ "roll_version": chair.takes(&community, file(&[]).as_bytes())["id"] });
+    let community = operator.create_community_with_rules("湖光小区", "shanghai");
+    let chair = operator.add_staff(&community, "chair");
+    let supervisor = operator.add_staff(&community, "supervisor");
+    let version =
+        json!({ "roll_version": chair.import_roll(&community, file(&[]).as_bytes())["id"] });
     let estate = Estate::new(server, &chair, &community, &SEVEN[..6], &[], 20);
 
     let [first, second] = ["续聘", "再议续聘"].map(|title| {
@@ -511,7 +514,7 @@ fn major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_end
 
     step(&chair, &first, "publish-roll", &version).ok(200);
     server.wait(20 * DAY);
-    let chair = server.signs_in(&chair.login, PASSWORD);
+    let chair = server.sign_in(&chair.login, PASSWORD);
     let mut meeting = json!({ "opens": later(20 * DAY, 21), "closes": later(20 * DAY, 31) });
     let refused = step(&chair, &first, "announce", &meeting).problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/override_reasons/renewal", "{refused}");
@@ -523,7 +526,7 @@ fn major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_end
 
     server.wait(DAY);
     let [chair, supervisor] =
-        [chair, supervisor].map(|person| server.signs_in(&person.login, PASSWORD));
+        [chair, supervisor].map(|person| server.sign_in(&person.login, PASSWORD));
     step(&chair, &second, "publish-roll", &version).problem(409, "term_ended");
     assert_eq!(chair.get(&format!("{first}/next")).ok(200)["convener"], "residents_committee");
     let longer = json!({ "starts_on": estate.first["starts_on"], "ends_on": day(server, 100) });
@@ -540,7 +543,7 @@ fn major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_end
     chair.post(&invitations, &json!({})).problem(403, "no_caretaker_needed");
     let link = supervisor.post(&invitations, &json!({})).ok(201);
     estate.hand_over(&supervisor).problem(409, "no_successor");
-    let caretaker = server.accepts(&secret(link["link"].as_str().unwrap()));
+    let caretaker = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
     estate.hand_over(&supervisor).ok(204);
     assert!(!estate.has_access(&chair));
 
@@ -573,8 +576,8 @@ fn major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_end
 
 fn two_polls_of_one_kind_in_a_year_get_different_titles(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let estate = Estate::new(server, &chair, &community, &SEVEN, &[], 1000);
 
     let [first, second] = ["李四", "赵六"].map(|name| {

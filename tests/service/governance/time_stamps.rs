@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::governance::named_lists::Estate;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server, program};
-use crate::support::stamp_authority::{Mood, StampAuthority};
+use crate::support::stamp_authority::{Behavior, StampAuthority};
 use crate::support::wait::wait_for;
 use crate::voting::time_stamps::{find_commands, find_doctors_line};
 
@@ -72,8 +72,8 @@ fn await_stamps(
 
 fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(postgres: Option<Database>) {
     let authority = StampAuthority::new();
-    authority.set_mood(Mood::IsDown);
-    let server = Server::of_the_program_with(postgres, &["--tsa-url", &authority.url]);
+    authority.set_behavior(Behavior::IsDown);
+    let server = Server::spawn_with(postgres, &["--tsa-url", &authority.url]);
     let mut estate = Estate::new(&server);
     let first = post_notice(&estate, "停水");
 
@@ -84,24 +84,24 @@ fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(postgres: 
     };
     wait_for_failure("HTTP 503");
     for (mood, failure) in [
-        (Mood::Rejects, "did not grant"),
-        (Mood::StampsAnotherDigest, "another digest"),
-        (Mood::Chats, "not a DER-encoded RFC 3161 timestamp"),
+        (Behavior::Rejects, "did not grant"),
+        (Behavior::StampsAnotherDigest, "another digest"),
+        (Behavior::SendsHtml, "not a DER-encoded RFC 3161 timestamp"),
     ] {
-        authority.set_mood(mood);
+        authority.set_behavior(mood);
         server.wait(301);
         wait_for_failure(failure);
     }
     assert!(save_evidence(&estate, &authority, &first).1.is_empty());
 
-    authority.set_mood(Mood::Grants);
+    authority.set_behavior(Behavior::Grants);
     server.wait(301);
     let first_stamps = await_stamps(&estate, &authority, &first, 1);
     assert_eq!(authority.asked().len(), 5);
 
     // Entries posted within ten minutes share a timestamp. Each entry uses the earliest one that
     // covers it.
-    estate.chair = server.signs_in(&estate.chair.login, PASSWORD);
+    estate.chair = server.sign_in(&estate.chair.login, PASSWORD);
     let second = post_notice(&estate, "停电");
     let questions = json!([{ "text": "先办哪件？", "options": ["电梯", "停车"] }]);
     let list = estate

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::base::races::meets;
+use crate::base::races::race_with_lock;
 use crate::stories;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::server::{Answer, PASSWORD, Server};
@@ -64,8 +64,8 @@ impl Held {
 
 fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let claims = format!("/api/v1/communities/{community}/claims");
 
     let claimant = submit(server, &community, &of("3号楼2单元501室", "王小明", "139 0431 0001"));
@@ -147,7 +147,7 @@ fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
         server.wait(48 * 24 * 3600);
     }
     submit(server, &community, &of("1栋1单元101室", "李四", "13904310002"));
-    let chair = server.signs_in(&chair.login, PASSWORD);
+    let chair = server.sign_in(&chair.login, PASSWORD);
     let seen = chair.request("POST", &format!("{path}/look")).send().ok(200);
     assert_eq!((&seen["claimant"], &seen["files"]), (&Value::Null, &json!([])));
     assert_eq!(claimant.asks(server).ok(200)["state"], "rejected");
@@ -155,9 +155,9 @@ fn a_claim_with_attachments_can_be_rejected_with_a_reason(server: &Server) {
 
 fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let first = chair.takes(&community, ROLL.as_bytes())["id"].as_str().unwrap().to_owned();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let first = chair.import_roll(&community, ROLL.as_bytes())["id"].as_str().unwrap().to_owned();
     let claims = format!("/api/v1/communities/{community}/claims");
     let versions = format!("/api/v1/communities/{community}/roll/versions");
 
@@ -262,9 +262,9 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
 
 fn a_claim_confirmed_after_the_announcement_becomes_an_objection(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let version = chair.takes(&community, ROLL.as_bytes())["id"].clone();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let version = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
 
     let polls = format!("/api/v1/communities/{community}/polls");
     let item =
@@ -323,9 +323,9 @@ fn a_claim_confirmed_after_the_announcement_becomes_an_objection(server: &Server
 
 fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let mut base = chair.takes(&community, ROLL.as_bytes())["id"].clone();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let mut base = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
 
     let names = ["赵大", "钱二", "孙三", "周四", "吴五", "郑六", "冯七", "陈八"];
     for (position, name) in names.iter().enumerate() {
@@ -343,7 +343,7 @@ fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
     // One confirmation wins each round. The others retry against the version that it created.
     while !waiting.is_empty() {
         let body = json!({ "base": base, "becomes": "joins", "answer": "已登记" });
-        base = chair.of_all_at_once_one(&mut waiting, &body, 200, (412, "stale"))["roll"].clone();
+        base = chair.race_posts(&mut waiting, &body, 200, 412, "stale")["roll"].clone();
     }
 
     let unit = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200)["items"]
@@ -357,10 +357,10 @@ fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
 
 fn an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let base = chair.takes(&community, ROLL.as_bytes())["id"].clone();
-    let import = chair.uploads(&community, ROLL.replace("70.10", "70.20").as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let base = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
+    let import = chair.upload_roll(&community, ROLL.replace("70.10", "70.20").as_bytes());
     assert_eq!(chair.get(&import).ok(200)["base"], base);
 
     submit(server, &community, &of("1-1-101", "王小明", "13904310001"));
@@ -405,9 +405,9 @@ fn an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload(server: &
 
 fn claim_responses_do_not_reveal_who_is_on_the_roll(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    chair.takes(&community, ROLL.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    chair.import_roll(&community, ROLL.as_bytes());
 
     let path = format!("/api/v1/public/communities/{community}/claims");
     let mut shapes = BTreeSet::new();
@@ -444,8 +444,8 @@ fn claim_responses_do_not_reveal_who_is_on_the_roll(server: &Server) {
 
 fn withdrawing_a_claim_erases_its_details_and_files(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
 
     let mut stored: Vec<Value> =
@@ -475,7 +475,7 @@ fn withdrawing_a_claim_erases_its_details_and_files(server: &Server) {
 }
 
 fn concurrent_uploads_cannot_exceed_the_attachment_limit(server: &Server) {
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
 
     let statuses: Vec<u16> = std::thread::scope(|scope| {
@@ -498,7 +498,7 @@ fn concurrent_uploads_cannot_exceed_the_attachment_limit(server: &Server) {
 }
 
 fn only_photos_and_pdfs_are_accepted(server: &Server) {
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
 
     for (name, bytes) in [
@@ -547,7 +547,7 @@ fn only_photos_and_pdfs_are_accepted(server: &Server) {
 
 fn a_claim_cannot_be_read_without_its_secret(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     let claimant = submit(server, &community, &of("3-2-501", "王小明", "13904310001"));
     let other = submit(server, &community, &of("3-2-502", "李四", "13904310002"));
 
@@ -580,7 +580,7 @@ fn a_claim_cannot_be_read_without_its_secret(server: &Server) {
 }
 
 fn each_invalid_field_is_named_in_the_error(server: &Server) {
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let path = format!("/api/v1/public/communities/{community}/claims");
     let with = |name: &str, value: Value| {
         let mut body = of("3-2-501", "王小明", "13904310001");
@@ -625,7 +625,7 @@ stories!(
 #[test]
 fn guessing_a_claim_secret_is_rate_limited() {
     let server = Server::with(None, Rates { address: 100_000, attempts: 40, account: 1000 });
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
 
     let guesses: Vec<u16> = (0..1000)
@@ -657,12 +657,17 @@ fn guessing_a_claim_secret_is_rate_limited() {
 #[ignore = "needs PostgreSQL"]
 fn a_concurrent_upload_does_not_prevent_withdrawing_a_claim() {
     let server = Server::on_postgres();
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
 
     // Update the claim's row as a concurrent upload would.
-    meets(&server, "UPDATE claims SET version = version + 1", || claimant.withdraw(&server), "")
-        .ok(204);
+    race_with_lock(
+        &server,
+        "UPDATE claims SET version = version + 1",
+        || claimant.withdraw(&server),
+        "",
+    )
+    .ok(204);
     assert_eq!(claimant.asks(&server).ok(200)["state"], "withdrawn");
     claimant.withdraw(&server).problem(409, "claim_decided");
 }
@@ -672,8 +677,8 @@ fn a_concurrent_upload_does_not_prevent_withdrawing_a_claim() {
 fn an_attachment_removed_while_being_read_is_not_found() {
     let server = Server::on_postgres();
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let claimant = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
     let file = claimant.attaches(&server, "application/pdf", PAPER.as_bytes()).ok(201)["id"]
         .as_str()
@@ -687,6 +692,6 @@ fn an_attachment_removed_while_being_read_is_not_found() {
 
     // Delete the file after its metadata is read but before its contents are.
     let lock = "LOCK TABLE file_contents IN ACCESS EXCLUSIVE MODE";
-    meets(&server, lock, looks, "DELETE FROM file_contents; DELETE FROM files")
+    race_with_lock(&server, lock, looks, "DELETE FROM file_contents; DELETE FROM files")
         .problem(404, "not_found");
 }

@@ -16,8 +16,8 @@ fn decide_everything(server: &Server) -> Vec<String> {
     let chair = &election.chair;
     let community = &election.community;
 
-    election.accept(&election.nominates("101", &form()));
-    let rejected = election.nominates("102", &form());
+    election.accept(&election.nominate("101", &form()));
+    let rejected = election.nominate("102", &form());
     for member in &election.members {
         election
             .does(
@@ -78,8 +78,7 @@ fn decide_everything(server: &Server) -> Vec<String> {
 
 #[test]
 fn template_set_3_sends_one_notice_for_each_decision() {
-    let server =
-        Server::of_the_program_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
+    let server = Server::spawn_with(None, &["--sms-templates", "3", "--sms-signature", "湖光社区"]);
     let expected = [
         ("13904310001", "claim_confirmed"),
         ("13904310002", "claim_rejected"),

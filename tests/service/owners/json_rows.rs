@@ -29,8 +29,8 @@ fn rows() -> Value {
 
 fn set_up(server: &Server) -> (Person<'_>, String) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    (operator.brings(&community, "chair"), community)
+    let community = operator.create_community("湖光小区");
+    (operator.add_staff(&community, "chair"), community)
 }
 
 fn send(chair: &Person<'_>, community: &str, rows: &Value) -> Answer {
@@ -46,10 +46,10 @@ fn take(chair: &Person<'_>, import: &Answer) -> Answer {
 
 fn json_rows_give_the_same_roll_as_a_spreadsheet(server: &Server) {
     let (chair, community) = set_up(server);
-    chair.takes(&community, CSV.as_bytes());
+    chair.import_roll(&community, CSV.as_bytes());
 
     // A column mapping saved for spreadsheets must not apply to JSON.
-    let upload = chair.uploads(&community, CSV.as_bytes());
+    let upload = chair.upload_roll(&community, CSV.as_bytes());
     let mapping = json!({ "columns": { "手机号": "ignored", "面积依据": "ignored" } });
     chair.put(&format!("{upload}/columns"), "\"1\"", &mapping).ok(204);
 

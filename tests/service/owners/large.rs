@@ -40,11 +40,11 @@ fn count_flats(person: &Person<'_>, community: &str) -> u64 {
 
 fn a_large_roll_is_imported_atomically(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let member = operator.brings(&community, "member");
-    chair.takes(&community, estate(10).as_bytes());
-    let import = chair.uploads(&community, estate(3000).as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let member = operator.add_staff(&community, "member");
+    chair.import_roll(&community, estate(10).as_bytes());
+    let import = chair.upload_roll(&community, estate(3000).as_bytes());
 
     let done = AtomicBool::new(false);
     std::thread::scope(|scope| {
@@ -88,9 +88,9 @@ fn a_large_roll_is_imported_atomically(server: &Server) {
 
 fn a_partly_written_roll_is_rolled_back(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let before = chair.takes(&community, estate(300).as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let before = chair.import_roll(&community, estate(300).as_bytes());
 
     // Simulate a power cut by leaving an incomplete version that removes some flats and adds one.
     let columns = "community_id, 2, origin, reason, parking_as_area, totals, salt, digest, masked_digest, made_by, 0";
@@ -102,7 +102,7 @@ fn a_partly_written_roll_is_rolled_back(server: &Server) {
                 SELECT 'new', community_id, 'zz', building, stair, 'zz', 2, NULL, content FROM roll_units WHERE community_id = '{community}' LIMIT 1;"));
     assert_eq!(count_flats(&chair, &community), 300);
 
-    let import = chair.uploads(&community, estate(301).as_bytes());
+    let import = chair.upload_roll(&community, estate(301).as_bytes());
     let take = || {
         chair
             .request("POST", &format!("{import}/take"))
@@ -175,8 +175,8 @@ stories!(at scale: a_large_roll_is_imported_atomically, a_large_voter_list_is_fr
 #[test]
 fn a_request_that_times_out_on_the_database_gets_retry_after() {
     let first = Server::on_sqlite();
-    let server = first.beside_with_real_clock();
-    let operator = server.signs_in(&first.operator().login, PASSWORD);
+    let server = first.peer_with_real_clock();
+    let operator = server.sign_in(&first.operator().login, PASSWORD);
 
     let path = server.database().strip_prefix("sqlite:").unwrap();
     let mut other = connect_sqlite(path);
@@ -189,19 +189,19 @@ fn a_request_that_times_out_on_the_database_gets_retry_after() {
     operator.get("/api/v1/communities").ok(200);
 
     other.batch_execute("COMMIT").unwrap();
-    server.signs_in(&operator.login, PASSWORD);
+    server.sign_in(&operator.login, PASSWORD);
 }
 
 #[test]
 #[ignore = "needs a release build; tests scale"]
 fn publishing_the_roll_fails_when_there_are_too_many_voters_for_a_record() {
-    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let server = Server::spawn_with(None, &["--log", "warn"]);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     // Five flats have four owners.
-    let version = chair.takes(&community, estate(62_505).as_bytes())["id"].clone();
+    let version = chair.import_roll(&community, estate(62_505).as_bytes())["id"].clone();
     let polls = format!("/api/v1/communities/{community}/polls");
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);

@@ -45,8 +45,8 @@ macro_rules! gateway_tests {
 /// Creates a community and returns its id and its chair.
 fn chair(server: &Server) -> (String, Person<'_>) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     (community, chair)
 }
 
@@ -76,7 +76,7 @@ pub(crate) fn reports(server: &Server, id: &str, state: &str) -> Answer {
     let body = json!({ "reports": [{ "id": id, "state": state }] });
     server
         .request("POST", "/api/v1/messages/reports")
-        .signed(&GatewayKey::of_the_demo())
+        .signed(&GatewayKey::demo())
         .json(&body)
         .send()
 }
@@ -91,7 +91,7 @@ gateway_tests! {
             (&json!("waiting"), &json!("trial"), &json!(chair.id))
         );
         let received = gateway.next();
-        received.is_signed(&GatewayKey::of_the_demo());
+        received.assert_signed(&GatewayKey::demo());
         assert_eq!(received.head[0], "POST /send?app=hg HTTP/1.1");
         assert_eq!(received.header("content-type"), "application/json");
         assert_eq!(received.id(), queued["id"].as_str().unwrap());
@@ -115,7 +115,7 @@ gateway_tests! {
             assert_eq!(wait_for_state(&chair, &community, "delivered")["because"], Value::Null);
         }
         reports(server, "none-of-ours", "delivered").ok(204);
-        gateway.is_quiet();
+        gateway.assert_no_requests();
         let metrics = server.get("/metrics").text;
         assert!(
             metrics.contains("yepiao_messages_total{outcome=\"taken\",template=\"trial\"} 1"),
@@ -138,7 +138,7 @@ gateway_tests! {
         send_test_message(&chair, &community);
         let first = gateway.next();
         for (failures, pause) in [(1, 30), (2, 120), (3, 480), (4, 1920)] {
-            let chair = server.signs_in(&chair.login, PASSWORD);
+            let chair = server.sign_in(&chair.login, PASSWORD);
             let waiting = wait_for_state(&chair, &community, "waiting");
             assert_eq!(waiting["failures"], failures);
             let before = server.now().as_second();
@@ -146,11 +146,11 @@ gateway_tests! {
             let again = gateway.next();
             assert_eq!(again.id(), first.id());
             assert!(again.time() >= before + i64::from(pause) - 5, "not before it is due");
-            again.is_signed(&GatewayKey::of_the_demo());
+            again.assert_signed(&GatewayKey::demo());
         }
-        let chair = server.signs_in(&chair.login, PASSWORD);
+        let chair = server.sign_in(&chair.login, PASSWORD);
         wait_for_state(&chair, &community, "accepted");
-        gateway.is_quiet();
+        gateway.assert_no_requests();
     }
 
     fn a_message_counts_as_sent_if_the_gateway_is_still_processing_it_at_the_last_attempt(server, gateway) {
@@ -160,14 +160,14 @@ gateway_tests! {
         send_test_message(&chair, &community);
         for pause in [30, 120, 480, 1920, 3600] {
             gateway.next();
-            let chair = server.signs_in(&chair.login, PASSWORD);
+            let chair = server.sign_in(&chair.login, PASSWORD);
             wait_for_state(&chair, &community, "waiting");
             server.wait(pause);
         }
         gateway.next();
-        let chair = server.signs_in(&chair.login, PASSWORD);
+        let chair = server.sign_in(&chair.login, PASSWORD);
         wait_for_state(&chair, &community, "accepted");
-        gateway.is_quiet();
+        gateway.assert_no_requests();
     }
 
     fn a_gateway_can_set_the_retry_delay(server, gateway) {
@@ -195,7 +195,7 @@ gateway_tests! {
         alter(server, &format!("UPDATE messages SET phone = 'demo.AAAA' WHERE id = '{corrupted}'"));
         server.wait_until(9);
         assert_eq!(gateway.next().id(), intact);
-        let chair = server.signs_in(&chair.login, PASSWORD);
+        let chair = server.sign_in(&chair.login, PASSWORD);
         let listed = list_messages(&chair, &community);
         let stored = listed.iter().find(|message| message["id"] == *corrupted).unwrap();
         assert_eq!(
@@ -213,16 +213,16 @@ gateway_tests! {
         for pause in [30, 120, 480, 1920, 3600] {
             gateway.next();
             // Access tokens expire after 15 minutes.
-            let chair = server.signs_in(&chair.login, PASSWORD);
+            let chair = server.sign_in(&chair.login, PASSWORD);
             wait_for_state(&chair, &community, "waiting");
             server.wait(pause);
         }
         gateway.next();
-        let chair = server.signs_in(&chair.login, PASSWORD);
+        let chair = server.sign_in(&chair.login, PASSWORD);
         assert_eq!(wait_for_state(&chair, &community, "failed")["because"], "attempts");
         server.wait(24 * 3600);
         wait_for_round(&[server], &[Job::Sms]);
-        gateway.is_quiet();
+        gateway.assert_no_requests();
     }
 
     fn a_refused_message_is_not_retried(server, gateway) {
@@ -236,7 +236,7 @@ gateway_tests! {
         assert_eq!(wait_for_state(&chair, &community, "failed")["because"], "refused");
         server.wait(3600);
         wait_for_round(&[server], &[Job::Sms]);
-        gateway.is_quiet();
+        gateway.assert_no_requests();
     }
 
     fn a_notice_queued_at_night_is_not_sent_until_morning(server, gateway) {
@@ -250,8 +250,8 @@ gateway_tests! {
         assert!((650..=660).contains(&minutes), "{minutes}");
         server.wait_until(7);
         wait_for_round(&[server], &[Job::Sms]);
-        gateway.is_quiet();
-        let chair = server.signs_in(&chair.login, PASSWORD);
+        gateway.assert_no_requests();
+        let chair = server.sign_in(&chair.login, PASSWORD);
         assert_eq!(list_messages(&chair, &community)[0]["state"], "waiting");
         server.wait_until(8);
         assert!(gateway.next().time() >= morning.as_second());
@@ -263,9 +263,9 @@ gateway_tests! {
         send_test_message(&chair, &community);
         // Simulate three days of downtime.
         server.wait(3 * 24 * 3600);
-        let chair = server.signs_in(&chair.login, PASSWORD);
+        let chair = server.sign_in(&chair.login, PASSWORD);
         assert_eq!(wait_for_state(&chair, &community, "failed")["because"], "expired");
-        gateway.is_quiet();
+        gateway.assert_no_requests();
     }
 
     fn two_instances_on_one_database_send_each_message_once(server, gateway) {
@@ -280,17 +280,17 @@ gateway_tests! {
             .collect();
 
         // All messages become due on both instances at the same time.
-        let other = server.beside_with_gateway(&gateway.url);
+        let other = server.peer_with_gateway(&gateway.url);
         other.wait_until(9);
         server.wait_until(9);
         let received: Vec<String> = (0..40).map(|_| gateway.next().id()).collect();
         assert_eq!(received.iter().cloned().collect::<BTreeSet<_>>(), ids, "each once");
-        let chair = server.signs_in(&chair.login, PASSWORD);
+        let chair = server.sign_in(&chair.login, PASSWORD);
         wait_for(
             "all are accepted",
             || list_messages(&chair, &community).iter().all(|message| message["state"] == "accepted")
         );
-        gateway.is_quiet();
+        gateway.assert_no_requests();
     }
 
     fn delivery_reports_require_a_valid_gateway_signature(server, gateway) {
@@ -300,7 +300,7 @@ gateway_tests! {
         let id = gateway.next().id();
         wait_for_state(&chair, &community, "accepted");
         let body = json!({ "reports": [{ "id": id, "state": "failed" }] });
-        let key = GatewayKey::of_the_demo();
+        let key = GatewayKey::demo();
         let now = server.now().as_second();
         let send_report = |seconds: i64, name: &str, signature: &str| {
             let request = server.request(
@@ -351,8 +351,8 @@ gateway_tests! {
 
     fn a_test_message_is_refused_for_an_account_without_a_phone(server, gateway) {
         let operator = server.operator();
-        let community = operator.founds("湖光小区");
-        let link = operator.invites(&community, "chair");
+        let community = operator.create_community("湖光小区");
+        let link = operator.invite(&community, "chair");
         let body = json!({
             "secret": link,
             "login": "without-phone",
@@ -360,7 +360,7 @@ gateway_tests! {
             "password": PASSWORD
         });
         server.post("/api/v1/invitations/accept", &body).ok(201);
-        let chair = server.signs_in("without-phone", PASSWORD);
+        let chair = server.sign_in("without-phone", PASSWORD);
         let answer = chair.request(
             "POST",
             &format!("/api/v1/communities/{community}/messages/trial")
@@ -369,7 +369,7 @@ gateway_tests! {
         // one.
         let refused = answer.problem(409, "no_phone");
         assert!(!refused["title"].as_str().unwrap().contains('请'), "{refused}");
-        gateway.is_quiet();
+        gateway.assert_no_requests();
     }
 }
 
@@ -377,8 +377,8 @@ gateway_tests! {
 /// The retry has the same id, so the gateway can detect the duplicate.
 fn a_message_is_resent_with_the_same_id_after_a_power_cut(database: Option<Database>) {
     let gateway = Gateway::new();
-    let server = Server::of_the_program_with(database, &["--sms-url", &gateway.url]);
-    let key = GatewayKey::of_the_file(&server.folder().join("secrets.toml"));
+    let server = Server::spawn_with(database, &["--sms-url", &gateway.url]);
+    let key = GatewayKey::from_file(&server.folder().join("secrets.toml"));
     server.wait_until(10);
     let (community, chair) = chair(&server);
     let login = chair.login.clone();
@@ -386,20 +386,20 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut(database: Option<Datab
     gateway.answers([Reply::Nothing]);
     send_test_message(&chair, &community);
     let first = gateway.next();
-    first.is_signed(&key);
+    first.assert_signed(&key);
     assert_eq!(list_messages(&chair, &community)[0]["state"], "sending");
 
     server.kill();
-    let server = server.started_again();
+    let server = server.restarted();
     server.wait_until(11);
-    let chair = server.signs_in(&login, PASSWORD);
+    let chair = server.sign_in(&login, PASSWORD);
     // The unanswered attempt counts as a failure.
     assert_eq!(wait_for_state(&chair, &community, "waiting")["failures"], 1);
 
     server.wait(30);
     let again = gateway.next();
     assert_eq!(again.id(), first.id());
-    again.is_signed(&key);
+    again.assert_signed(&key);
     wait_for_state(&chair, &community, "accepted");
 
     let secrets = server.folder().join("secrets.toml");
@@ -412,7 +412,7 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut(database: Option<Datab
     ]);
     assert!(doctor.out.contains("good  messages waiting: 0"), "{}", doctor.out);
 
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     for what in [PHONE, "app=hg", again.header("yepiao-signature"), "测试短信"] {
         assert!(!log.contains(what), "the log holds {what}");
     }
@@ -432,8 +432,7 @@ fn a_message_is_resent_with_the_same_id_after_a_power_cut_postgres() {
 #[test]
 fn template_set_2_is_used_when_configured() {
     let gateway = Gateway::new();
-    let server =
-        Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "2"]);
+    let server = Server::spawn_with(None, &["--sms-url", &gateway.url, "--sms-templates", "2"]);
     server.wait_until(12);
     let (community, chair) = chair(&server);
 
@@ -468,7 +467,7 @@ fn a_stolen_database_reveals_no_phone_numbers() {
     server.wait_until(22);
     let (community, chair) = chair(&server);
     send_test_message(&chair, &community);
-    let text = server.stolen().unwrap();
+    let text = server.raw_database().unwrap();
     assert!(!text.contains(PHONE) && !text.contains("测试短信"));
 }
 
@@ -491,12 +490,12 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
 
     assert!(
         run_command("serve", &["--sms-url", "http://sms.example.cn/"])
-            .impossible()
+            .expect_error()
             .contains("https://")
     );
     assert!(
         run_command("serve", &["--sms-signature", "长".repeat(13).as_str()])
-            .impossible()
+            .expect_error()
             .contains("signature")
     );
     let doctor = run_command("doctor", &["--sms-url", "http://sms.example.cn/"]);
@@ -518,7 +517,7 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
     let with_reference = ["--identity-url", "https://id.example.cn/?reference={reference}"];
     assert!(run_command("doctor", &with_reference).ok().contains("good  real-name service: there"));
     let without_reference = ["--identity-url", "https://id.example.cn/"];
-    assert!(run_command("serve", &without_reference).impossible().contains("{reference}"));
+    assert!(run_command("serve", &without_reference).expect_error().contains("{reference}"));
     assert!(run_command("doctor", &without_reference).out.contains("BAD   real-name service"));
 
     assert!(
@@ -531,7 +530,7 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
     std::fs::write(&secrets, text.split("\n[gateway]").next().unwrap()).unwrap();
     assert!(
         run_command("serve", &["--sms-url", "https://sms.example.cn/"])
-            .impossible()
+            .expect_error()
             .contains("gateway: there are no keys")
     );
     run_command("doctor", &[]).ok();
@@ -582,5 +581,5 @@ fn a_gateway_that_is_not_safe_or_has_no_key_is_refused() {
     assert!(for_console("aliyun").ok().contains("变量属性 of each variable, choose 其他号码"));
     assert_eq!(for_console("tencent").ok().matches("may not allow variables").count(), 3);
     assert!(templates.contains("\notp_staff: ") && !third.contains("\notp_staff: "), "{third}");
-    assert!(for_console("huawei").impossible().contains("there is no \"huawei\""));
+    assert!(for_console("huawei").expect_error().contains("there is no \"huawei\""));
 }

@@ -10,7 +10,7 @@ use crate::voting::polls::{Stage, matter};
 
 /// Imports a file, accepting missing ID numbers and unknown owners, and returns the version's id.
 pub(crate) fn import_without_ids(chair: &Person<'_>, community: &str, file: &[u8]) -> String {
-    let import = chair.uploads(community, file);
+    let import = chair.upload_roll(community, file);
     let post = |path: &str, etag: &str, body: &Value| {
         chair
             .request("POST", &format!("{import}/{path}"))
@@ -258,19 +258,19 @@ fn build_large_roll(flats: usize) -> String {
 #[ignore = "measures time"]
 fn finding_namesakes_in_ten_times_the_flats_costs_at_most_twelve_times_as_much() {
     let [small, large] = [3000, 30_000].map(|flats| {
-        let server = Server::of_the_program_with(None, &["--log", "warn"]);
+        let server = Server::spawn_with(None, &["--log", "warn"]);
         let operator = server.operator();
-        let id = operator.founds("湖光小区");
-        let chair = operator.brings(&id, "chair");
+        let id = operator.create_community("湖光小区");
+        let chair = operator.add_staff(&id, "chair");
         let community = format!("/api/v1/communities/{id}");
         import_without_ids(&chair, &id, build_large_roll(flats).as_bytes());
 
         let rounds = (0..5).filter_map(|_| {
             // A merge creates a version, so the search cannot come from the cache.
             answer_first(&chair, &community, json!({ "verdict": "same" })).ok(200);
-            let before = server.processor();
+            let before = server.cpu_time();
             let questions = list_questions(&chair, &community);
-            let after = server.processor();
+            let after = server.cpu_time();
 
             assert_eq!(questions["items"].as_array().unwrap().len(), flats / 10 + 1);
             // The total drops if a thread has ended meanwhile.

@@ -215,7 +215,7 @@ fn a_correction_is_published_immediately_and_stays_public_after_the_roll_is_take
     server.get(&election.public("roll")).problem(410, "roll_taken_down");
     assert_eq!(corrections().ok(200), listed);
 
-    let chair = server.signs_in(&election.chair.login, PASSWORD);
+    let chair = server.sign_in(&election.chair.login, PASSWORD);
     let election = Election { chair, ..election };
     election.step("cancel", &json!({ "reason": "街道要求\t重来\r\n" })).ok(200);
     server.get(&election.public("roll/corrections")).problem(410, "roll_taken_down");
@@ -223,7 +223,7 @@ fn a_correction_is_published_immediately_and_stays_public_after_the_roll_is_take
 
 fn a_new_import_does_not_correct_the_published_roll(server: &Server) {
     let election = Election::nominating(server);
-    election.chair.takes(
+    election.chair.import_roll(
         &election.community,
         format!("{}1,1,108,90,周八,{},\n", roll(), id_number(8)).as_bytes(),
     );
@@ -279,7 +279,7 @@ fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
 
     let mut pasted_form = form();
     pasted_form["resume"] = json!(pasted);
-    let nominee = election.nominates("101", &pasted_form);
+    let nominee = election.nominate("101", &pasted_form);
     assert_eq!(nominee.sees(server)["form"]["resume"], clean);
 
     let search = format!(
@@ -289,11 +289,11 @@ fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
     );
     assert_eq!(election.chair.get(&search).ok(200)["items"].as_array().unwrap().len(), 1);
 
-    let sent = election.asks_for_code("102", "李四").ok(202);
+    let sent = election.request_code("102", "李四").ok(202);
     let widen = |digit: char| char::from_u32(u32::from(digit) + 0xfee0).unwrap();
     let code: String =
         next_code(server, "13900000002", 0).chars().map(widen).chain(['\u{202c}']).collect();
-    election.tries(("102", "李四"), &sent["challenge"], &code, &form()).ok(201);
+    election.try_nominate("102", "李四", &sent["challenge"], &code, &form()).ok(201);
 
     let (notice, mut draft) =
         begun(&election.chair, &election.path(), &json!({ "kind": "group_formed" }));

@@ -69,10 +69,12 @@ impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
         server.wait_until(12);
         let operator = server.operator();
-        let community = operator.founds_under("湖光小区", "national");
-        let chair = operator.brings(&community, "chair");
-        let first_version =
-            chair.takes(&community, roll(phone_of).as_bytes())["id"].as_str().unwrap().to_owned();
+        let community = operator.create_community_with_rules("湖光小区", "national");
+        let chair = operator.add_staff(&community, "chair");
+        let first_version = chair.import_roll(&community, roll(phone_of).as_bytes())["id"]
+            .as_str()
+            .unwrap()
+            .to_owned();
         let lists = format!("/api/v1/communities/{community}/lists");
         let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
         let draft = chair
@@ -179,7 +181,7 @@ fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Ser
 
     // Reimporting the file, re-entering the number or correcting an ID number is not a phone
     // change.
-    fixture.chair.takes(&fixture.community, roll(phone_of).as_bytes());
+    fixture.chair.import_roll(&fixture.community, roll(phone_of).as_bytes());
     fixture.correct(106, &json!({ "phone": phone_of(106) }));
     fixture.correct(105, &json!({ "id_number": id_number(905) }));
     assert_eq!(
@@ -192,7 +194,7 @@ fn every_kind_of_phone_change_is_logged_and_revokes_the_owner_token(server: &Ser
     fixture.restore_first_version();
     assert_eq!((fixture.list_logged().len(), list_revoked().count()), (0, 0));
 
-    fixture.chair.takes(
+    fixture.chair.import_roll(
         &fixture.community,
         roll(|room| if room == 101 { MEMBERS_PHONE.into() } else { phone_of(room) }).as_bytes(),
     );
@@ -331,7 +333,7 @@ fn a_roll_change_preview_counts_lapsing_responses_and_changed_phones(server: &Se
         .chair
         .get(&format!(
             "{}/changes",
-            fixture.chair.uploads(&fixture.community, without_106.as_bytes())
+            fixture.chair.upload_roll(&fixture.community, without_106.as_bytes())
         ))
         .ok(200);
     assert_eq!(
@@ -419,7 +421,7 @@ fn reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number(server:
         looked["nominee"]["phone_changed_at"].is_string()
     };
     assert_eq!(
-        [is_marked(&forged), is_marked(&election.nominates("101", &form()).id)],
+        [is_marked(&forged), is_marked(&election.nominate("101", &form()).id)],
         [true, false]
     );
 }
@@ -471,7 +473,7 @@ fn large_roll_id_number(serial: u32) -> String {
 }
 
 fn serve_with_templates(set: &str) -> Server {
-    Server::of_the_program_with(None, &["--sms-templates", set, "--sms-signature", "湖光社区"])
+    Server::spawn_with(None, &["--sms-templates", set, "--sms-signature", "湖光社区"])
 }
 
 #[test]
@@ -517,7 +519,7 @@ fn a_bulk_phone_change_caps_its_notices_without_blocking_those_for_corrections()
                 large_roll_id_number(serial)
             )
         };
-        fixture.chair.takes(
+        fixture.chair.import_roll(
             &fixture.community,
             format!("{}{}", roll(phone_of), (0..2100).map(row).collect::<String>()).as_bytes(),
         );

@@ -84,9 +84,9 @@ struct ImportReview<'s> {
 impl<'s> ImportReview<'s> {
     fn new(server: &'s Server) -> Self {
         let operator = server.operator();
-        let community = operator.founds("湖光小区");
+        let community = operator.create_community("湖光小区");
         Self {
-            chair: operator.brings(&community, "chair"),
+            chair: operator.add_staff(&community, "chair"),
             community,
             import: String::new(),
             etag: String::new(),
@@ -94,7 +94,7 @@ impl<'s> ImportReview<'s> {
     }
 
     fn upload(&mut self, rows: &[&str]) {
-        self.import = self.chair.uploads(&self.community, &file(rows));
+        self.import = self.chair.upload_roll(&self.community, &file(rows));
         self.etag = "\"1\"".into();
     }
 

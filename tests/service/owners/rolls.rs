@@ -72,10 +72,10 @@ fn decide(person: &Person<'_>, import: &str, etag: &str, decision: &Value) -> An
 fn a_messy_file_matches_the_clean_roll_after_review(server: &Server) {
     let expected: Value = serde_json::from_slice(&sample("expected.json")).unwrap();
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
-    let import = chair.uploads(&community, &sample("roll-dirty.xlsx"));
+    let import = chair.upload_roll(&community, &sample("roll-dirty.xlsx"));
     let shown = chair.get(&import);
     let preview = shown.ok(200)["preview"].clone();
     let left = &expected["dirty"]["waiting_left_out"];
@@ -143,7 +143,7 @@ fn a_messy_file_matches_the_clean_roll_after_review(server: &Server) {
 
     // The reviewed roll matches the clean file, except for the shares missing from ten rows of the
     // messy file.
-    let clean = chair.takes(&community, &sample("roll-clean.csv"));
+    let clean = chair.import_roll(&community, &sample("roll-clean.csv"));
     let versions = format!("/api/v1/communities/{community}/roll/versions");
     let changes =
         chair.get(&format!("{versions}/{}/changes", clean["id"].as_str().unwrap())).ok(200);
@@ -154,7 +154,7 @@ fn a_messy_file_matches_the_clean_roll_after_review(server: &Server) {
 
     // The same file in another encoding does not create a version.
     for file in ["roll-gb18030.csv", "roll-bom.csv", "roll-clean.csv"] {
-        let again = chair.takes(&community, &sample(file));
+        let again = chair.import_roll(&community, &sample(file));
         assert_eq!((&again["id"], &again["number"]), (&clean["id"], &json!(2)), "{file}");
     }
 
@@ -174,16 +174,16 @@ fn a_messy_file_matches_the_clean_roll_after_review(server: &Server) {
 
 fn concurrent_reviewers_do_not_overwrite_each_other(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let member = operator.brings(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let member = operator.add_staff(&community, "member");
 
     let rows = [
         ["1", "1", "101", "50", "张三", ""],
         ["1", "1", "102", "", "李四", LI],
         ["1", "1", "103", "60", "王五", WANG],
     ];
-    let import = chair.uploads(&community, csv(&rows).as_bytes());
+    let import = chair.upload_roll(&community, csv(&rows).as_bytes());
     let etag = chair.get(&import).etag();
     assert_eq!(member.get(&import).etag(), etag);
 
@@ -265,13 +265,14 @@ fn concurrent_reviewers_do_not_overwrite_each_other(server: &Server) {
 
 fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let imports: Vec<String> = (1..5)
         .map(|n| {
             let area = format!("{n}0.00");
-            chair.uploads(&community, csv(&[["1", "1", "101", &area, "张三", ZHANG]]).as_bytes())
+            chair
+                .upload_roll(&community, csv(&[["1", "1", "101", &area, "张三", ZHANG]]).as_bytes())
         })
         .collect();
 
@@ -279,12 +280,8 @@ fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server
     let mut over = Value::Null;
     while !waiting.is_empty() {
         // The other requests fail because they would replace the version just created.
-        let taken = chair.of_all_at_once_one(
-            &mut waiting,
-            &json!({ "over": over }),
-            201,
-            (409, "roll_moved"),
-        );
+        let taken =
+            chair.race_posts(&mut waiting, &json!({ "over": over }), 201, 409, "roll_moved");
         over = taken["version"]["id"].clone();
     }
 
@@ -309,8 +306,8 @@ fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server
 
 fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let old = csv(&[
         ["1", "1", "101", "50", "张三", ZHANG],
@@ -323,8 +320,8 @@ fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
         ["3", "1", "101", "70", "李四", LI],
     ]);
 
-    let first = chair.takes(&community, old.as_bytes());
-    let second = chair.takes(&community, new.as_bytes());
+    let first = chair.import_roll(&community, old.as_bytes());
+    let second = chair.import_roll(&community, new.as_bytes());
     assert_eq!((&first["number"], &second["number"]), (&json!(1), &json!(2)));
     let versions = format!("/api/v1/communities/{community}/roll/versions");
     let path = |version: &Value| format!("{versions}/{}", version["id"].as_str().unwrap());
@@ -387,7 +384,7 @@ fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
     // The old version is unchanged, and reimporting its file creates a third version.
     let voters = chair.get(&format!("{}/voters", path(&first))).ok(200);
     assert_eq!(voters["items"][1]["area_centi_m2"], 13_000);
-    let third = chair.takes(&community, old.as_bytes());
+    let third = chair.import_roll(&community, old.as_bytes());
     assert_eq!((&third["number"], &third["masked_digest"]), (&json!(3), &first["masked_digest"]));
     assert_ne!(third["digest"], first["digest"], "another salt");
     chair
@@ -397,11 +394,11 @@ fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
 
 fn overlapping_voters_remain_separate_after_review(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let supervisor = operator.brings(&community, "supervisor");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let supervisor = operator.add_staff(&community, "supervisor");
 
-    let version = chair.takes(&community, OVERLAPPING.as_bytes());
+    let version = chair.import_roll(&community, OVERLAPPING.as_bytes());
     assert_eq!(version["without_parking"]["people"], 2);
     let path = |version: &Value| {
         format!(
@@ -429,18 +426,18 @@ fn overlapping_voters_remain_separate_after_review(server: &Server) {
     );
 
     // The decision carries over to the next version if it concerns the same people.
-    let next = chair.takes(&community, OVERLAPPING.replace("70.10", "71.10").as_bytes());
+    let next = chair.import_roll(&community, OVERLAPPING.replace("70.10", "71.10").as_bytes());
     let listed = supervisor.get(&path(&next)).ok(200);
     assert_eq!(listed["items"][0]["decision"], decided["decision"]);
 }
 
 fn a_corrected_column_mapping_is_reused_for_later_imports(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let file = format!("房号,甲,乙,业主,身份证\n101,100,89.56,张三,{ZHANG}\n");
-    let import = chair.uploads(&community, file.as_bytes());
+    let import = chair.upload_roll(&community, file.as_bytes());
     let columns = |import: &str, mapping: Value| {
         chair.put(&format!("{import}/columns"), "\"1\"", &json!({ "columns": mapping }))
     };
@@ -466,11 +463,11 @@ fn a_corrected_column_mapping_is_reused_for_later_imports(server: &Server) {
     assert_eq!(preview["columns"], json!({ "乙": "area", "甲": "ignored" }));
 
     // The next file with the same columns is mapped automatically.
-    let next = chair.uploads(&community, file.replace("89.56", "90.56").as_bytes());
+    let next = chair.upload_roll(&community, file.replace("89.56", "90.56").as_bytes());
     assert_eq!(chair.get(&next).ok(200)["preview"]["without_parking"]["area_centi_m2"], 9056);
 
     // The saved mapping is ignored if it would make a file unreadable as a roll.
-    let other = chair.uploads(
+    let other = chair.upload_roll(
         &community,
         format!("房号,乙,甲,业主,身份证\n101,abc,80,张三,{ZHANG}\n")
             .replace("甲", "面积")
@@ -481,8 +478,8 @@ fn a_corrected_column_mapping_is_reused_for_later_imports(server: &Server) {
 
 fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let path = format!("/api/v1/communities/{community}/roll/imports");
     let mut encrypted = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1".to_vec();
@@ -512,7 +509,7 @@ fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
     // The downloadable template is a valid roll, but it cannot be accepted because it has no rows.
     let template = chair.get("/api/v1/roll-template");
     assert_eq!(template.header("content-disposition"), Some("attachment; filename=\"roll.xlsx\""));
-    let import = chair.uploads(&community, &template.bytes);
+    let import = chair.upload_roll(&community, &template.bytes);
     let take = chair
         .request("POST", &format!("{import}/take"))
         .header("If-Match", "\"1\"")
@@ -523,17 +520,17 @@ fn a_file_that_is_not_a_roll_is_refused_with_a_reason(server: &Server) {
 
 fn a_canvasser_sees_only_masked_units_in_assigned_buildings(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let rolls = format!("/api/v1/communities/{community}/roll");
     let rows = [
         ["3号楼", "1", "101", "50", "张三", ZHANG],
         ["3号楼", "1", "1001", "50", "李四", LI],
         ["12", "1", "101", "60", "王五", WANG],
     ];
-    chair.takes(&community, csv(&rows).as_bytes());
+    chair.import_roll(&community, csv(&rows).as_bytes());
 
-    let canvasser = operator.brings(&community, "canvasser");
+    let canvasser = operator.add_staff(&community, "canvasser");
     assert_eq!(
         canvasser.get(&format!("{rolls}/units")).ok(200)["items"],
         json!([]),
@@ -612,16 +609,16 @@ fn a_canvasser_sees_only_masked_units_in_assigned_buildings(server: &Server) {
 
 fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let supervisor = operator.brings(&community, "supervisor");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let supervisor = operator.add_staff(&community, "supervisor");
 
     let rooms: Vec<String> = (101..161).map(|room| room.to_string()).collect();
     let mut rows: Vec<[&str; 6]> =
         rooms.iter().map(|room| ["1", "1", room, "50", "张三", ""]).collect();
     rows.push(["1", "1", "201", "50", "空置", ""]);
     rows.push(["1", "1", "202", "50", "李四", LI]);
-    let import = chair.uploads(&community, csv(&rows).as_bytes());
+    let import = chair.upload_roll(&community, csv(&rows).as_bytes());
 
     let causes = || supervisor.get(&format!("{import}/causes")).ok(200);
     let found = causes();
@@ -765,15 +762,15 @@ fn one_decision_settles_all_rows_with_the_same_cause(server: &Server) {
 
 fn rows_that_need_review_can_be_exported_and_reimported(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let rows = [
         ["1", "1", "101", "50", "张三", ""],
         ["1", "1", "102", "", "李四", LI],
         ["1", "1", "103", "50", "李四", LI],
     ];
-    let import = chair.uploads(&community, csv(&rows).as_bytes());
+    let import = chair.upload_roll(&community, csv(&rows).as_bytes());
 
     let file = chair.get(&format!("{import}/questions"));
     assert_eq!(
@@ -827,12 +824,12 @@ fn rows_that_need_review_can_be_exported_and_reimported(server: &Server) {
 
 fn columns_are_shown_with_samples_and_without_names(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let row = |room: usize| format!("1,{room},50.{room},张三,{ZHANG},成套,王小明,13904317788\n");
     let text: String = (101..120).map(row).collect();
-    let import = chair.uploads(
+    let import = chair.upload_roll(
         &community,
         format!("楼栋,房号,专有面积,权利人姓名,证件号码,甲,乙,丙\n{text}").as_bytes(),
     );
@@ -851,7 +848,7 @@ fn columns_are_shown_with_samples_and_without_names(server: &Server) {
         "房号,专有面积,权利人姓名,证件号码,甲\n101,50,张三,{ZHANG},长春绿园置业有限公司\n102,60,张三,{ZHANG},王小明、绿园置业有限公司\n"
     );
     let shown =
-        chair.get(&format!("{}/columns", chair.uploads(&community, text.as_bytes()))).ok(200);
+        chair.get(&format!("{}/columns", chair.upload_roll(&community, text.as_bytes()))).ok(200);
     assert_eq!(
         shown["sheets"][0]["columns"][4]["samples"],
         json!(["长春绿园置业有限公司", "王**"])
@@ -860,17 +857,17 @@ fn columns_are_shown_with_samples_and_without_names(server: &Server) {
 
 fn an_import_shows_which_units_it_would_remove(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let rows = [
         ["1", "1", "101", "50", "张三", ZHANG],
         ["1", "1", "102", "60", "李四", LI],
         ["1", "1", "103", "70", "王五", WANG],
     ];
-    let first = chair.takes(&community, csv(&rows).as_bytes());
+    let first = chair.import_roll(&community, csv(&rows).as_bytes());
     let file = csv(&[["1", "1", "103", "75", "王五", WANG], ["1", "1", "104", "50", "王五", WANG]]);
-    let import = chair.uploads(&community, file.as_bytes());
+    let import = chair.upload_roll(&community, file.as_bytes());
 
     let changes = chair.get(&format!("{import}/changes")).ok(200);
     let numbers =
@@ -898,20 +895,21 @@ fn an_import_shows_which_units_it_would_remove(server: &Server) {
     );
 
     // Clients that send neither option replace the whole roll, as in earlier releases.
-    let import = chair.uploads(&community, file.as_bytes());
+    let import = chair.upload_roll(&community, file.as_bytes());
     assert_eq!(take(&import, &json!({})).ok(201)["version"]["residential"], 2);
 }
 
 fn an_import_that_removes_most_flats_needs_confirmation_and_can_be_reverted(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let path = format!("/api/v1/communities/{community}/roll");
     let flats: Vec<String> = (101..113).map(|room| format!("1,1,{room},50,张三,{ZHANG}")).collect();
     let file = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n{}\n", flats.join("\n"));
-    let first = chair.takes(&community, file.as_bytes());
+    let first = chair.import_roll(&community, file.as_bytes());
 
-    let import = chair.uploads(&community, csv(&[["1", "1", "101", "60", "李四", LI]]).as_bytes());
+    let import =
+        chair.upload_roll(&community, csv(&[["1", "1", "101", "60", "李四", LI]]).as_bytes());
     let take = |body: &Value| {
         chair
             .request("POST", &format!("{import}/take"))
@@ -947,10 +945,10 @@ fn an_import_that_removes_most_flats_needs_confirmation_and_can_be_reverted(serv
 
 fn one_flat_is_corrected_without_a_file(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let path = format!("/api/v1/communities/{community}/roll");
-    chair.takes(
+    chair.import_roll(
         &community,
         csv(&[["1", "1", "101", "50", "张三", ZHANG], ["1", "1", "102", "60", "李四", LI]])
             .as_bytes(),
@@ -987,10 +985,10 @@ fn one_flat_is_corrected_without_a_file(server: &Server) {
 
 fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let supervisor = operator.brings(&community, "supervisor");
-    let import = chair.uploads(
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let supervisor = operator.add_staff(&community, "supervisor");
+    let import = chair.upload_roll(
         &community,
         csv(&[["1", "1", "101", "50", "张三丰", "990104194702218135"]]).as_bytes(),
     );
@@ -1072,19 +1070,19 @@ fn reviewers_can_see_a_full_row_and_the_access_is_logged(server: &Server) {
 
 fn an_unfinished_import_is_discarded_after_a_month(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let file = csv(&[["1", "1", "101", "50", "张三", ZHANG]]);
-    let import = chair.uploads(&community, file.as_bytes());
+    let import = chair.upload_roll(&community, file.as_bytes());
 
     server.wait(31 * 24 * 60 * 60);
-    let chair = server.signs_in(&chair.login, PASSWORD);
-    chair.uploads(&community, file.as_bytes());
+    let chair = server.sign_in(&chair.login, PASSWORD);
+    chair.upload_roll(&community, file.as_bytes());
     assert_eq!(chair.get(&import).ok(200)["state"], "discarded");
 
     // At most twenty imports can be open at once.
     for _ in 0..19 {
-        chair.uploads(&community, file.as_bytes());
+        chair.upload_roll(&community, file.as_bytes());
     }
     let path = format!("/api/v1/communities/{community}/roll/imports");
     chair
@@ -1096,8 +1094,8 @@ fn an_unfinished_import_is_discarded_after_a_month(server: &Server) {
 
 fn a_repeated_upload_creates_one_import(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let path = format!("/api/v1/communities/{community}/roll/imports");
     let file = csv(&[["1", "1", "101", "50", "张三", ZHANG]]);
     let send = |file: &str| {

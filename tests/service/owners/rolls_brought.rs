@@ -31,21 +31,21 @@ pub(crate) fn explain(chair: &Person<'_>, import: &str) -> String {
 
 fn a_decision_about_a_word_is_remembered_per_community_and_can_be_undone(server: &Server) {
     let operator = server.operator();
-    let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
-    let [chair, neighbour] = [&community, &other].map(|own| operator.brings(own, "chair"));
+    let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.create_community(name));
+    let [chair, neighbour] = [&community, &other].map(|own| operator.add_staff(own, "chair"));
     let words = format!("/api/v1/communities/{community}/roll/words");
 
     for (file, by_undoing) in
         [(CODED, false), ("房号,面积,业主,身份证\n101,80,张三,990104********8134\n", true)]
     {
-        let first = chair.uploads(&community, file.as_bytes());
+        let first = chair.upload_roll(&community, file.as_bytes());
         let id = explain(&chair, &first);
-        let next = chair.uploads(&community, file.as_bytes());
+        let next = chair.upload_roll(&community, file.as_bytes());
         let preview = chair.get(&next).ok(200)["preview"].clone();
         assert_eq!((&preview["waiting"], &preview["units"]["residential"]), (&json!(0), &json!(1)));
         assert!(preview["notes"].to_string().contains("按先前的决定"), "{preview}");
         assert_eq!(
-            neighbour.get(&neighbour.uploads(&other, file.as_bytes())).ok(200)["preview"]["waiting"],
+            neighbour.get(&neighbour.upload_roll(&other, file.as_bytes())).ok(200)["preview"]["waiting"],
             1
         );
         assert_eq!(chair.get(&words).ok(200)["words"][0]["id"], id);
@@ -110,22 +110,22 @@ fn phase_and_villa_names_are_preserved_from_import_to_voting_slip(server: &Serve
 
 fn a_partial_file_uses_the_building_names_of_the_roll(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let one = "期数,楼栋,房号,面积,业主,身份证\n2,3,101,70,李四,990104196705178472\n";
-    chair.takes(&community, one.as_bytes());
+    chair.import_roll(&community, one.as_bytes());
     let card = chair
         .get(&format!("/api/v1/communities/{community}/roll/card?unit={}", encoded("二期3栋101")));
     assert!(card.ok(200).to_string().contains(r#""building":"3""#), "{}", card.text);
 
     let take = chair.request(
         "POST",
-        &format!("{}/take", chair.uploads(&community, ROLL_WITH_PHASES.as_bytes())),
+        &format!("{}/take", chair.upload_roll(&community, ROLL_WITH_PHASES.as_bytes())),
     );
     take.header("If-Match", "\"1\"").json(&json!({ "most_removed": 1 })).send().ok(201);
     let changes =
-        chair.get(&format!("{}/changes", chair.uploads(&community, one.as_bytes()))).ok(200);
+        chair.get(&format!("{}/changes", chair.upload_roll(&community, one.as_bytes()))).ok(200);
     assert_eq!((&changes["added"], &changes["changed"]), (&json!(0), &json!(0)));
 }
 

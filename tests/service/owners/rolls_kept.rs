@@ -8,7 +8,7 @@ use crate::base::routes::OVERLAPPING;
 use crate::support::cluster::Database;
 use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
-use crate::upkeep::durability::{changes_the_key, reseal};
+use crate::upkeep::durability::{reseal, rotate_vault_key};
 
 /// Returns the nth valid ID number.
 fn number(n: u32) -> String {
@@ -59,12 +59,12 @@ fn versions(person: &Person<'_>, community: &str) -> Vec<Value> {
 }
 
 fn a_power_cut_during_an_import_leaves_the_roll_intact(postgres: Option<Database>) {
-    let mut server = Server::of_the_program(postgres);
+    let mut server = Server::spawn(postgres);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let login = chair.login.clone();
-    let mut last_complete = chair.takes(&community, build_roll(900, 0).as_bytes());
+    let mut last_complete = chair.import_roll(&community, build_roll(900, 0).as_bytes());
 
     let mut interrupted = 0;
     // A busy machine can delay every cut until the import is over. The remaining rounds then cut at
@@ -75,8 +75,8 @@ fn a_power_cut_during_an_import_leaves_the_roll_intact(postgres: Option<Database
             break;
         }
 
-        let chair = server.signs_in(&login, PASSWORD);
-        let import = chair.uploads(&community, build_roll(900, round).as_bytes());
+        let chair = server.sign_in(&login, PASSWORD);
+        let import = chair.upload_roll(&community, build_roll(900, round).as_bytes());
         let answer = std::thread::scope(|scope| {
             let taking = scope.spawn(|| take(&chair, &import));
             std::thread::sleep(Duration::from_millis(millis));
@@ -85,8 +85,8 @@ fn a_power_cut_during_an_import_leaves_the_roll_intact(postgres: Option<Database
             taking.join().unwrap().filter(|answer| matches!(answer.status, 200 | 201))
         });
         interrupted += u32::from(answer.is_none());
-        server = server.started_again();
-        let chair = server.signs_in(&login, PASSWORD);
+        server = server.restarted();
+        let chair = server.sign_in(&login, PASSWORD);
         let now = versions(&chair, &community).remove(0);
         if answer.is_some() || now != last_complete {
             // The import was committed, even if its response was lost, so it must be complete.
@@ -128,13 +128,13 @@ fn a_power_cut_during_an_import_leaves_the_roll_intact_postgres() {
 }
 
 fn key_rotation_preserves_roll_digests(postgres: Option<Database>) {
-    let server = Server::of_the_program(postgres);
+    let server = Server::spawn(postgres);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let login = chair.login.clone();
 
-    let version = chair.takes(&community, OVERLAPPING.as_bytes());
+    let version = chair.import_roll(&community, OVERLAPPING.as_bytes());
     let path = format!(
         "/api/v1/communities/{community}/roll/versions/{}",
         version["id"].as_str().unwrap()
@@ -143,8 +143,10 @@ fn key_rotation_preserves_roll_digests(postgres: Option<Database>) {
     let pair = format!("{path}/overlaps/{}", overlaps["items"][0]["pair"].as_str().unwrap());
     chair.post(&pair, &json!({ "reason": "看过两本房产证" })).ok(201);
 
-    let import = chair
-        .uploads(&community, OVERLAPPING.replace("990104194702218134,13904317788", ",").as_bytes());
+    let import = chair.upload_roll(
+        &community,
+        OVERLAPPING.replace("990104194702218134,13904317788", ",").as_bytes(),
+    );
     let fix =
         json!({ "line": 2, "action": "fix", "column": "id_number", "text": "990104194702218134" });
     chair
@@ -157,15 +159,15 @@ fn key_rotation_preserves_roll_digests(postgres: Option<Database>) {
     let preview = chair.get(&import).ok(200);
     let voters = chair.get(&format!("{path}/voters")).ok(200);
 
-    let discard_old_key = changes_the_key(&server);
+    let discard_old_key = rotate_vault_key(&server);
     // The 11 values are two accounts' phones and sign-ins, the salt, two units, one contact, the
     // import's cells and decisions, and one reason.
     assert_eq!(reseal(&server), "re-encrypted: 11\n");
     assert_eq!(reseal(&server), "re-encrypted: 0\n");
     discard_old_key();
 
-    let server = server.started_again();
-    let chair = server.signs_in(&login, PASSWORD);
+    let server = server.restarted();
+    let chair = server.sign_in(&login, PASSWORD);
     assert_eq!(versions(&chair, &community), std::slice::from_ref(&version));
     assert_eq!(chair.get(&path).ok(200)["digest"], version["digest"]);
     assert_eq!(chair.get(&format!("{path}/voters")).ok(200), voters);
@@ -187,7 +189,7 @@ fn key_rotation_preserves_roll_digests(postgres: Option<Database>) {
     );
 
     // Owners still have the same digests, so reimporting the file changes nothing.
-    let again = chair.takes(&community, OVERLAPPING.as_bytes());
+    let again = chair.import_roll(&community, OVERLAPPING.as_bytes());
     assert_eq!(again, version);
 }
 
@@ -205,12 +207,12 @@ fn key_rotation_preserves_roll_digests_postgres() {
 /// Uploading and accepting the roll must take less than five seconds on two cores.
 fn six_thousand_rows_within_five_seconds(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let file = build_roll(6000, 0);
 
     let begun = Instant::now();
-    let import = chair.uploads(&community, file.as_bytes());
+    let import = chair.upload_roll(&community, file.as_bytes());
     let uploaded = begun.elapsed();
     let preview = chair.get(&import).ok(200)["preview"].clone();
     assert_eq!((&preview["waiting"], &preview["units"]["residential"]), (&json!(0), &json!(6000)));
@@ -230,11 +232,11 @@ fn six_thousand_rows_within_five_seconds(server: &Server) {
 #[test]
 #[ignore = "measures time"]
 fn six_thousand_rows_within_five_seconds_sqlite() {
-    six_thousand_rows_within_five_seconds(&Server::of_the_program(None));
+    six_thousand_rows_within_five_seconds(&Server::spawn(None));
 }
 
 #[test]
 #[ignore = "measures time; needs PostgreSQL"]
 fn six_thousand_rows_within_five_seconds_postgres() {
-    six_thousand_rows_within_five_seconds(&Server::of_the_program(Some(Database::new())));
+    six_thousand_rows_within_five_seconds(&Server::spawn(Some(Database::new())));
 }

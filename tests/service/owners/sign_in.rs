@@ -55,9 +55,9 @@ impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
         server.wait_until(12);
         let operator = server.operator();
-        let community = operator.founds_under("湖光小区", "national");
-        let chair = operator.brings(&community, "chair");
-        chair.takes(&community, roll().as_bytes());
+        let community = operator.create_community_with_rules("湖光小区", "national");
+        let chair = operator.add_staff(&community, "chair");
+        chair.import_roll(&community, roll().as_bytes());
         let lists = format!("/api/v1/communities/{community}/lists");
         let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
         let draft = chair
@@ -88,7 +88,7 @@ impl<'s> Fixture<'s> {
     }
 
     fn change_roll(&self, from: &str, to: &str) {
-        self.chair.takes(&self.community, roll().replace(from, to).as_bytes());
+        self.chair.import_roll(&self.community, roll().replace(from, to).as_bytes());
     }
 
     /// Opens a petition in a new browser. Returns its id and the header that sets the cookie.
@@ -247,8 +247,8 @@ fn the_cookie_is_rejected_cross_site_in_other_communities_and_as_a_token(server:
         );
     }
 
-    let twin = fixture.operator.founds_under("山色小区", "national");
-    fixture.operator.brings(&twin, "chair").takes(&twin, roll().as_bytes());
+    let twin = fixture.operator.create_community_with_rules("山色小区", "national");
+    fixture.operator.add_staff(&twin, "chair").import_roll(&twin, roll().as_bytes());
     let elsewhere = Browser::new(server, &twin);
     elsewhere.cookie.replace(cookie.clone());
     assert_eq!(resume(&elsewhere), json!({ "owners": [], "ended": [] }));
@@ -378,7 +378,7 @@ fn a_removed_co_owner_sees_only_responses_from_before_the_removal(server: &Serve
     let halves =
         format!("{},1/2\n3,1,101,80,诸葛新,{},13904319999,1/2", phone_of(101), id_number(300));
     let shared = roll().replace("手机号", "手机号,份额").replace(&phone_of(101), &halves);
-    fixture.chair.takes(&fixture.community, shared.as_bytes());
+    fixture.chair.import_roll(&fixture.community, shared.as_bytes());
 
     let lists = format!("/api/v1/communities/{}/lists", fixture.community);
     let vote = json!({
@@ -402,7 +402,9 @@ fn a_removed_co_owner_sees_only_responses_from_before_the_removal(server: &Serve
     };
     let removed = fixture.open_browser().sign_in(&unit(101), "诸葛新", "13904319999");
     respond(&removed, 0);
-    server.signs_in(&fixture.chair.login, PASSWORD).takes(&fixture.community, roll().as_bytes());
+    server
+        .sign_in(&fixture.chair.login, PASSWORD)
+        .import_roll(&fixture.community, roll().as_bytes());
     let own = format!("lists/{list}/own");
     let before = fixture.read(&own, &removed).ok(200);
     assert_eq!(before["receipts"].as_array().unwrap().len(), 1, "{before}");

@@ -41,8 +41,8 @@ impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
         server.wait_until(12);
         let operator = server.operator();
-        let id = operator.founds("湖光小区");
-        Self { server, chair: operator.brings(&id, "chair"), operator, id }
+        let id = operator.create_community("湖光小区");
+        Self { server, chair: operator.add_staff(&id, "chair"), operator, id }
     }
 
     fn ask_for_codes(&self, petitioners: Range<u32>) {
@@ -139,7 +139,7 @@ fn refused_codes_are_reported_as_an_outage_until_a_test_message_succeeds(
 fn recovery_from_an_outage_clears_the_warning_and_notifies_the_webhook() {
     let gateway = Gateway::new();
     let webhook = Gateway::new();
-    let server = Server::of_the_program_with(
+    let server = Server::spawn_with(
         None,
         &["--sms-url", &gateway.url, "--sms-templates", "4", "--alert-url", &webhook.url],
     );
@@ -289,8 +289,7 @@ outage_tests!(
 #[test]
 fn one_concurrent_gateway_call_is_reserved_for_codes() {
     let gateway = Gateway::new();
-    let server =
-        Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-calls", "2"]);
+    let server = Server::spawn_with(None, &["--sms-url", &gateway.url, "--sms-calls", "2"]);
     let fixture = Fixture::new(&server);
 
     let barrier = Arc::new(Barrier::new(2));

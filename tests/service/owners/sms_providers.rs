@@ -10,7 +10,7 @@ use crate::owners::sms_outages::{list_tasks, show_state};
 use crate::support::cluster::Database;
 use crate::support::election::{Election, form, id_number, roll};
 use crate::support::gateway::Gateway;
-use crate::support::server::{PASSWORD, Person, Said, Server, program};
+use crate::support::server::{CommandOutput, PASSWORD, Person, Server, program};
 use crate::support::sms_mock::{SmsMock, add_keys};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, wait_for, wait_for_round, wait_for_some};
@@ -42,7 +42,7 @@ struct Console<'s> {
 }
 
 /// Runs a command with this text on its standard input.
-fn run_with_input(arguments: &[&str], input: &str) -> Said {
+fn run_with_input(arguments: &[&str], input: &str) -> CommandOutput {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     let mut child = command
         .args(arguments)
@@ -57,7 +57,7 @@ fn run_with_input(arguments: &[&str], input: &str) -> Said {
     let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
     let output = child.wait_with_output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
-    Said { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
+    CommandOutput { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
 }
 
 /// Counts the rows of `TABLE WHERE …`.
@@ -95,15 +95,15 @@ impl Fixture {
             ["--sms-template-ids", ids],
             ["--sms-app-id", "1400006666"],
         ];
-        let server = Server::of_the_program(database);
+        let server = Server::spawn(database);
         add_keys(&server.folder().join("secrets.toml"));
-        let server = server.started_again_with(options.as_flattened());
+        let server = server.restarted_with(options.as_flattened());
         let options = options.as_flattened().iter().map(|&option| option.to_owned()).collect();
         Self { server, mock, options }
     }
 
     /// Runs a command with the service's settings and clock.
-    fn run(&self, command: &[&str], input: &str) -> Said {
+    fn run(&self, command: &[&str], input: &str) -> CommandOutput {
         let secrets = self.server.folder().join("secrets.toml");
         let now = self.server.now().to_string();
         let place =
@@ -115,16 +115,16 @@ impl Fixture {
         )
     }
 
-    fn send_test(&self) -> Said {
+    fn send_test(&self) -> CommandOutput {
         self.run(&["--lang", "zh", "admin", "sms-test"], "138 0431 2345\n")
     }
 
     fn console(&self) -> Console<'_> {
         let operator = self.server.operator();
-        let community = operator.founds("湖光小区");
+        let community = operator.create_community("湖光小区");
         Console {
             fixture: self,
-            chair: operator.brings(&community, "chair"),
+            chair: operator.add_staff(&community, "chair"),
             path: format!("/api/v1/communities/{community}/messages"),
         }
     }
@@ -136,7 +136,7 @@ impl Fixture {
             id_number(1)
         );
         let election = Election::nominating_on(&self.server, &roll);
-        let chair = self.server.signs_in(&election.chair.login, PASSWORD);
+        let chair = self.server.sign_in(&election.chair.login, PASSWORD);
         let path = format!("/api/v1/communities/{}/messages", election.community);
         (election, Console { fixture: self, chair, path })
     }
@@ -154,7 +154,7 @@ impl Fixture {
     #[track_caller]
     fn check_log(self, secrets: &[&str]) {
         self.mock.messages();
-        let log = self.server.stopped();
+        let log = self.server.stop_and_read_log();
         for secret in [PHONE, OWNER_PHONE, "test-key-secret", "PhoneNumber="].iter().chain(secrets)
         {
             assert!(!log.contains(secret), "the log holds {secret}");
@@ -197,7 +197,7 @@ impl Console<'_> {
     /// Advances the clock and signs in again, because access tokens expire after 15 minutes.
     fn wait(&mut self, seconds: u32) {
         self.fixture.server.wait(seconds);
-        self.chair = self.fixture.server.signs_in(&self.chair.login, PASSWORD);
+        self.chair = self.fixture.server.sign_in(&self.chair.login, PASSWORD);
     }
 
     /// Returns the number of seconds until a waiting message is retried.
@@ -271,7 +271,7 @@ fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
         std::fs::read_to_string(&secrets).unwrap().replace("test-key-secret", "other"),
     )
     .unwrap();
-    let refusal = fixture.send_test().impossible();
+    let refusal = fixture.send_test().expect_error();
     assert!(refusal.contains("短信公司不认这对密钥") && !refusal.contains(PHONE), "{refusal}");
 
     drop(election);
@@ -302,7 +302,7 @@ fn a_retired_signature_of_aliyun_verify_holds_codes_until_it_is_replaced() {
     let fixture = Fixture::new("aliyun-verify", None);
     let (election, _) = fixture.election();
     fixture.mock.script(&json!({ "send": ["isv.INVALID_PARAMETERS|非法参数"] }));
-    assert!(!fixture.send_test().impossible().contains("签名"));
+    assert!(!fixture.send_test().expect_error().contains("签名"));
 
     fixture.mock.script(&json!({ "refuse": "isv.INVALID_PARAMETERS|签名或者模版无效" }));
     fixture.server.post(&election.public("nominations/code"), &owner()).ok(202);
@@ -554,7 +554,7 @@ fn an_empty_account_holds_all_messages_until_it_is_topped_up(fixture: &Fixture) 
 
     assert_eq!(show_state(&fixture.server)["voting_codes_out"], true);
     assert!(list_tasks(&console.chair).contains(&"sms_out".to_owned()));
-    assert!(fixture.send_test().impossible().contains(empty));
+    assert!(fixture.send_test().expect_error().contains(empty));
     assert_eq!((fixture.count("sms_holds"), fixture.count("messages WHERE failures = 0")), (1, 2));
 
     // A successful test message ends the hold immediately.
@@ -618,7 +618,7 @@ fn doctor_reports_failed_messages_with_the_provider_error_code(fixture: &Fixture
         &format!("楼栋,单元,房号,业主姓名,建筑面积,证件号码,手机号\n{owners}"),
     );
     let ask_all =
-        || (1..=8).for_each(|n| drop(election.asks_for_code(&format!("10{n}"), "王伟").ok(202)));
+        || (1..=8).for_each(|n| drop(election.request_code(&format!("10{n}"), "王伟").ok(202)));
     let state = show_state(server);
     assert_eq!(
         (&state["nomination_codes_out"], &state["estate_codes_out"]),
@@ -760,9 +760,9 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
     let fixture = Fixture::new("aliyun", None);
     let server = &fixture.server;
     let operator = fixture.server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let version = chair.takes(&community, roll().as_bytes())["id"].clone();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let version = chair.import_roll(&community, roll().as_bytes())["id"].clone();
 
     let polls = format!("/api/v1/communities/{community}/polls");
     let items =
@@ -867,7 +867,7 @@ fn vault_key_rotation_preserves_provider_keys_and_pending_delivery_reports() {
     fixture.run(&["admin", "reseal"], "").ok();
     write_keys(new_key);
 
-    let fixture = Fixture { server: fixture.server.started_again(), ..fixture };
+    let fixture = Fixture { server: fixture.server.restarted(), ..fixture };
     fixture.mock.script(&json!({ "report": "delivered" }));
     fixture.server.wait(600);
     wait_for("the report", || fixture.count("messages WHERE state = 'delivered'") == 1);
@@ -978,7 +978,7 @@ fn a_wrong_setting_is_explained_in_both_languages() {
         (&real, mock("aliyun", ""), "11 位", "11 digits"),
     ] {
         for (lang, expected) in [("zh", zh), ("en", en)] {
-            let printed = run(lang, &["admin", "sms-test"], secrets, &options).impossible();
+            let printed = run(lang, &["admin", "sms-test"], secrets, &options).expect_error();
             assert!(printed.contains(expected), "{options}: {printed}");
         }
     }
@@ -992,14 +992,14 @@ fn a_wrong_setting_is_explained_in_both_languages() {
         "http://2130706433/send",
         "http://gateway:9000@example.cn/",
     ] {
-        assert!(invite(url).impossible().contains("要以 https:// 开头"), "{url}");
+        assert!(invite(url).expect_error().contains("要以 https:// 开头"), "{url}");
     }
 }
 
 #[test]
 fn sms_test_command_works_with_a_custom_gateway() {
     let gateway = Gateway::new();
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let secrets = server.folder().join("secrets.toml");
     let command = [
         "--lang",
@@ -1012,7 +1012,7 @@ fn sms_test_command_works_with_a_custom_gateway() {
         secrets.to_str().unwrap(),
     ];
 
-    assert!(run_with_input(&command, PHONE).impossible().contains("SMS is not set up"));
+    assert!(run_with_input(&command, PHONE).expect_error().contains("SMS is not set up"));
     let printed =
         run_with_input(&[command.as_slice(), &["--sms-url", &gateway.url]].concat(), PHONE).ok();
     let message = gateway.next().json();
@@ -1040,18 +1040,17 @@ fn a_gateway_with_a_private_ca_is_reachable_only_with_the_ca_file() {
     let mock = SmsMock::start_with(&["--certificate", &certificate, "--key", &key]);
     let url = format!("{}/send", mock.url);
     let fixture = Fixture {
-        server: Server::of_the_program_with(None, &["--sms-url", &url]),
+        server: Server::spawn_with(None, &["--sms-url", &url]),
         mock,
         options: Vec::new(),
     };
 
     fixture.console().queue();
     wait_for("the failure", || fixture.count("messages WHERE failures > 0") == 1);
-    let log = fixture.server.stopped();
+    let log = fixture.server.stop_and_read_log();
     assert!(log.contains(r#""kind":"TLS""#), "{log}");
 
-    let server =
-        Server::of_the_program_with(None, &["--sms-url", &url, "--sms-ca-file", &authority]);
+    let server = Server::spawn_with(None, &["--sms-url", &url, "--sms-ca-file", &authority]);
     let fixture = Fixture { server, mock: fixture.mock, options: Vec::new() };
     let console = fixture.console();
     console.wait_for_state(&console.queue(), "accepted");

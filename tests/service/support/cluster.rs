@@ -191,8 +191,8 @@ impl Database {
     }
 
     /// Closes all connections, as a server restart would, and refuses new ones until
-    /// [`Self::comes_back`] is called.
-    pub(crate) fn goes_away(&self) {
+    /// [`Self::go_online`] is called.
+    pub(crate) fn go_offline(&self) {
         let name = &self.name;
         let mut connection = PgConnection::establish(&self.admin).unwrap();
         connection
@@ -205,7 +205,7 @@ impl Database {
     }
 
     /// Accepts connections again.
-    pub(crate) fn comes_back(&self) {
+    pub(crate) fn go_online(&self) {
         let mut connection = PgConnection::establish(&self.admin).unwrap();
         connection
             .batch_execute(&format!("ALTER DATABASE {} ALLOW_CONNECTIONS true", self.name))
@@ -280,7 +280,7 @@ impl SmallDisk {
     }
 
     /// Switches to a new WAL segment, so that the next 16 MiB of WAL are already allocated.
-    pub(crate) fn with_a_fresh_segment(&self) {
+    pub(crate) fn switch_wal_segment(&self) {
         let mut connection = PgConnection::establish(&self.url).unwrap();
         connection.batch_execute("SELECT pg_switch_wal()").unwrap();
         connection.batch_execute("SELECT pg_logical_emit_message(true, 'test', 'x')").unwrap();
@@ -288,7 +288,7 @@ impl SmallDisk {
 
     /// Writes WAL until no new segment fits on the disk, which makes PostgreSQL close every
     /// connection.
-    pub(crate) fn needs_another_segment(&self) {
+    pub(crate) fn exhaust_wal_space(&self) {
         let mut connection = PgConnection::establish(&self.url).unwrap();
         let next = "SELECT pg_switch_wal(), pg_logical_emit_message(true, 'test', 'x')";
         let ended = (0..20).any(|_| connection.batch_execute(next).is_err());

@@ -13,7 +13,7 @@ pub(crate) const OWNERS: [(&str, &str, &str); 7] = [
     ("103", "王小明", "13900000003"),
     ("104", "欧阳春", "13900000004"),
     ("105", "丁一", "13900000005"),
-    // `Server::accepts` gives this phone number to every staff account.
+    // `Server::accept_invitation` gives this phone number to every staff account.
     ("106", "赵六", "13804312345"),
     ("107", "孙七", ""),
 ];
@@ -96,9 +96,10 @@ impl<'s> Election<'s> {
     /// Creates an election whose roll has been published.
     pub(crate) fn with_published_roll(server: &'s Server, roll: &str) -> Self {
         let operator = server.operator();
-        let community = operator.founds("湖光小区");
-        let chair = operator.brings(&community, "chair");
-        let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
+        let community = operator.create_community("湖光小区");
+        let chair = operator.add_staff(&community, "chair");
+        let members =
+            [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
         let version = import_without_ids(&chair, &community, roll.as_bytes());
 
         let item = json!({
@@ -136,14 +137,15 @@ impl<'s> Election<'s> {
         format!("/api/v1/public/polls/{}/{rest}", self.poll)
     }
 
-    pub(crate) fn asks_for_code(&self, room: &str, name: &str) -> Answer {
+    pub(crate) fn request_code(&self, room: &str, name: &str) -> Answer {
         self.server
             .post(&self.public("nominations/code"), &json!({ "unit": unit(room), "name": name }))
     }
 
-    pub(crate) fn tries(
+    pub(crate) fn try_nominate(
         &self,
-        room: &str, name: &str,
+        room: &str,
+        name: &str,
         challenge: &Value,
         code: &str,
         form: &Value,
@@ -160,12 +162,12 @@ impl<'s> Election<'s> {
 
     /// Somebody on the roll nominates themselves.
     #[track_caller]
-    pub(crate) fn nominates(&self, room: &str, form: &Value) -> Nominee {
+    pub(crate) fn nominate(&self, room: &str, form: &Value) -> Nominee {
         let (_, name, phone) = OWNERS.iter().find(|(known, ..)| *known == room).unwrap();
         let before = codes(self.server, phone).len();
-        let sent = self.asks_for_code(room, name).ok(202);
+        let sent = self.request_code(room, name).ok(202);
         let code = next_code(self.server, phone, before);
-        Nominee::of(&self.tries((room, name), &sent["challenge"], &code, form).ok(201))
+        Nominee::of(&self.try_nominate(room, name, &sent["challenge"], &code, form).ok(201))
     }
 
     /// Returns a nomination's current ETag.

@@ -22,30 +22,30 @@ pub(crate) struct GatewayKey {
 }
 
 impl GatewayKey {
-    pub(crate) fn of_the_demo() -> Self {
+    pub(crate) fn demo() -> Self {
         let key =
             digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/gateway").as_ref().to_vec();
         Self { name: "demo".into(), key, subject: "gateway/v1|report" }
     }
 
     /// The demo key of the real-name service.
-    pub(crate) fn of_real_names() -> Self {
+    pub(crate) fn demo_identity() -> Self {
         let key =
             digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/identity").as_ref().to_vec();
         Self { name: "demo".into(), key, subject: "identity/v1|confirm" }
     }
 
     /// Reads the gateway's key from a secrets file.
-    pub(crate) fn of_the_file(secrets: &Path) -> Self {
-        Self::of_ring(secrets, "gateway", "gateway/v1|report")
+    pub(crate) fn from_file(secrets: &Path) -> Self {
+        Self::from_key_ring(secrets, "gateway", "gateway/v1|report")
     }
 
     /// Reads the real-name service's key from a secrets file.
-    pub(crate) fn of_real_names_in(secrets: &Path) -> Self {
-        Self::of_ring(secrets, "identity", "identity/v1|confirm")
+    pub(crate) fn identity_from_file(secrets: &Path) -> Self {
+        Self::from_key_ring(secrets, "identity", "identity/v1|confirm")
     }
 
-    fn of_ring(secrets: &Path, ring: &str, subject: &'static str) -> Self {
+    fn from_key_ring(secrets: &Path, ring: &str, subject: &'static str) -> Self {
         use base64::Engine as _;
         let text = std::fs::read_to_string(secrets).unwrap();
         let ring = text.split(&format!("[{ring}.keys]\n")).nth(1).unwrap();
@@ -117,7 +117,7 @@ impl Received {
 
     /// Asserts that the request was signed with this key.
     #[track_caller]
-    pub(crate) fn is_signed(&self, key: &GatewayKey) {
+    pub(crate) fn assert_signed(&self, key: &GatewayKey) {
         assert_eq!(self.header("yepiao-key"), key.name);
         assert_eq!(
             self.header("yepiao-signature"),
@@ -167,14 +167,18 @@ impl Gateway {
 
     /// Asserts that there are no unread requests.
     #[track_caller]
-    pub(crate) fn is_quiet(&self) {
+    pub(crate) fn assert_no_requests(&self) {
         if let Ok(more) = self.received.try_recv() {
             panic!("{more:?}");
         }
     }
 }
 
-fn handle_connection(stream: TcpStream, replies: &Mutex<VecDeque<Reply>>, sender: &Sender<Received>) {
+fn handle_connection(
+    stream: TcpStream,
+    replies: &Mutex<VecDeque<Reply>>,
+    sender: &Sender<Received>,
+) {
     let mut reader = BufReader::new(stream.try_clone().unwrap());
     let mut head = Vec::new();
     let mut length = 0;

@@ -78,7 +78,7 @@ pub(crate) fn watch() {
 
 /// Fails if a transaction has broken the order. Tests run in parallel, so it may have been another
 /// test's transaction. The backtrace names the flow.
-pub(crate) fn assert_kept() {
+pub(crate) fn assert_no_violations() {
     let violations = std::mem::take(&mut *VIOLATIONS.lock().unwrap());
 
     assert!(violations.is_empty(), "{}", violations[0]);

@@ -31,7 +31,11 @@ enum Runtime {
         invitation: Mutex<Option<String>>,
     },
     /// As a child process whose standard error is captured.
-    Program { child: Child, output: Arc<Mutex<String>>, reader: Option<std::thread::JoinHandle<()>> },
+    Program {
+        child: Child,
+        output: Arc<Mutex<String>>,
+        reader: Option<std::thread::JoinHandle<()>>,
+    },
 }
 
 /// A running service with its own database. It stops when dropped.
@@ -54,7 +58,8 @@ pub(crate) struct Server {
 pub(crate) const REAL_NAMES: &str = "https://id.example.cn/yepiao?reference={reference}";
 
 /// Rate limits that are too high for any test to reach.
-const UNLIMITED_RATES: Rates = Rates { address: 1_000_000, attempts: 1_000_000, account: 1_000_000 };
+const UNLIMITED_RATES: Rates =
+    Rates { address: 1_000_000, attempts: 1_000_000, account: 1_000_000 };
 
 /// An HTTP response.
 #[derive(Debug)]
@@ -210,7 +215,8 @@ impl Server {
         let invitation = secret(&service.invite_operator().unwrap());
 
         let (running, url) = start(service);
-        let runtime = Runtime::InProcess { running: Some(running), invitation: Mutex::new(Some(invitation)) };
+        let runtime =
+            Runtime::InProcess { running: Some(running), invitation: Mutex::new(Some(invitation)) };
         Self {
             runtime,
             url,
@@ -225,37 +231,46 @@ impl Server {
     }
 
     /// Another instance on the same database.
-    pub(crate) fn beside(&self) -> Self {
+    pub(crate) fn peer(&self) -> Self {
         self.start_peer(settings(&self.database, UNLIMITED_RATES, None))
     }
 
     /// Starts another instance that uses an SMS gateway.
-    pub(crate) fn beside_with_gateway(&self, gateway: &str) -> Self {
+    pub(crate) fn peer_with_gateway(&self, gateway: &str) -> Self {
         self.start_peer(settings(&self.database, UNLIMITED_RATES, Some(gateway)))
     }
 
     /// Starts another instance with a different public URL and the same clock.
-    pub(crate) fn beside_at(&self, public_url: &str) -> Self {
+    pub(crate) fn peer_at(&self, public_url: &str) -> Self {
         let public_url = public_url.to_owned();
-        let other = self.start_peer(Settings { public_url, ..settings(&self.database, UNLIMITED_RATES, None) });
+        let other = self
+            .start_peer(Settings { public_url, ..settings(&self.database, UNLIMITED_RATES, None) });
         other.catch_up(self.skipped.load(Ordering::Relaxed));
         other
     }
 
     /// Starts another instance without a real-name service.
-    pub(crate) fn beside_without_real_names(&self) -> Self {
-        self.start_peer(Settings { identity_url: None, ..settings(&self.database, UNLIMITED_RATES, None) })
+    pub(crate) fn peer_without_real_names(&self) -> Self {
+        self.start_peer(Settings {
+            identity_url: None,
+            ..settings(&self.database, UNLIMITED_RATES, None)
+        })
     }
 
     /// Starts another instance that uses the system clock, as in production.
-    pub(crate) fn beside_with_real_clock(&self) -> Self {
-        self.start_peer(Settings { time: Time::Machine, ..settings(&self.database, UNLIMITED_RATES, None) })
+    pub(crate) fn peer_with_real_clock(&self) -> Self {
+        self.start_peer(Settings {
+            time: Time::Machine,
+            ..settings(&self.database, UNLIMITED_RATES, None)
+        })
     }
 
     /// Starts another instance with the given cache size.
-    pub(crate) fn beside_with_cache(&self, bytes: u64) -> Self {
+    pub(crate) fn peer_with_cache(&self, bytes: u64) -> Self {
         self.start_peer_service(
-            Service::open(settings(&self.database, UNLIMITED_RATES, None)).unwrap().with_cache_bytes(bytes),
+            Service::open(settings(&self.database, UNLIMITED_RATES, None))
+                .unwrap()
+                .with_cache_bytes(bytes),
         )
     }
 
@@ -282,13 +297,14 @@ impl Server {
     }
 
     /// Runs the binary with trace logging. Uses SQLite unless a database is given.
-    pub(crate) fn of_the_program(postgres: Option<Database>) -> Self {
-        Self::of_the_program_with(postgres, &[])
+    pub(crate) fn spawn(postgres: Option<Database>) -> Self {
+        Self::spawn_with(postgres, &[])
     }
 
     /// Runs the binary with extra arguments.
-    pub(crate) fn of_the_program_with(postgres: Option<Database>, extra_args: &[&str]) -> Self {
-        let extra_args: Vec<String> = extra_args.iter().map(|&argument| argument.to_owned()).collect();
+    pub(crate) fn spawn_with(postgres: Option<Database>, extra_args: &[&str]) -> Self {
+        let extra_args: Vec<String> =
+            extra_args.iter().map(|&argument| argument.to_owned()).collect();
         let folder = tempfile::tempdir().unwrap();
         let secrets = folder.path().join("secrets.toml");
         program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
@@ -324,7 +340,7 @@ impl Server {
     }
 
     /// Returns the CPU time of the threads that are still running.
-    pub(crate) fn processor(&self) -> Duration {
+    pub(crate) fn cpu_time(&self) -> Duration {
         let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program has time of its own")
         };
@@ -339,7 +355,7 @@ impl Server {
     }
 
     /// Returns the CPU time including finished threads, with a resolution of 10 ms.
-    pub(crate) fn total_processor(&self) -> Duration {
+    pub(crate) fn total_cpu_time(&self) -> Duration {
         let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program has time of its own")
         };
@@ -351,7 +367,7 @@ impl Server {
     }
 
     /// Starts a second process with the same database, secrets and clock.
-    pub(crate) fn program_beside(&self) -> Self {
+    pub(crate) fn spawn_peer(&self) -> Self {
         let skipped = self.skipped.load(Ordering::Relaxed);
         let (runtime, url) =
             run(&self.database, &self.folder().join("secrets.toml"), &self.extra_args, skipped);
@@ -400,19 +416,19 @@ impl Server {
     }
 
     /// Restarts the process on the same database, discarding any skipped time.
-    pub(crate) fn started_again(self) -> Self {
+    pub(crate) fn restarted(self) -> Self {
         let database = self.database.clone();
-        self.serving(&database)
+        self.restarted_on(&database)
     }
 
     /// Restarts the process with different extra arguments.
-    pub(crate) fn started_again_with(mut self, extra_args: &[&str]) -> Self {
+    pub(crate) fn restarted_with(mut self, extra_args: &[&str]) -> Self {
         self.extra_args = extra_args.iter().map(|&argument| argument.to_owned()).collect();
-        self.started_again()
+        self.restarted()
     }
 
     /// Restarts the process on another database.
-    pub(crate) fn serving(self, database: &str) -> Self {
+    pub(crate) fn restarted_on(self, database: &str) -> Self {
         self.restart(database, 0)
     }
 
@@ -421,7 +437,8 @@ impl Server {
             let _ = child.kill();
             child.wait().unwrap();
         }
-        let (runtime, url) = run(database, &self.folder().join("secrets.toml"), &self.extra_args, skipped);
+        let (runtime, url) =
+            run(database, &self.folder().join("secrets.toml"), &self.extra_args, skipped);
         self.skipped = skipped.into();
         self.runtime = runtime;
         self.url = url;
@@ -430,7 +447,7 @@ impl Server {
     }
 
     /// Sends SIGTERM without waiting for the process to exit.
-    pub(crate) fn told_to_stop(&self) {
+    pub(crate) fn request_stop(&self) {
         let Runtime::Program { child, .. } = &self.runtime else {
             panic!("only the program can be told")
         };
@@ -443,8 +460,8 @@ impl Server {
     }
 
     /// Stops the process gracefully and returns its standard error.
-    pub(crate) fn stopped(self) -> String {
-        self.told_to_stop();
+    pub(crate) fn stop_and_read_log(self) -> String {
+        self.request_stop();
         self.ended()
     }
 
@@ -480,7 +497,7 @@ impl Server {
 
     /// Returns the raw contents of the SQLite files, as someone who stole the disk would see them.
     /// Returns `None` on PostgreSQL.
-    pub(crate) fn stolen(&self) -> Option<String> {
+    pub(crate) fn raw_database(&self) -> Option<String> {
         let path = self.database.strip_prefix("sqlite:")?;
         let mut bytes = std::fs::read(path).unwrap();
         // The WAL file may not exist.
@@ -566,7 +583,8 @@ impl Server {
                 secrets,
                 "--public-url",
             ];
-            let output = program(&[arguments.as_slice(), &["https://vote.example.cn"]].concat()).ok();
+            let output =
+                program(&[arguments.as_slice(), &["https://vote.example.cn"]].concat()).ok();
             return secret(output.trim());
         }
         secret(
@@ -579,11 +597,11 @@ impl Server {
 
     /// An operator who is signed in.
     pub(crate) fn operator(&self) -> Person<'_> {
-        self.accepts(&self.operator_secret())
+        self.accept_invitation(&self.operator_secret())
     }
 
     /// Accepts an invitation with a new account and signs in.
-    pub(crate) fn accepts(&self, secret: &str) -> Person<'_> {
+    pub(crate) fn accept_invitation(&self, secret: &str) -> Person<'_> {
         let login = format!("person-{}", self.people.fetch_add(1, Ordering::Relaxed));
         let body = json!({
             "secret": secret,
@@ -593,11 +611,11 @@ impl Server {
             "password": PASSWORD
         });
         self.post("/api/v1/invitations/accept", &body).ok(201);
-        self.signs_in(&login, PASSWORD)
+        self.sign_in(&login, PASSWORD)
     }
 
     #[track_caller]
-    pub(crate) fn signs_in(&self, login: &str, password: &str) -> Person<'_> {
+    pub(crate) fn sign_in(&self, login: &str, password: &str) -> Person<'_> {
         let answer = self.try_sign_in(login, password);
         self.person(login, &answer)
     }
@@ -636,7 +654,7 @@ impl Drop for Server {
                 let stopped = running.take().map(Running::stop);
                 if !std::thread::panicking() {
                     stopped.unwrap().unwrap();
-                    lock_order::assert_kept();
+                    lock_order::assert_no_violations();
                 }
             }
             Runtime::Program { child, .. } => {
@@ -662,7 +680,9 @@ fn system_time_ms() -> i64 {
 /// restarted instances agree on the time.
 fn clock_offset_ms() -> i64 {
     static AHEAD: std::sync::OnceLock<i64> = std::sync::OnceLock::new();
-    *AHEAD.get_or_init(|| START_TIME.parse::<jiff::Timestamp>().unwrap().as_millisecond() - system_time_ms())
+    *AHEAD.get_or_init(|| {
+        START_TIME.parse::<jiff::Timestamp>().unwrap().as_millisecond() - system_time_ms()
+    })
 }
 
 /// The time on a test clock that has not been advanced.
@@ -746,13 +766,13 @@ fn run(database: &str, secrets: &Path, extra_args: &[String], skipped: u32) -> (
 
 /// A command's exit code and output.
 #[derive(Debug)]
-pub(crate) struct Said {
+pub(crate) struct CommandOutput {
     pub(crate) code: Option<i32>,
     pub(crate) out: String,
     pub(crate) err: String,
 }
 
-impl Said {
+impl CommandOutput {
     /// Asserts that the command succeeded and returns its standard output.
     #[track_caller]
     pub(crate) fn ok(&self) -> String {
@@ -762,7 +782,7 @@ impl Said {
 
     /// Asserts exit code 2 and returns the standard error.
     #[track_caller]
-    pub(crate) fn impossible(&self) -> String {
+    pub(crate) fn expect_error(&self) -> String {
         assert_eq!(self.code, Some(2), "{self:?}");
         self.err.clone()
     }
@@ -774,7 +794,7 @@ pub(crate) fn binary() -> std::ffi::OsString {
 }
 
 /// Runs the binary in English with an empty environment.
-pub(crate) fn program(arguments: &[&str]) -> Said {
+pub(crate) fn program(arguments: &[&str]) -> CommandOutput {
     let mut command = Command::new(binary());
     let out = command
         .args(["--lang", "en"])
@@ -784,7 +804,7 @@ pub(crate) fn program(arguments: &[&str]) -> Said {
         .output()
         .unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-    Said { code: out.status.code(), out: text(out.stdout), err: text(out.stderr) }
+    CommandOutput { code: out.status.code(), out: text(out.stdout), err: text(out.stderr) }
 }
 
 /// Extracts the secret from an invitation link.
@@ -813,19 +833,19 @@ impl<'s> Person<'s> {
     }
 
     /// Creates a community and returns its ID.
-    pub(crate) fn founds(&self, name: &str) -> String {
-        self.founds_under(name, "jilin-changchun")
+    pub(crate) fn create_community(&self, name: &str) -> String {
+        self.create_community_with_rules(name, "jilin-changchun")
     }
 
     /// Creates a community with the given rule set.
-    pub(crate) fn founds_under(&self, name: &str, rules: &str) -> String {
+    pub(crate) fn create_community_with_rules(&self, name: &str, rules: &str) -> String {
         let body = json!({ "name": name, "address": "长春市朝阳区湖光路", "rules": rules });
         self.post("/api/v1/communities", &body).ok(201)["id"].as_str().unwrap().to_owned()
     }
 
     /// Uploads a roll file and returns the path of the import.
     #[track_caller]
-    pub(crate) fn uploads(&self, community: &str, file: &[u8]) -> String {
+    pub(crate) fn upload_roll(&self, community: &str, file: &[u8]) -> String {
         let path = format!("/api/v1/communities/{community}/roll/imports");
         let answer = self.request("POST", &path).raw("application/octet-stream", file).send();
         format!("{path}/{}", answer.ok(201)["id"].as_str().unwrap())
@@ -833,8 +853,8 @@ impl<'s> Person<'s> {
 
     /// Imports a roll file that needs no review and returns the new roll version.
     #[track_caller]
-    pub(crate) fn takes(&self, community: &str, file: &[u8]) -> Value {
-        let import = self.uploads(community, file);
+    pub(crate) fn import_roll(&self, community: &str, file: &[u8]) -> Value {
+        let import = self.upload_roll(community, file);
         let taken = self
             .request("POST", &format!("{import}/take"))
             .header("If-Match", "\"1\"")
@@ -847,12 +867,13 @@ impl<'s> Person<'s> {
     /// Posts to all paths concurrently with version 1 and asserts that exactly one succeeds.
     /// Removes that path from `waiting` and returns its response body.
     #[track_caller]
-    pub(crate) fn of_all_at_once_one(
+    pub(crate) fn race_posts(
         &self,
         waiting: &mut Vec<String>,
         body: &Value,
         done: u16,
-        status: u16, code: &str,
+        status: u16,
+        code: &str,
     ) -> Value {
         let answers: Vec<Answer> = std::thread::scope(|scope| {
             let sent = waiting
@@ -872,7 +893,7 @@ impl<'s> Person<'s> {
 
     /// Creates an invitation for a role and returns its secret.
     #[track_caller]
-    pub(crate) fn invites(&self, community: &str, role: &str) -> String {
+    pub(crate) fn invite(&self, community: &str, role: &str) -> String {
         let answer = self.post(
             &format!("/api/v1/communities/{community}/invitations"),
             &json!({ "role": role }),
@@ -882,8 +903,8 @@ impl<'s> Person<'s> {
 
     /// Creates a signed-in user with the given role.
     #[track_caller]
-    pub(crate) fn brings(&self, community: &str, role: &str) -> Person<'s> {
-        let secret = self.invites(community, role);
-        self.server.accepts(&secret)
+    pub(crate) fn add_staff(&self, community: &str, role: &str) -> Person<'s> {
+        let secret = self.invite(community, role);
+        self.server.accept_invitation(&secret)
     }
 }

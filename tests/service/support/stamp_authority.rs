@@ -22,7 +22,7 @@ done > tsa.cnf";
 
 /// How the authority answers.
 #[derive(Clone, Copy, Default)]
-pub(crate) enum Mood {
+pub(crate) enum Behavior {
     #[default]
     Grants,
     /// Responds with HTTP 503.
@@ -34,12 +34,12 @@ pub(crate) enum Mood {
     /// Responds with HTTP 401 unless the request has the example credentials from RFC 7617.
     WantsPassword,
     /// Returns an HTML page.
-    Chats,
+    SendsHtml,
 }
 
 #[derive(Default)]
 struct State {
-    mood: Mood,
+    behavior: Behavior,
     /// The digest of each request, hexadecimal.
     asked: Vec<String>,
 }
@@ -74,8 +74,8 @@ impl StampAuthority {
         Self { url, folder, state }
     }
 
-    pub(crate) fn set_mood(&self, mood: Mood) {
-        self.state.lock().unwrap().mood = mood;
+    pub(crate) fn set_behavior(&self, behavior: Behavior) {
+        self.state.lock().unwrap().behavior = behavior;
     }
 
     pub(crate) fn asked(&self) -> Vec<String> {
@@ -122,7 +122,7 @@ fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
 
     let mut state = state.lock().unwrap();
     state.asked.push(hex::encode(&query[24..56]));
-    if matches!(state.mood, Mood::StampsAnotherDigest) {
+    if matches!(state.behavior, Behavior::StampsAnotherDigest) {
         query[24] ^= 1;
     }
 
@@ -134,12 +134,14 @@ fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
         )
         .stdout
     };
-    let (status, body) = match state.mood {
-        Mood::WantsPassword if !has_password => (401, Vec::new()),
-        Mood::Grants | Mood::WantsPassword | Mood::StampsAnotherDigest => (200, reply("sha256")),
-        Mood::Rejects => (200, reply("sha512")),
-        Mood::IsDown => (503, Vec::new()),
-        Mood::Chats => (200, b"<html>Please sign in</html>".to_vec()),
+    let (status, body) = match state.behavior {
+        Behavior::WantsPassword if !has_password => (401, Vec::new()),
+        Behavior::Grants | Behavior::WantsPassword | Behavior::StampsAnotherDigest => {
+            (200, reply("sha256"))
+        }
+        Behavior::Rejects => (200, reply("sha512")),
+        Behavior::IsDown => (503, Vec::new()),
+        Behavior::SendsHtml => (200, b"<html>Please sign in</html>".to_vec()),
     };
 
     let head = format!(

@@ -47,7 +47,7 @@ fn count_alerts(server: &Server) -> usize {
 fn an_alert_is_sent_once_a_day(postgres: Option<Database>) {
     let webhook = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
-    let server = Server::of_the_program_with(
+    let server = Server::spawn_with(
         postgres,
         &["--alert-url", &webhook.url, "--backup-dir", folder.path().to_str().unwrap()],
     );
@@ -64,7 +64,7 @@ fn an_alert_is_sent_once_a_day(postgres: Option<Database>) {
 
     // A second instance finds the same problem and a new one. The new one is checked later, so a
     // duplicate alert would arrive first.
-    let second = server.program_beside();
+    let second = server.spawn_peer();
     let backup = folder.path().join("yepiao-auto-20200101T000000Z.db");
     fs::write(&backup, "old").unwrap();
     fs::write(folder.path().join("database-id.txt"), "another").unwrap();
@@ -73,7 +73,7 @@ fn an_alert_is_sent_once_a_day(postgres: Option<Database>) {
 
     drop(second);
     fs::remove_file(backup).unwrap();
-    webhook.is_quiet();
+    webhook.assert_no_requests();
     server.wait(86_500);
     assert!(next_text(&webhook).contains("还没有备份"));
 }
@@ -101,7 +101,7 @@ fn a_failed_webhook_is_reported_and_retried_without_repeating_the_sms() {
         "--sms-templates",
         "4",
     ];
-    let server = Server::of_the_program_with(None, &settings);
+    let server = Server::spawn_with(None, &settings);
     let operator = server.operator();
 
     webhook.answers([Reply::Status(500)]);
@@ -170,7 +170,7 @@ fn chat_webhooks_use_the_providers_format_and_detect_errors_in_200_responses() {
         let output = program(&["admin", "alert-test", "--alert-url", &url]);
         match code {
             Some(code) => assert!(
-                output.impossible().contains(code) && !output.err.contains("SECRET"),
+                output.expect_error().contains(code) && !output.err.contains("SECRET"),
                 "{output:?}"
             ),
             None => assert!(output.ok().contains("message sent")),
@@ -180,7 +180,7 @@ fn chat_webhooks_use_the_providers_format_and_detect_errors_in_200_responses() {
 
     assert!(
         program(&["admin", "alert-test", "--alert-url", "ftp://127.0.0.1/"])
-            .impossible()
+            .expect_error()
             .contains("https://")
     );
 }
@@ -189,7 +189,7 @@ fn chat_webhooks_use_the_providers_format_and_detect_errors_in_200_responses() {
 fn an_empty_database_with_existing_backups_fails_readiness_and_alerts() {
     let webhook = Gateway::new();
     let folder = tempfile::tempdir().unwrap();
-    let server = Server::of_the_program_with(
+    let server = Server::spawn_with(
         None,
         &["--alert-url", &webhook.url, "--backup-dir", folder.path().to_str().unwrap()],
     );
@@ -198,19 +198,18 @@ fn an_empty_database_with_existing_backups_fails_readiness_and_alerts() {
     rotate(server.database(), folder.path(), "", folder.path()).ok();
 
     let empty = format!("sqlite:{}", server.folder().join("empty.db").display());
-    let server = server.serving(&empty);
+    let server = server.restarted_on(&empty);
     server.get("/health/ready").problem(503, "database_empty");
     server.wait(61);
     while !next_text(&webhook).contains("另一个数据库") {}
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     assert!(log.contains("the database is empty") && log.contains("/health/ready"), "{log}");
 }
 
 #[test]
 fn alert_rules_use_existing_metrics_and_successful_probes_are_not_logged() {
     let folder = tempfile::tempdir().unwrap();
-    let server =
-        Server::of_the_program_with(None, &["--backup-dir", folder.path().to_str().unwrap()]);
+    let server = Server::spawn_with(None, &["--backup-dir", folder.path().to_str().unwrap()]);
     let text = server.get("/metrics").text;
     let rules = include_str!("../../../packaging/prometheus/rules.yml");
     for name in rules
@@ -237,7 +236,7 @@ fn alert_rules_use_existing_metrics_and_successful_probes_are_not_logged() {
     assert!((7200..10_800).contains(&read_metric(&server, "yepiao_backup_age_seconds").unwrap()));
 
     server.get("/health/ready").ok(200);
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     let mut answered = log.lines().filter(|line| line.contains("\"answered\""));
     assert!(
         answered.next().is_some_and(|line| line.contains("/api/test-clock"))
@@ -267,9 +266,9 @@ fn a_backup_that_cannot_fit_writes_nothing() {
     file.write_all_at(&u32::try_from(page_count).unwrap().to_be_bytes(), 28).unwrap();
     file.set_len(page_count * page_size).unwrap();
 
-    assert!(rotate(&database, &folder, "1", &folder).impossible().contains("does not fit"));
+    assert!(rotate(&database, &folder, "1", &folder).expect_error().contains("does not fit"));
     let by_hand =
         program(&["backup", "--database", &database, folder.join("by-hand.db").to_str().unwrap()]);
-    assert!(by_hand.impossible().contains("does not fit"));
+    assert!(by_hand.expect_error().contains("does not fit"));
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 1, "the old backup stays");
 }

@@ -7,11 +7,11 @@ use std::process::Command;
 use std::time::{Duration, SystemTime};
 
 use crate::support::cluster::{Database, programs};
-use crate::support::server::{Said, program};
+use crate::support::server::{CommandOutput, program};
 
 /// Runs `backup --rotate` as the timer does, with its settings in the environment. `tools` is the
 /// whole `PATH`.
-pub(crate) fn rotate(database: &str, folder: &Path, keep: &str, tools: &Path) -> Said {
+pub(crate) fn rotate(database: &str, folder: &Path, keep: &str, tools: &Path) -> CommandOutput {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["--lang", "en", "backup", "--rotate"]).env_clear().env("PATH", tools);
     command
@@ -20,7 +20,7 @@ pub(crate) fn rotate(database: &str, folder: &Path, keep: &str, tools: &Path) ->
         .env("YEPIAO_BACKUP_KEEP", keep);
     let output = command.output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
-    Said { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
+    CommandOutput { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
 }
 
 /// Finds `pg_dump` next to the server binaries or on the `PATH`.
@@ -69,7 +69,7 @@ fn list_names(folder: &Path) -> Vec<String> {
     names
 }
 
-fn new_backup(result: &Said) -> PathBuf {
+fn new_backup(result: &CommandOutput) -> PathBuf {
     result.ok().lines().next().unwrap().into()
 }
 
@@ -84,11 +84,11 @@ fn rotation_deletes_only_the_oldest_automatic_backups_after_a_successful_one() {
 
     assert!(
         program(&["backup", "--rotate", "--database", &database])
-            .impossible()
+            .expect_error()
             .contains("YEPIAO_BACKUP_DIR")
     );
-    assert!(program(&["backup", "--database", &database]).impossible().contains("<FILE>"));
-    assert!(rotate("").impossible().contains("mounted") && !folder.exists());
+    assert!(program(&["backup", "--database", &database]).expect_error().contains("<FILE>"));
+    assert!(rotate("").expect_error().contains("mounted") && !folder.exists());
 
     fs::create_dir(&folder).unwrap();
     let others = [
@@ -108,7 +108,7 @@ fn rotation_deletes_only_the_oldest_automatic_backups_after_a_successful_one() {
     abandoned.set_modified(SystemTime::now() - Duration::from_secs(86_400)).unwrap();
 
     for keep in ["0", "-1", "many"] {
-        assert!(rotate(keep).impossible().contains("at least 1"), "{keep}");
+        assert!(rotate(keep).expect_error().contains("at least 1"), "{keep}");
     }
 
     let first = new_backup(&rotate(""));
@@ -131,7 +131,7 @@ fn rotation_deletes_only_the_oldest_automatic_backups_after_a_successful_one() {
     let middle = bytes.len() / 2;
     bytes[middle..].fill(0xff);
     fs::write(&file, bytes).unwrap();
-    rotate("1").impossible();
+    rotate("1").expect_error();
     assert_eq!(list_names(&folder), kept, "a damaged database replaces no backup");
 }
 
@@ -164,12 +164,15 @@ fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
     let good = new_backup(&rotate(&lost));
     let kept = list_names(folder.path());
 
-    assert!(rotate(&new).impossible().contains("belong to another database"));
+    assert!(rotate(&new).expect_error().contains("belong to another database"));
     invite(&new);
-    assert!(rotate(&new).impossible().contains("belong to another database"));
+    assert!(rotate(&new).expect_error().contains("belong to another database"));
     assert_eq!(list_names(folder.path()), kept);
     let result = run(&["doctor"], &new);
-    assert!(result.code == Some(1) && result.out.contains("BAD   database and backups: "), "{result:?}");
+    assert!(
+        result.code == Some(1) && result.out.contains("BAD   database and backups: "),
+        "{result:?}"
+    );
 
     program(&["restore", "--database", &restored, good.to_str().unwrap()]).ok();
     assert!(!run(&["doctor"], &restored).out.contains("another database"));
@@ -178,7 +181,7 @@ fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
     // Once the folder has no backups, the new database can claim it.
     rotate(&new).ok();
     rotate(&new).ok();
-    rotate(&restored).impossible();
+    rotate(&restored).expect_error();
 }
 
 #[test]
@@ -192,12 +195,12 @@ fn a_truncated_postgres_dump_does_not_replace_a_good_one() {
     let [first, second] = [(); 2].map(|()| new_backup(&rotate(&tools)));
     assert!(!first.exists() && second.extension().unwrap() == "dump");
 
-    assert!(rotate(broken_tools.path()).impossible().contains("install pg_dump"));
+    assert!(rotate(broken_tools.path()).expect_error().contains("install pg_dump"));
     wrap_pg_dump(
         broken_tools.path(),
         r#""$REAL" "$@"; for file; do :; done; truncate --size=-40 "$file""#,
     );
-    assert!(rotate(broken_tools.path()).impossible().contains("pg_restore"));
+    assert!(rotate(broken_tools.path()).expect_error().contains("pg_restore"));
     assert_eq!(list_names(folder.path()), [second.file_name().unwrap().to_str().unwrap()]);
 
     let mut restore = Command::new(tools.join("pg_restore"));
@@ -239,7 +242,10 @@ fn doctor_fails_without_a_backup_from_the_last_two_days() {
     let fails_with = |words: &str| {
         let result = doctor(folder.to_str().unwrap());
         let line = result.out.lines().find(|line| line.starts_with("BAD   automatic backups"));
-        assert!(result.code == Some(1) && line.is_some_and(|line| line.contains(words)), "{result:?}");
+        assert!(
+            result.code == Some(1) && line.is_some_and(|line| line.contains(words)),
+            "{result:?}"
+        );
     };
 
     assert!(doctor("").ok().contains("NOTE  automatic backups: not set up"));
@@ -258,5 +264,8 @@ fn doctor_fails_without_a_backup_from_the_last_two_days() {
         ),
         "{result}"
     );
-    assert!(result.contains("copy them elsewhere") && result.contains("disk of backups"), "{result}");
+    assert!(
+        result.contains("copy them elsewhere") && result.contains("disk of backups"),
+        "{result}"
+    );
 }

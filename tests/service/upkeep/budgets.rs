@@ -62,8 +62,8 @@ fn open_poll(server: &Server, voters: u32) -> (Open<'_>, Person<'_>) {
     let login = server.operator().login;
     let mut open = Open::new(server, voters);
     server.wait_until(10);
-    open.poll.chair = server.signs_in(&open.poll.chair.login, PASSWORD);
-    (open, server.signs_in(&login, PASSWORD))
+    open.poll.chair = server.sign_in(&open.poll.chair.login, PASSWORD);
+    (open, server.sign_in(&login, PASSWORD))
 }
 
 fn typed_phone(number: u32) -> String {
@@ -84,7 +84,8 @@ fn request_code_by_name(
     server: &Server,
     community: &str,
     route: &str,
-    room: &str, name: &str,
+    room: &str,
+    name: &str,
 ) -> Answer {
     let body = json!({ "unit": { "building": "1", "stair": "1", "room": room }, "name": name });
     server.post(&format!("/api/v1/public/communities/{community}/{route}"), &body)
@@ -133,7 +134,8 @@ fn upload_annex(chair: &Person<'_>, community: &str, number: u8, bytes: usize) -
 fn an_ip_address_gets_thirty_codes_an_hour_for_manually_entered_numbers(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
-    let communities = [operator.founds("湖光小区"), operator.founds("南湖小区")];
+    let communities =
+        [operator.create_community("湖光小区"), operator.create_community("南湖小区")];
 
     for number in 0..30 {
         request_code_by_phone(server, &communities[usize::from(number >= 15)], number).ok(202);
@@ -143,8 +145,8 @@ fn an_ip_address_gets_thirty_codes_an_hour_for_manually_entered_numbers(server: 
     assert!(refused.header("retry-after").is_some());
 
     // An owner on a roll is not limited by address.
-    let with_roll = operator.founds("东湖小区");
-    operator.brings(&with_roll, "chair").takes(&with_roll, roll(2).as_bytes());
+    let with_roll = operator.create_community("东湖小区");
+    operator.add_staff(&with_roll, "chair").import_roll(&with_roll, roll(2).as_bytes());
     request_code_by_name(server, &with_roll, "petition-code", "101", "业主甲").ok(202);
     next_code(server, "13804310000", 0);
 
@@ -156,9 +158,9 @@ fn an_ip_address_gets_thirty_codes_an_hour_for_manually_entered_numbers(server: 
 fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let other = operator.founds("南湖小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let other = operator.create_community("南湖小区");
+    let chair = operator.add_staff(&community, "chair");
 
     // This limit allows two codes to manually entered numbers.
     set_limit(&operator, "sms_per_estate", None, Some(400));
@@ -204,18 +206,18 @@ fn usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total(server:
 fn a_community_can_send_five_test_messages_an_hour(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let other = operator.founds("南湖小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let other = operator.create_community("南湖小区");
+    let chair = operator.add_staff(&community, "chair");
 
     for _ in 0..5 {
         send_trial(&chair, &community).ok(202);
     }
     send_trial(&chair, &community).problem(429, "too_many_requests");
-    send_trial(&operator.brings(&other, "chair"), &other).ok(202);
+    send_trial(&operator.add_staff(&other, "chair"), &other).ok(202);
 
     server.wait(3601);
-    send_trial(&server.signs_in(&chair.login, PASSWORD), &community).ok(202);
+    send_trial(&server.sign_in(&chair.login, PASSWORD), &community).ok(202);
 }
 
 fn voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_the_roll(
@@ -231,8 +233,9 @@ fn voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_th
         send_trial(chair, community).ok(202);
     }
 
-    let ask =
-        |route: &str, room: &str, name: &str| request_code_by_name(server, community, route, room, name).status;
+    let ask = |route: &str, room: &str, name: &str| {
+        request_code_by_name(server, community, route, room, name).status
+    };
     ask("owner/code", "101", "业主甲");
     let known = ask("owner/code", "102", "业主丙");
     let unknown = ask("owner/code", "102", "业主某");
@@ -266,7 +269,8 @@ fn requesting_codes_by_name_cannot_exhaust_a_voters_daily_limit(server: &Server)
     for (route, before, sent) in [("petition-code", 0, 4), ("owner/code", 4, 5)] {
         for number in 0..7 {
             assert!(
-                request_code_by_name(server, &open.poll.community, route, "101", "业主甲").status < 300
+                request_code_by_name(server, &open.poll.community, route, "101", "业主甲").status
+                    < 300
             );
             if number < sent {
                 next_code(server, "13804310000", before + number);
@@ -283,7 +287,7 @@ fn requesting_codes_by_name_cannot_exhaust_a_voters_daily_limit(server: &Server)
 #[test]
 fn the_defaults_let_thirty_thousand_flats_vote_in_one_day() {
     const FLATS: i64 = 30_000;
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let operator = server.operator();
     let defaults = operator.get(USAGE).ok(200);
     let per_estate = defaults["sms_per_estate"].as_i64().unwrap();
@@ -329,7 +333,7 @@ fn the_operators_limits_override_the_command_line_options() {
         "--estate-mib",
         "7",
     ];
-    let server = Server::of_the_program_with(None, &options);
+    let server = Server::spawn_with(None, &options);
     let operator = server.operator();
     let read = || {
         ["sms_per_day", "sms_per_estate", "estate_mib"]
@@ -341,7 +345,7 @@ fn the_operators_limits_override_the_command_line_options() {
     set_limit(&operator, "estate_mib", None, None);
     assert_eq!(read(), [900, 800, 7]);
 
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     request_code_by_phone(&server, &community, 1).ok(202);
     request_code_by_phone(&server, &community, 2).problem(429, "address_codes_spent");
 
@@ -359,9 +363,9 @@ fn the_operators_limits_override_the_command_line_options() {
 
 fn uploads_are_limited_by_a_community_quota_that_the_operator_can_raise(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let other = operator.founds("南湖小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let other = operator.create_community("南湖小区");
+    let chair = operator.add_staff(&community, "chair");
     let stored = || community_usage(&operator, &community)["stored_bytes"].as_u64().unwrap();
 
     set_limit(&operator, "estate_mib", None, Some(1));
@@ -381,11 +385,11 @@ fn uploads_are_limited_by_a_community_quota_that_the_operator_can_raise(server: 
     let import = chair.request("POST", &format!("/api/v1/communities/{community}/roll/imports"));
     import.raw("application/octet-stream", roll(2).as_bytes()).send().problem(507, "storage_quota");
     assert!(find_failed_check(&operator, "estates' quotas of files").unwrap().contains("湖光小区"));
-    upload_annex(&operator.brings(&other, "chair"), &other, 3, 1000).ok(201);
+    upload_annex(&operator.add_staff(&other, "chair"), &other, 3, 1000).ok(201);
 
     set_limit(&operator, "estate_mib", Some(&community), Some(2));
     assert_eq!(community_usage(&operator, &other)["quota_bytes"], MIB);
-    let first = chair.takes(&community, roll(2).as_bytes())["id"].take();
+    let first = chair.import_roll(&community, roll(2).as_bytes())["id"].take();
     assert_eq!(stored(), (1 << 20) + 2 * 512, "a roll counts");
 
     // A rehearsal uses the real community's quota and releases it when deleted.
@@ -397,9 +401,9 @@ fn uploads_are_limited_by_a_community_quota_that_the_operator_can_raise(server: 
     chair.request("DELETE", &format!("/api/v1/communities/{rehearsal}/rehearsal")).send().ok(204);
     assert_eq!(stored(), (1 << 20) + 2 * 512);
 
-    let second = chair.takes(&community, roll(3).as_bytes())["id"].take();
+    let second = chair.import_roll(&community, roll(3).as_bytes())["id"].take();
     let before = stored();
-    chair.uploads(&community, roll(2).as_bytes());
+    chair.upload_roll(&community, roll(2).as_bytes());
     assert!(stored() > before, "an open import counts");
 
     // Restoring a roll is subject to the quota even though nothing is uploaded.
@@ -416,7 +420,8 @@ fn uploads_are_limited_by_a_community_quota_that_the_operator_can_raise(server: 
 fn photos_and_signatures_from_door_visits_are_subject_to_the_quota(server: &Server) {
     let (open, operator) = open_poll(server, 2);
     let chair = &open.poll.chair;
-    let stored = || community_usage(&operator, &open.poll.community)["stored_bytes"].as_u64().unwrap();
+    let stored =
+        || community_usage(&operator, &open.poll.community)["stored_bytes"].as_u64().unwrap();
     let slip = chair.get(&format!("{}/doors", open.poll.path)).ok(200)["doors"][0]["slip"].clone();
     let visit = |field: &str, value: Value| {
         let mut body = json!({
@@ -447,8 +452,8 @@ fn photos_and_signatures_from_door_visits_are_subject_to_the_quota(server: &Serv
 fn the_quota_migration_counts_existing_files_and_messages(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     upload_annex(&chair, &community, 1, 2 * MIB).ok(201);
     send_trial(&chair, &community).ok(202);
     request_code_by_phone(server, &community, 1).ok(202);
@@ -476,10 +481,10 @@ fn the_quota_migration_counts_existing_files_and_messages(server: &Server) {
 
 fn rolls_stored_before_the_upgrade_count_towards_storage_usage(server: &Server) {
     let operator = server.operator();
-    let communities = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
-    let chairs = communities.each_ref().map(|community| operator.brings(community, "chair"));
-    chairs[0].takes(&communities[0], roll(2).as_bytes());
-    chairs[1].takes(&communities[1], roll(3).as_bytes());
+    let communities = ["湖光小区", "南湖小区"].map(|name| operator.create_community(name));
+    let chairs = communities.each_ref().map(|community| operator.add_staff(community, "chair"));
+    chairs[0].import_roll(&communities[0], roll(2).as_bytes());
+    chairs[1].import_roll(&communities[1], roll(3).as_bytes());
     chairs[0]
         .request("POST", &format!("/api/v1/communities/{}/rehearsal", communities[0]))
         .send()
@@ -509,9 +514,9 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
     let community = &open.poll.community;
     let phone = "13804310000";
     for number in 0..8 {
-        let challenge =
-            request_code_by_name(server, community, "owner/code", "101", "业主甲").ok(202)["challenge"]
-                .take();
+        let challenge = request_code_by_name(server, community, "owner/code", "101", "业主甲")
+            .ok(202)["challenge"]
+            .take();
         if number < 7 {
             let unit = json!({ "building": "1", "stair": "1", "room": "101" });
             let proof = json!({
@@ -542,8 +547,8 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
 
 /// Uploads files in another community until one is refused, then has every voter cast a ballot.
 fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
-    let community = operator.founds("南湖小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("南湖小区");
+    let chair = operator.add_staff(&community, "chair");
     let mut replies =
         (1..=60).map(|number| (number, upload_annex(&chair, &community, number, bytes)));
     let (number, refused) =
@@ -559,7 +564,7 @@ fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     }
     wait_for("the room of the ballots is no longer kept", || reserved() < reserved_before);
-    open.server.signs_in(&chair.login, PASSWORD);
+    open.server.sign_in(&chair.login, PASSWORD);
 }
 
 fn space_is_reserved_within_the_configured_database_size(server: &Server) {
@@ -583,11 +588,11 @@ fn a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore(server: &
         desk.does(teller, "tally", &tally([3, 1, 0, 0], &voted, &voted)).ok(200);
     }
 
-    let operator = server.signs_in(&login, PASSWORD);
-    let community = operator.founds("南湖小区");
-    let chair = operator.brings(&community, "chair");
+    let operator = server.sign_in(&login, PASSWORD);
+    let community = operator.create_community("南湖小区");
+    let chair = operator.add_staff(&community, "chair");
     let [first, second] = [2, 3].map(|flats| {
-        chair.takes(&community, roll(flats).as_bytes())["id"].as_str().unwrap().to_owned()
+        chair.import_roll(&community, roll(flats).as_bytes())["id"].as_str().unwrap().to_owned()
     });
 
     // Set the limit so that 2 MiB of the reserve is already used.
@@ -606,12 +611,11 @@ fn a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore(server: &
 #[test]
 fn a_code_for_staff_that_was_not_sent_is_not_counted() {
     let gateway = Gateway::new();
-    let server =
-        Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4"]);
+    let server = Server::spawn_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4"]);
     let operator = server.operator();
     // Queue spare failures, because an operator alert may consume one.
     gateway.answers([422; 10].map(Reply::Status));
-    let chair = operator.brings(&operator.founds("湖光小区"), "chair");
+    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
     assert_eq!(
         crate::accounts::second_factor::admin(
             &server,
@@ -673,8 +677,8 @@ fn a_nearly_full_disk_stops_uploads_but_not_voting() {
         );
     };
     let disk = Path::new(&disk);
-    let server = Server::of_the_program(None)
-        .serving(&format!("sqlite:{}", disk.join("yepiao.db").display()));
+    let server =
+        Server::spawn(None).restarted_on(&format!("sqlite:{}", disk.join("yepiao.db").display()));
     let (open, operator) = open_poll(&server, 8);
     fill_and_vote(&open, &operator, 4 * MIB);
 

@@ -6,7 +6,7 @@ use crate::support::server::Server;
 
 #[test]
 fn serve_has_no_demo_shortcut_even_with_a_test_clock() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     assert_eq!(server.get("/api/v1/public/service").ok(200)["test_clock"], true);
 
     server.post("/api/demo/skip", &json!({ "to": "open" })).problem(404, "not_found");

@@ -36,9 +36,9 @@ fn all_invalid_fields_are_reported_together(server: &Server) {
         "/group_formed_on/name/address"
     );
 
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     let newcomer = json!({
-        "secret": operator.invites(&community, "chair"),
+        "secret": operator.invite(&community, "chair"),
         "login": "w",
         "name": "",
         "phone": "abc",
@@ -77,16 +77,16 @@ fn the_preparatory_group_notice_includes_its_formation_date(server: &Server) {
 
 fn the_work_list_shows_each_person_only_their_pending_tasks(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     assert_eq!(tasks(&operator).0, ["chair_missing 1"]);
 
-    let chair = operator.brings(&community, "chair");
-    let member = chair.brings(&community, "member");
+    let chair = operator.add_staff(&community, "chair");
+    let member = chair.add_staff(&community, "member");
     assert_eq!(tasks(&operator).0, [""; 0]);
     assert_eq!(tasks(&chair).0, ["roll_missing 1", "poll_missing 1"]);
     assert_eq!(tasks(&member).0, ["roll_missing 1"]);
 
-    chair.takes(&community, ROLL.as_bytes());
+    chair.import_roll(&community, ROLL.as_bytes());
     claims::submit(server, &community, &claims::of("1-1-101", "张三", "13904310009"));
     let poll = json!({ "title": "业主大会", "items": [matter("换物业")] });
     chair.post(&format!("/api/v1/communities/{community}/polls"), &poll).ok(201);
@@ -98,7 +98,7 @@ fn a_notice_is_a_task_from_its_due_date_until_it_is_written(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let alone = |chair| tasks(chair).0.contains(&"member_missing 1".to_owned());
     assert!(alone(&stage.chair));
-    stage.chair.brings(stage.community.rsplit('/').next().unwrap(), "member");
+    stage.chair.add_staff(stage.community.rsplit('/').next().unwrap(), "member");
     assert!(!alone(&stage.chair));
     assert_eq!(tasks(&stage.chair).1, ["next_step 1"]);
 
@@ -110,7 +110,7 @@ fn a_notice_is_a_task_from_its_due_date_until_it_is_written(server: &Server) {
 
 fn the_groups_deadline_is_computed_from_its_formation_date(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     let path = format!("/api/v1/communities/{community}");
     let change = |more: &Value| {
         let mut about =
@@ -151,7 +151,7 @@ fn the_groups_deadline_is_computed_from_its_formation_date(server: &Server) {
 fn a_dry_run_of_a_step_changes_nothing(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let community = stage.community.rsplit('/').next().unwrap();
-    let version = stage.chair.takes(community, ROLL.as_bytes())["id"].clone();
+    let version = stage.chair.import_roll(community, ROLL.as_bytes())["id"].clone();
     let before = (stage.seen(), stage.etag());
     let log = format!("{}/audit?count=true", stage.community);
     let entries = || stage.chair.get(&log).ok(200)["count"].clone();
@@ -180,10 +180,10 @@ fn a_dry_run_of_a_step_changes_nothing(server: &Server) {
 
 fn a_flats_card_gathers_its_data_and_access_is_logged(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let [teller, canvasser] = ["teller", "canvasser"].map(|role| chair.brings(&community, role));
-    chair.takes(&community, ROLL.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let [teller, canvasser] = ["teller", "canvasser"].map(|role| chair.add_staff(&community, role));
+    chair.import_roll(&community, ROLL.as_bytes());
     let claim = claims::submit(server, &community, &claims::of("3-2-501", "王小明", "13904310009"));
     let path = |unit: &str| {
         format!(

@@ -12,7 +12,12 @@ use crate::support::server::{Answer, PASSWORD, Person, Server, program};
 use crate::support::sqlite::connect_sqlite;
 
 /// Creates invitations until `stop` is set, and sends the ID of each acknowledged one.
-fn invite_until_stopped(chair: &Person<'_>, community: &str, stop: &AtomicBool, acknowledged: &Sender<String>) {
+fn invite_until_stopped(
+    chair: &Person<'_>,
+    community: &str,
+    stop: &AtomicBool,
+    acknowledged: &Sender<String>,
+) {
     let path = format!("/api/v1/communities/{community}/invitations");
     while !stop.load(Ordering::SeqCst) {
         let sent = chair.request("POST", &path).json(&json!({ "role": "member" })).try_send();
@@ -78,10 +83,10 @@ fn all(chair: &Person<'_>, path: &str) -> Vec<String> {
 }
 
 fn acknowledged_writes_survive_a_crash(postgres: Option<Database>) {
-    let server = Server::of_the_program(postgres);
+    let server = Server::spawn(postgres);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let login = chair.login.clone();
 
     let stop = AtomicBool::new(false);
@@ -102,8 +107,8 @@ fn acknowledged_writes_survive_a_crash(postgres: Option<Database>) {
     drop(sender);
     acknowledged.extend(receiver);
 
-    let server = server.started_again();
-    let chair = server.signs_in(&login, PASSWORD);
+    let server = server.restarted();
+    let chair = server.sign_in(&login, PASSWORD);
     let path = format!("/api/v1/communities/{community}/invitations");
     let kept = all(&chair, &path);
     let lost: Vec<String> = acknowledged.into_iter().filter(|id| !kept.contains(id)).collect();
@@ -138,10 +143,10 @@ fn acknowledged_writes_survive_a_crash_postgres() {
 
 #[test]
 fn a_live_backup_is_complete_and_is_marked_when_restored() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
 
     let file = server.folder().join("copy.db");
     let before = during_writes(&chair, &community, || {
@@ -154,17 +159,17 @@ fn a_live_backup_is_complete_and_is_marked_when_restored() {
     });
 
     let again = program(&["backup", "--database", server.database(), file.to_str().unwrap()]);
-    assert!(again.impossible().contains("copy.db"), "nothing is overwritten");
+    assert!(again.expect_error().contains("copy.db"), "nothing is overwritten");
     let there = program(&["restore", "--database", server.database(), file.to_str().unwrap()]);
-    assert!(there.impossible().contains("already exists"), "a database in use is not replaced");
+    assert!(there.expect_error().contains("already exists"), "a database in use is not replaced");
 
     let elsewhere = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &elsewhere, file.to_str().unwrap()]).ok();
     assert_only_restore_mark(&server, &elsewhere);
 
     let login = chair.login.clone();
-    let restored = server.serving(&elsewhere);
-    let chair = restored.signs_in(&login, PASSWORD);
+    let restored = server.restarted_on(&elsewhere);
+    let chair = restored.sign_in(&login, PASSWORD);
     let kept = all(&chair, &format!("/api/v1/communities/{community}/invitations"));
     assert!(
         before.iter().all(|id| kept.contains(id)),
@@ -178,19 +183,22 @@ fn a_live_backup_is_complete_and_is_marked_when_restored() {
 fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
     let database = Database::new();
     let elsewhere = Database::new();
-    let server = Server::of_the_program(Some(database));
+    let server = Server::spawn(Some(database));
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let version = chair.takes(&community, OVERLAPPING.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let version = chair.import_roll(&community, OVERLAPPING.as_bytes());
 
     let file = server.folder().join("yepiao.dump");
     let file = file.to_str().unwrap();
     let before = during_writes(&chair, &community, || {
-        run_postgres_tool("pg_dump", &["--format=custom", "--file", file, "--dbname", server.database()]);
+        run_postgres_tool(
+            "pg_dump",
+            &["--format=custom", "--file", file, "--dbname", server.database()],
+        );
     });
     let refused = program(&["backup", "--database", server.database(), file]);
-    assert!(refused.impossible().contains("pg_dump --format=custom"), "the program says how");
+    assert!(refused.expect_error().contains("pg_dump --format=custom"), "the program says how");
 
     run_postgres_tool(
         "pg_restore",
@@ -212,7 +220,7 @@ fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
 
     assert!(
         program(&["restore", "--database", elsewhere.url(), file])
-            .impossible()
+            .expect_error()
             .contains("pg_restore")
     );
     assert!(
@@ -221,8 +229,8 @@ fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
     assert_only_restore_mark(&server, elsewhere.url());
 
     let login = chair.login.clone();
-    let restored = server.serving(elsewhere.url());
-    let chair = restored.signs_in(&login, PASSWORD);
+    let restored = server.restarted_on(elsewhere.url());
+    let chair = restored.sign_in(&login, PASSWORD);
     let kept = all(&chair, &format!("/api/v1/communities/{community}/invitations"));
     assert!(
         before.iter().all(|id| kept.contains(id)),
@@ -249,9 +257,9 @@ fn run_postgres_tool(name: &str, arguments: &[&str]) {
 
 #[test]
 fn a_damaged_copy_is_not_restored() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let operator = server.operator();
-    operator.founds("湖光小区");
+    operator.create_community("湖光小区");
     let file = server.folder().join("copy.db");
     program(&["backup", "--database", server.database(), file.to_str().unwrap()]).ok();
 
@@ -271,7 +279,7 @@ fn a_damaged_copy_is_not_restored() {
     ] {
         std::fs::write(&spoiled, bytes).unwrap();
         let printed = program(&["restore", "--database", &target, spoiled.to_str().unwrap()]);
-        assert!(printed.impossible().contains("spoiled.db"), "{name}");
+        assert!(printed.expect_error().contains("spoiled.db"), "{name}");
         assert!(!server.folder().join("restored.db").exists(), "{name}");
     }
 }
@@ -291,13 +299,13 @@ fn secrets_that_others_can_read_or_that_are_missing_are_refused() {
     let secrets = secrets.to_str().unwrap();
     let database = format!("sqlite:{}", folder.path().join("a.db").display());
     let command = ["serve", "--listen", "127.0.0.1:0", "--database", &database];
-    let serve = |more: &[&str]| program(&[&command, more].concat()).impossible();
+    let serve = |more: &[&str]| program(&[&command, more].concat()).expect_error();
 
     program(&["migrate", "--database", &database]).ok();
     assert!(serve(&[]).contains("no secrets"));
     program(&["secrets", "--out", secrets]).ok();
     assert!(
-        program(&["secrets", "--out", secrets]).impossible().contains("secrets.toml"),
+        program(&["secrets", "--out", secrets]).expect_error().contains("secrets.toml"),
         "nothing is overwritten"
     );
 
@@ -342,8 +350,8 @@ fn tamper(database: &str, sql: &str) -> Result<(), String> {
 
 fn audit_log_tampering_is_blocked_or_detected(postgres: Option<Database>) {
     let on_postgres = postgres.is_some();
-    let server = Server::of_the_program(postgres);
-    let community = server.operator().founds("湖光小区");
+    let server = Server::spawn(postgres);
+    let community = server.operator().create_community("湖光小区");
     assert!(!doctor(&server).contains("BAD"));
 
     let edit = "UPDATE audit_entries SET at = at + 1 WHERE seq = 0 AND chain <> 'service'";
@@ -393,7 +401,7 @@ fn audit_log_tampering_is_blocked_or_detected_postgres() {
 
 /// Adds a new current vault key to the secrets file, as an operator would. Returns a function that
 /// removes the old key.
-pub(crate) fn changes_the_key(server: &Server) -> impl FnOnce() + use<> {
+pub(crate) fn rotate_vault_key(server: &Server) -> impl FnOnce() + use<> {
     let file = server.folder().join("secrets.toml");
     let old = std::fs::read_to_string(&file).unwrap();
     let more = server.folder().join("more.toml");
@@ -430,20 +438,20 @@ pub(crate) fn reseal(server: &Server) -> String {
 }
 
 fn data_stays_readable_after_key_rotation(postgres: Option<Database>) {
-    let server = Server::of_the_program(postgres);
+    let server = Server::spawn(postgres);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let login = chair.login.clone();
     let contact = format!("/api/v1/communities/{community}/staff/{}/contact", chair.id);
 
-    let remove_old_key = changes_the_key(&server);
+    let remove_old_key = rotate_vault_key(&server);
     assert_eq!(reseal(&server), "re-encrypted: 4\n", "two phones, and the origins of two sign-ins");
     assert_eq!(reseal(&server), "re-encrypted: 0\n");
 
     remove_old_key();
-    let server = server.started_again();
-    let chair = server.signs_in(&login, PASSWORD);
+    let server = server.restarted();
+    let chair = server.sign_in(&login, PASSWORD);
     assert_eq!(chair.post(&contact, &json!({ "purpose": "call" })).ok(200)["phone"], "13804312345");
 }
 

@@ -9,7 +9,7 @@ use std::process::{Child, Command, Stdio};
 use serde_json::{Value, json};
 use tempfile::tempdir;
 
-use crate::support::server::{PASSWORD, Said, binary};
+use crate::support::server::{CommandOutput, PASSWORD, binary};
 
 const SERVE: [&str; 3] = ["serve", "--listen", "127.0.0.1:0"];
 const INVITE: [&str; 4] = ["admin", "invite", "--role", "operator"];
@@ -20,11 +20,11 @@ fn yepiao(folder: &Path, arguments: &[&str]) -> Command {
     command
 }
 
-fn run(folder: &Path, arguments: &[&str]) -> Said {
+fn run(folder: &Path, arguments: &[&str]) -> CommandOutput {
     let output = yepiao(folder, arguments).output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
 
-    Said { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
+    CommandOutput { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
 }
 
 /// A process that is killed when it is dropped.
@@ -233,7 +233,7 @@ fn leftover_test_secrets_are_not_used_by_accident() {
 fn an_admin_command_in_the_wrong_folder_says_so() {
     let folder = tempdir().unwrap();
     let folder = &folder.path().canonicalize().unwrap();
-    assert!(run(folder, &INVITE).impossible().contains("same folder as yepiao serve"));
+    assert!(run(folder, &INVITE).expect_error().contains("same folder as yepiao serve"));
     assert_eq!(fs::read_dir(folder).unwrap().count(), 0);
 
     run(folder, &["secrets", "--out", "keys.toml"]).ok();
@@ -259,6 +259,6 @@ fn a_public_url_may_end_with_a_slash_and_admin_commands_remember_it() {
     let link = invite(&["--public-url", "https://example.org/"]).ok();
     assert!(link.starts_with("https://example.org/invite#"), "{link}");
 
-    let refusal = invite(&["--lang", "zh", "--public-url", "https://example.org/a"]).impossible();
+    let refusal = invite(&["--lang", "zh", "--public-url", "https://example.org/a"]).expect_error();
     assert!(refusal.contains("请写成") && !refusal.contains("path"), "{refusal}");
 }

@@ -10,11 +10,11 @@ use serde_json::Value;
 use crate::governance::issues::{Raised, leak};
 use crate::governance::named_lists::Estate;
 use crate::support::cluster::Database;
-use crate::support::server::{PASSWORD, Said, Server, program};
+use crate::support::server::{CommandOutput, PASSWORD, Server, program};
 use crate::support::sqlite::connect_sqlite;
-use crate::upkeep::durability::{changes_the_key, reseal};
+use crate::upkeep::durability::{reseal, rotate_vault_key};
 
-fn run(server: &Server, command: &[&str], secrets: &str) -> Said {
+fn run(server: &Server, command: &[&str], secrets: &str) -> CommandOutput {
     let secrets = server.folder().join(secrets);
     program(
         &[
@@ -36,7 +36,7 @@ fn run(server: &Server, command: &[&str], secrets: &str) -> Said {
 fn try_to_serve(server: &Server, secrets: &str) -> String {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     run(server, &["serve", "--listen", &taken.local_addr().unwrap().to_string()], secrets)
-        .impossible()
+        .expect_error()
 }
 
 /// Simulates a database from a release that did not record its keys.
@@ -59,7 +59,7 @@ pub(crate) fn read_key(server: &Server, file: &str, ring: &str) -> (String, Stri
 }
 
 fn read_finding(server: &Server, login: &str) -> Value {
-    let report = server.signs_in(login, PASSWORD).get("/api/v1/system/checks").ok(200);
+    let report = server.sign_in(login, PASSWORD).get("/api/v1/system/checks").ok(200);
     report["findings"]
         .as_array()
         .unwrap()
@@ -70,7 +70,7 @@ fn read_finding(server: &Server, login: &str) -> Value {
 }
 
 fn other_secrets_are_refused(postgres: Option<Database>) {
-    let server = Server::of_the_program(postgres);
+    let server = Server::spawn(postgres);
     let other = server.folder().join("other.toml");
     program(&["secrets", "--test", "--out", other.to_str().unwrap()]).ok();
     assert!(
@@ -78,7 +78,7 @@ fn other_secrets_are_refused(postgres: Option<Database>) {
         "a database without data takes any secrets"
     );
 
-    let server = server.started_again();
+    let server = server.restarted();
     let login = server.operator().login;
     server.kill();
 
@@ -110,7 +110,7 @@ fn other_secrets_are_refused(postgres: Option<Database>) {
     }
 
     assert!(run(&server, &["doctor"], "secrets.toml").ok().contains("good  secrets"));
-    server.started_again();
+    server.restarted();
 }
 
 #[test]
@@ -126,14 +126,14 @@ fn other_secrets_are_refused_postgres() {
 
 #[test]
 fn a_missing_old_key_is_reported_but_does_not_prevent_startup() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     let login = operator.login;
 
     let (name, _) = read_key(&server, "secrets.toml", "vault");
     let file = server.folder().join("secrets.toml");
-    let remove_old_key = changes_the_key(&server);
+    let remove_old_key = rotate_vault_key(&server);
     let both = fs::read_to_string(&file).unwrap();
     remove_old_key();
     let without = fs::read_to_string(&file).unwrap();
@@ -151,24 +151,24 @@ fn a_missing_old_key_is_reported_but_does_not_prevent_startup() {
         );
     };
 
-    let server = server.started_again();
+    let server = server.restarted();
     assert_named(&server);
     Raised::new(&server, &community, &leak());
 
     server.kill();
     forget_keys(&server);
-    let server = server.started_again();
+    let server = server.restarted();
     assert_named(&server);
 
     fs::write(&file, both).unwrap();
     reseal(&server);
     fs::write(&file, without).unwrap();
-    assert_eq!(read_finding(&server.started_again(), &login)["level"], "good");
+    assert_eq!(read_finding(&server.restarted(), &login)["level"], "good");
 }
 
 #[test]
 fn a_changed_lookup_key_is_reported() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let login = server.operator().login;
     Estate::new(&server);
 
@@ -179,7 +179,7 @@ fn a_changed_lookup_key_is_reported() {
         ["secrets.toml", "other.toml"].map(|file| read_key(&server, file, "lookup"));
     fs::write(&file, fs::read_to_string(&file).unwrap().replace(&own_key, &other_key)).unwrap();
 
-    let finding = read_finding(&server.started_again(), &login);
+    let finding = read_finding(&server.restarted(), &login);
     assert!(
         finding["level"] == "bad"
             && finding["state"]["en"].as_str().unwrap().contains("[lookup.keys]"),

@@ -11,7 +11,7 @@ use crate::voting::notices::begun;
 use crate::voting::opening::{Announced, DAY, ROLL, later, make_key};
 
 fn start_laptop() -> Server {
-    Server::of_the_program_with(None, &["--test-without", "sms,public-url"])
+    Server::spawn_with(None, &["--test-without", "sms,public-url"])
 }
 
 fn poll_body() -> Value {
@@ -34,8 +34,8 @@ fn freeze_voters(poll: &Announced<'_>) {
 /// Returns a paper-only poll whose roll is on display.
 fn publish_paper_poll<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let version = import_without_ids(&chair, &community, roll.as_bytes());
 
     let polls = format!("/api/v1/communities/{community}/polls");
@@ -134,7 +134,7 @@ fn paper_deliveries_are_due_until_only_unknown_owners_are_left() {
 
 #[test]
 fn notices_and_slips_ask_for_an_id_card_when_there_is_no_sms() {
-    let server = Server::of_the_program_with(None, &["--test-without", "sms"]);
+    let server = Server::spawn_with(None, &["--test-without", "sms"]);
     let poll = Announced::new(&server);
     freeze_voters(&poll);
 
@@ -165,7 +165,7 @@ fn consultations_offer_phones_only_where_owners_can_use_them() {
     });
 
     for (missing, is_online) in [("sms", true), ("sms,public-url", false)] {
-        let server = Server::of_the_program_with(None, &["--test-without", missing]);
+        let server = Server::spawn_with(None, &["--test-without", missing]);
         let estate = Estate::new(&server);
 
         for (body, takes_phone) in [(&survey, is_online), (&vote, false)] {
@@ -197,7 +197,7 @@ fn staff_at_a_laptop_confirm_a_short_sleep_and_only_the_operator_a_long_one() {
 
     let server = start_laptop();
     let operator = server.operator();
-    let chair = operator.brings(&operator.founds("湖光小区"), "chair");
+    let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
     let now = || json!({ "now": server.now().to_string() });
     let is_doubted = || chair.get("/api/v1/system/clock").ok(200)["doubted"] == true;
 

@@ -86,7 +86,10 @@ struct Serving {
 
 impl Serving {
     fn ready(&self) -> String {
-        send_raw(&self.address, "GET /health/ready HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n")
+        send_raw(
+            &self.address,
+            "GET /health/ready HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n",
+        )
     }
 }
 
@@ -141,7 +144,9 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
     let before = names(machine.0.path());
     let (code, printed) = machine.doctor(&[]);
     assert!(
-        code == Some(1) && printed.contains("BAD   database") && printed.contains("no such database"),
+        code == Some(1)
+            && printed.contains("BAD   database")
+            && printed.contains("no such database"),
         "{printed}"
     );
     let backup = program(&[
@@ -150,7 +155,7 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
         &machine.database(),
         machine.file("copy.db").to_str().unwrap(),
     ]);
-    assert!(backup.impossible().contains("no such database"));
+    assert!(backup.expect_error().contains("no such database"));
     assert_eq!(names(machine.0.path()), before, "nothing was made");
 
     // If only the database file was moved, no command may delete its WAL.
@@ -165,14 +170,15 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
         &["migrate"][..],
         &["serve", "--secrets-file", secrets.to_str().unwrap(), "--listen", "127.0.0.1:0"],
     ] {
-        let printed = program(&[command, &["--database", &machine.database()]].concat()).impossible();
+        let printed =
+            program(&[command, &["--database", &machine.database()]].concat()).expect_error();
         assert!(printed.contains("its newest entries are in"), "{printed}");
     }
 
     let moved = away.join("a.db");
     let restore =
         || program(&["restore", "--database", &machine.database(), moved.to_str().unwrap()]);
-    assert!(restore().impossible().contains("already exists"));
+    assert!(restore().expect_error().contains("already exists"));
     assert_eq!(std::fs::read(&journal).unwrap(), bytes);
 
     // Restoring works when the database and its WAL were moved together.
@@ -276,7 +282,8 @@ fn a_low_open_file_limit_is_raised_or_reported() {
 #[test]
 fn doctor_uses_the_services_clock_and_proxy_settings() {
     let machine = Machine::new();
-    let (_, printed) = machine.doctor(&["--test-clock", "--test-clock-from", "2031-02-03T04:05:06Z"]);
+    let (_, printed) =
+        machine.doctor(&["--test-clock", "--test-clock-from", "2031-02-03T04:05:06Z"]);
     assert!(printed.contains("good  clock: 2031-02-03T04:05:"), "{printed}");
     let public = ["--public-url", "https://vote.example.cn"];
     assert!(machine.doctor(&public).1.contains("NOTE  proxy: --proxies is 0"));
@@ -324,13 +331,14 @@ fn head_is_get_without_the_body(server: &Server) {
 
 fn a_truncated_body_returns_400(server: &Server) {
     let head = "HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n";
-    let community = server.operator().founds("湖光小区");
+    let community = server.operator().create_community("湖光小区");
     for path in [
         "/api/v1/sessions",
         "/api/v1/communities",
         &format!("/api/v1/public/communities/{community}/claims"),
     ] {
-        let answer = send_raw(server.address(), &format!("POST {path} {head}5\r\n{{\"a\":\r\nXX\r\n"));
+        let answer =
+            send_raw(server.address(), &format!("POST {path} {head}5\r\n{{\"a\":\r\nXX\r\n"));
         assert!(
             answer.starts_with("HTTP/1.1 400") && answer.contains("bad_request"),
             "{path}: {answer}"
@@ -347,7 +355,7 @@ stories!(
 /// The operator may not know that the service is behind a proxy.
 #[test]
 fn an_unconfigured_proxy_is_logged_once() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     for _ in 0..2 {
         server
             .request("GET", "/health/live")
@@ -356,6 +364,6 @@ fn an_unconfigured_proxy_is_logged_once() {
             .ok(200);
     }
 
-    let printed = server.stopped();
+    let printed = server.stop_and_read_log();
     assert_eq!(printed.matches("requests come through a proxy").count(), 1, "{printed}");
 }

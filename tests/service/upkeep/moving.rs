@@ -10,17 +10,17 @@ use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
 use crate::accounts::offices;
 use crate::support::cluster::Database;
-use crate::support::server::{PASSWORD, Said, Server, program};
+use crate::support::server::{CommandOutput, PASSWORD, Server, program};
 use crate::support::wait::wait_for;
 use crate::upkeep::backups::rotate;
 use crate::voting::casting::world::Open;
 
-fn run_move(source: &str, target: &Database) -> Said {
+fn run_move(source: &str, target: &Database) -> CommandOutput {
     program(&["move", "--database", source, "--to", target.url()])
 }
 
 /// Runs a command that opens the database as the service does.
-fn open_as_service(server: &Server, database: &str) -> Said {
+fn open_as_service(server: &Server, database: &str) -> CommandOutput {
     let secrets = server.folder().join("secrets.toml");
     program(&[
         "admin",
@@ -53,11 +53,11 @@ fn set_trap(conn: &mut PgConnection, trigger: &str, body: &str) {
 #[ignore = "needs PostgreSQL"]
 fn voting_continues_after_a_move_to_postgres() {
     let target = Database::new();
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let source = server.database().to_owned();
     let open = Open::new(&server, 4);
     let cast = |open: &Open<'_>, voter: usize| {
-        let witness = open.poll.chair.brings(&open.poll.community, "teller");
+        let witness = open.poll.chair.add_staff(&open.poll.community, "teller");
         let voter = &open.voters[voter];
         open.promise(
             &open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201),
@@ -65,27 +65,29 @@ fn voting_continues_after_a_move_to_postgres() {
     };
 
     let mut receipts = vec![cast(&open, 0), cast(&open, 1)];
-    assert!(run_move(&source, &target).impossible().contains("stop the service first"));
+    assert!(run_move(&source, &target).expect_error().contains("stop the service first"));
     let office = offices::supervise(&server, &open.poll.community);
     let kept = open.put_away();
     server.kill();
 
     assert!(run_move(&source, &target).ok().contains("Both databases match"));
     assert!(run_move(&source, &target).ok().contains("already been moved"));
-    assert!(open_as_service(&server, &source).impossible().contains("was moved to PostgreSQL"));
+    assert!(open_as_service(&server, &source).expect_error().contains("was moved to PostgreSQL"));
 
     let folder = tempfile::tempdir().unwrap();
     assert!(
         rotate(&source, folder.path(), "", folder.path())
-            .impossible()
+            .expect_error()
             .contains("was moved to PostgreSQL")
     );
     assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 0);
 
     let second_target = Database::new();
-    assert!(run_move(&source, &second_target).impossible().contains("another PostgreSQL database"));
+    assert!(
+        run_move(&source, &second_target).expect_error().contains("another PostgreSQL database")
+    );
 
-    let server = server.serving(target.url());
+    let server = server.restarted_on(target.url());
     let mut open = kept.on(&server, 60);
     receipts.push(cast(&open, 2));
     receipts.iter().for_each(|receipt| open.keeps(receipt));
@@ -100,7 +102,7 @@ fn voting_continues_after_a_move_to_postgres() {
 #[ignore = "needs PostgreSQL"]
 fn the_service_refuses_a_target_whose_move_failed_before_migrating() {
     let target = Database::new();
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let source = server.database().to_owned();
     let login = server.operator().login;
     server.kill();
@@ -108,28 +110,30 @@ fn the_service_refuses_a_target_whose_move_failed_before_migrating() {
     // The first migration fails on this name, and so ends the move as early as a kill could.
     let conn = &mut PgConnection::establish(target.url()).unwrap();
     conn.batch_execute("CREATE TABLE communities ()").unwrap();
-    assert!(run_move(&source, &target).impossible().contains("run the same command again"));
+    assert!(run_move(&source, &target).expect_error().contains("run the same command again"));
     conn.batch_execute("DROP TABLE communities").unwrap();
-    assert!(open_as_service(&server, target.url()).impossible().contains("run yepiao move again"));
+    assert!(
+        open_as_service(&server, target.url()).expect_error().contains("run yepiao move again")
+    );
 
     run_move(&source, &target).ok();
-    server.serving(target.url()).signs_in(&login, PASSWORD);
+    server.restarted_on(target.url()).sign_in(&login, PASSWORD);
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn an_interrupted_move_loses_nothing_and_can_be_retried() {
     let target = Database::migrated();
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let source = server.database().to_owned();
     let operator = server.operator();
-    let community = operator.founds("湖光小区 \"北区\\\"");
-    let login = operator.brings(&community, "chair").login;
+    let community = operator.create_community("湖光小区 \"北区\\\"");
+    let login = operator.add_staff(&community, "chair").login;
 
     let backup = format!("sqlite:{}", server.folder().join("backup.db").display());
     program(&["backup", "--database", &source, &backup["sqlite:".len()..]]).ok();
     server.kill();
-    assert!(run_move(&backup, &target).impossible().contains("is a backup"));
+    assert!(run_move(&backup, &target).expect_error().contains("is a backup"));
 
     let conn = &mut PgConnection::establish(target.url()).unwrap();
     let is_source_retired = || open_as_service(&server, &source).err.contains("was moved");
@@ -157,20 +161,24 @@ fn an_interrupted_move_loses_nothing_and_can_be_retried() {
     assert_eq!(child.wait().unwrap().code(), None, "it ended before it was killed");
     conn.batch_execute("SELECT pg_advisory_unlock(7)").unwrap();
     assert_eq!((count_rows(conn, "accounts"), is_source_retired()), (0, false));
-    assert!(open_as_service(&server, target.url()).impossible().contains("run yepiao move again"));
+    assert!(
+        open_as_service(&server, target.url()).expect_error().contains("run yepiao move again")
+    );
 
     set_trap(
         conn,
         "CREATE TRIGGER trap BEFORE INSERT ON accounts FOR EACH ROW",
         "NEW.operator = TRUE",
     );
-    assert!(run_move(&source, &target).impossible().contains("the table accounts is not the same"));
+    assert!(
+        run_move(&source, &target).expect_error().contains("the table accounts is not the same")
+    );
     assert!(!is_source_retired());
 
     // The commit fails, after the source was marked.
     let at_commit = "CREATE CONSTRAINT TRIGGER trap AFTER INSERT ON moves INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.state = 'arrived')";
     set_trap(conn, at_commit, "RAISE 'no commit'");
-    assert!(run_move(&source, &target).impossible().contains("run the same command again"));
+    assert!(run_move(&source, &target).expect_error().contains("run the same command again"));
     assert_eq!((count_rows(conn, "accounts"), is_source_retired()), (0, true));
 
     conn.batch_execute("DROP FUNCTION trap CASCADE").unwrap();
@@ -186,12 +194,12 @@ fn an_interrupted_move_loses_nothing_and_can_be_retried() {
     program(&["restore", "--database", &restored, &source["sqlite:".len()..]]).ok();
     assert!(
         run_move(&restored, &target)
-            .impossible()
+            .expect_error()
             .contains("already contains accounts or communities")
     );
 
-    let server = server.serving(target.url());
+    let server = server.restarted_on(target.url());
     let estate =
-        server.signs_in(&login, PASSWORD).get(&format!("/api/v1/communities/{community}")).ok(200);
+        server.sign_in(&login, PASSWORD).get(&format!("/api/v1/communities/{community}")).ok(200);
     assert_eq!(estate["name"], "湖光小区 \"北区\\\"");
 }

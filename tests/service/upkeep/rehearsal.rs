@@ -31,7 +31,7 @@ fn roll() -> String {
 }
 
 /// Service-wide tables, which may still have rows after a community is deleted.
-pub(crate) const OF_THE_SERVICE: [&str; 24] = [
+pub(crate) const SERVICE_TABLES: [&str; 24] = [
     "accounts",
     "alerts",
     "answers",
@@ -104,7 +104,7 @@ pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
 
 /// Turns a fully populated community into an expired rehearsal and asserts that all its data is
 /// deleted.
-pub(crate) fn leaves_nothing(server: &Server, community: &str) {
+pub(crate) fn assert_fully_erased(server: &Server, community: &str) {
     let before = tables(server.database(), "SELECT 1");
     let used = before.values().filter(|rows| **rows > 0).count();
     assert!(used >= 45, "{used} tables have rows: {before:?}");
@@ -138,7 +138,7 @@ pub(crate) fn leaves_nothing(server: &Server, community: &str) {
 
     // Count again, because the previous pass may have started before the deletion.
     let mut left = tables(server.database(), "SELECT 1");
-    left.retain(|name, rows| *rows > 0 && !OF_THE_SERVICE.contains(&name.as_str()));
+    left.retain(|name, rows| *rows > 0 && !SERVICE_TABLES.contains(&name.as_str()));
     assert_eq!(left, BTreeMap::new());
 }
 
@@ -149,7 +149,7 @@ fn a_rehearsal_copies_the_flats_but_not_the_real_owners(server: &Server) {
     let chair = &stage.chair;
     chair.post(&rehearse, &json!({})).problem(409, "no_roll");
 
-    let version = chair.takes(community, roll().as_bytes());
+    let version = chair.import_roll(community, roll().as_bytes());
     let made = chair.request("POST", &rehearse).send().ok(201);
     assert_eq!(
         (&made["name"], &made["rehearsal_of"]),
@@ -259,7 +259,7 @@ fn a_rehearsal_copies_the_flats_but_not_the_real_owners(server: &Server) {
     assert_eq!(actions, ["rehearsal.ended", "rehearsal.begun"]);
 
     // A new rehearsal can be started.
-    let [member, canvasser] = ["member", "canvasser"].map(|role| chair.brings(community, role));
+    let [member, canvasser] = ["member", "canvasser"].map(|role| chair.add_staff(community, role));
     let again = chair.request("POST", &rehearse).send().ok(201);
 
     // Access that is revoked in the real community is also revoked in its rehearsal.
@@ -269,7 +269,7 @@ fn a_rehearsal_copies_the_flats_but_not_the_real_owners(server: &Server) {
         format!("{}/staff/{}/roles/{role}", stage.community, person.id)
     };
     member
-        .post("/api/v1/invitations/join", &json!({ "secret": chair.invites(id, "teller") }))
+        .post("/api/v1/invitations/join", &json!({ "secret": chair.invite(id, "teller") }))
         .ok(204);
     member.get(&units).ok(200);
     chair.request("DELETE", &role(&member, "member")).header("If-Match", "\"1\"").send().ok(204);

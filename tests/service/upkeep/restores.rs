@@ -17,7 +17,7 @@ fn take_numbers(server: &Server, community: &str, chair: &str) -> [u64; 2] {
         Raised::new(server, community, &body).path.rsplit('/').next().unwrap().parse().unwrap();
     let notice = json!({ "kind": "notice", "title": "停水", "text": "明天停水。" });
     let entry = server
-        .signs_in(chair, PASSWORD)
+        .sign_in(chair, PASSWORD)
         .post(&format!("/api/v1/communities/{community}/board"), &notice)
         .ok(201);
     [issue, entry["number"].as_u64().unwrap()]
@@ -25,7 +25,7 @@ fn take_numbers(server: &Server, community: &str, chair: &str) -> [u64; 2] {
 
 #[test]
 fn a_restore_reports_possible_losses_and_never_reuses_numbers() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     // Use the service's clock, because the lost period starts at the audit log's latest timestamp.
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
@@ -39,11 +39,11 @@ fn a_restore_reports_possible_losses_and_never_reuses_numbers() {
         &now,
     ];
     let link = program(&[&["admin", "invite", "--role", "operator"], &options[..]].concat()).ok();
-    let operator = server.accepts(link.trim().split_once('#').unwrap().1);
+    let operator = server.accept_invitation(link.trim().split_once('#').unwrap().1);
 
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     let [chair, supervisor] =
-        ["chair", "supervisor"].map(|role| operator.brings(&community, role).login);
+        ["chair", "supervisor"].map(|role| operator.add_staff(&community, role).login);
     let operator = operator.login;
     let public = format!("/api/v1/public/communities/{community}");
     assert_eq!(take_numbers(&server, &community, &chair), [1, 1]);
@@ -66,7 +66,7 @@ fn a_restore_reports_possible_losses_and_never_reuses_numbers() {
         assert!(output.contains(words), "{output}");
     }
 
-    let server = server.serving(&restored);
+    let server = server.restarted_on(&restored);
     let numbers = take_numbers(&server, &community, &chair);
     assert!(numbers.iter().all(|number| *number > 1000), "{numbers:?}");
     assert_eq!(take_numbers(&server, &community, &chair), numbers.map(|number| number + 1));
@@ -76,11 +76,11 @@ fn a_restore_reports_possible_losses_and_never_reuses_numbers() {
         .map(|end| period[end].as_str().unwrap().parse::<jiff::Timestamp>().unwrap());
     assert!(from <= backed_up_at && from < until && period["recent"] == true, "{period}");
     for login in [&chair, &supervisor] {
-        assert!(server.signs_in(login, PASSWORD).get("/api/v1/work").text.contains("\"restored\""));
+        assert!(server.sign_in(login, PASSWORD).get("/api/v1/work").text.contains("\"restored\""));
     }
     wait_for("the metric", || read_metric(&server, "yepiao_restore_waiting") == Some(1));
 
-    let younger = server.signs_in(&operator, PASSWORD).founds("新小区");
+    let younger = server.sign_in(&operator, PASSWORD).create_community("新小区");
     assert!(
         server
             .get(&format!("/api/v1/public/communities/{younger}"))
@@ -93,10 +93,10 @@ fn a_restore_reports_possible_losses_and_never_reuses_numbers() {
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn numbering_skips_ahead_after_each_postgres_restore() {
-    let server = Server::of_the_program(Some(Database::new()));
+    let server = Server::spawn(Some(Database::new()));
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair").login;
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair").login;
     assert_eq!(take_numbers(&server, &community, &chair), [1, 1]);
 
     for _ in 0..2 {

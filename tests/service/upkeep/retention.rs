@@ -11,7 +11,7 @@ use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server, program};
 use crate::support::wait::wait_for;
-use crate::upkeep::rehearsal::{OF_THE_SERVICE, tables};
+use crate::upkeep::rehearsal::{SERVICE_TABLES, tables};
 use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::DAY;
 
@@ -23,7 +23,7 @@ const FILES: [&str; 5] =
 pub(crate) fn wait_days<'s>(server: &'s Server, person: &mut Person<'s>, days: u32) {
     (0..days / 40).for_each(|_| server.wait(40 * DAY));
     server.wait(days % 40 * DAY + 1);
-    *person = server.signs_in(&person.login, PASSWORD);
+    *person = server.sign_in(&person.login, PASSWORD);
 }
 
 pub(crate) fn count_rows<const N: usize>(server: &Server, names: [&str; N]) -> [i64; N] {
@@ -44,7 +44,7 @@ fn find_task(person: &Person<'_>, kind: &str) -> Option<Value> {
 /// Waits for the retention job to process this community, by creating an import and waiting for its
 /// erasure notice 30 days later.
 fn wait_for_timer<'s>(server: &'s Server, chair: &mut Person<'s>, community: &str) {
-    let import = chair.uploads(community, CODED.as_bytes());
+    let import = chair.upload_roll(community, CODED.as_bytes());
     wait_days(server, chair, 30);
     wait_for("the import is announced", || find_task(chair, "erasures").is_some());
     chair.request("DELETE", &import).header("If-Match", "\"1\"").send().ok(204);
@@ -79,7 +79,7 @@ fn write_released_token(poll: &str, unit: &str, until: i64) -> String {
 
 fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
     let operator = server.operator();
-    let stranger = operator.brings(&operator.founds("南湖小区"), "chair");
+    let stranger = operator.add_staff(&operator.create_community("南湖小区"), "chair");
     let mut open = cancelled(server);
     let record = server.get(&open.path("record")).bytes;
     let credential = open.voters[0].credential.to_string();
@@ -93,7 +93,7 @@ fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
     wait_days(server, &mut open.poll.chair, 1);
     let chair = &open.poll.chair;
     let community = &open.poll.community;
-    let outsiders = [operator, stranger].map(|person| server.signs_in(&person.login, PASSWORD));
+    let outsiders = [operator, stranger].map(|person| server.sign_in(&person.login, PASSWORD));
     for file in FILES.map(|file| open.path(file)) {
         server
             .request("GET", &file)
@@ -148,7 +148,7 @@ fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
     let prove = |name: &str, asked: &Value| {
         let mut body = who(name);
         body["challenge"] = asked["challenge"].clone();
-body["code"] = json!(code);
+        body["code"] = json!(code);
         server.post(&open.path("record/pass"), &body)
     };
     assert!(prove("没有此人", &nobody).status >= 400 && prove("没有此人", &owner).status >= 400);
@@ -193,7 +193,7 @@ fn erasure_gives_notice_respects_holds_and_keeps_data_in_use(server: &Server) {
     let open = cancelled(server);
     let community = open.poll.community.clone();
     let record = open.path("record");
-    let mut chair = server.signs_in(&open.poll.chair.login, PASSWORD);
+    let mut chair = server.sign_in(&open.poll.chair.login, PASSWORD);
     let at = |rest: &str| format!("/api/v1/communities/{community}/{rest}");
 
     // The third owner's flat is sold twice. An ongoing poll uses the second roll version.
@@ -211,7 +211,10 @@ fn erasure_gives_notice_respects_holds_and_keeps_data_in_use(server: &Server) {
                 }
             })
             .collect::<Vec<_>>();
-        chair.takes(&community, lines.join("\n").as_bytes())["id"].as_str().unwrap().to_owned()
+        chair.import_roll(&community, lines.join("\n").as_bytes())["id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     };
     let first =
         chair.get(&at("roll/versions")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
@@ -276,7 +279,7 @@ fn erasure_gives_notice_respects_holds_and_keeps_data_in_use(server: &Server) {
         "王小明"
     );
 
-    let import = chair.uploads(&community, CODED.as_bytes());
+    let import = chair.upload_roll(&community, CODED.as_bytes());
     wait_days(server, &mut chair, 3);
     wait_for("all is erased", || upcoming(&chair).is_empty());
     assert_eq!(count_rows(server, kept), [0, 0, 5, 3, 0]);
@@ -324,31 +327,28 @@ stories!(
 
 fn erases_only_the_named_community(server: &Server) {
     let operator = server.operator();
-    let [leaving, staying] = ["湖光小区", "南湖小区"].map(|name| operator.founds(name));
-    let [chair, both] = ["chair", "member"].map(|role| operator.brings(&leaving, role));
-    both.post(
-        "/api/v1/invitations/join",
-        &json!({ "secret": operator.invites(&staying, "chair") }),
-    )
-    .ok(204);
-    both.takes(&staying, roll(2).as_bytes());
+    let [leaving, staying] = ["湖光小区", "南湖小区"].map(|name| operator.create_community(name));
+    let [chair, both] = ["chair", "member"].map(|role| operator.add_staff(&leaving, role));
+    both.post("/api/v1/invitations/join", &json!({ "secret": operator.invite(&staying, "chair") }))
+        .ok(204);
+    both.import_roll(&staying, roll(2).as_bytes());
 
     let office = offices::create(&operator, "street", "湖滨街道", None);
-    let clerk = server.accepts(&offices::invite(&operator, &office));
+    let clerk = server.accept_invitation(&offices::invite(&operator, &office));
     for estate in [&leaving, &staying] {
         offices::assign(&operator, estate, &office);
     }
 
     let counts = || {
         let mut all = tables(server.database(), "SELECT 1");
-        all.retain(|name, _| !OF_THE_SERVICE.contains(&name.as_str()) && name != "memberships");
+        all.retain(|name, _| !SERVICE_TABLES.contains(&name.as_str()) && name != "memberships");
         all
     };
     let before = counts();
 
     // The clerk has no role of their own and appears only in the erased community's log.
-    clerk.invites(&leaving, "chair");
-    chair.takes(&leaving, roll(4).as_bytes());
+    clerk.invite(&leaving, "chair");
+    chair.import_roll(&leaving, roll(4).as_bytes());
     claims::submit(server, &leaving, &claims::of("1-1-101", "王小明", "13904310009"));
     let at = |rest: &str| format!("/api/v1/communities/{leaving}{rest}");
     chair.request("POST", &at("/rehearsal")).send().ok(201);
@@ -367,11 +367,11 @@ fn erases_only_the_named_community(server: &Server) {
     };
 
     for more in [[].as_slice(), &["--confirm", "南湖小区"]] {
-        assert!(erase(more).impossible().contains("--confirm '湖光小区'"));
+        assert!(erase(more).expect_error().contains("--confirm '湖光小区'"));
     }
 
     chair.post(&at("/retention/hold"), &json!({ "reason": "业主已起诉" })).ok(204);
-    assert!(erase(&["--confirm", "湖光小区"]).impossible().contains("dispute"));
+    assert!(erase(&["--confirm", "湖光小区"]).expect_error().contains("dispute"));
     chair.request("DELETE", &at("/retention/hold")).send().ok(204);
 
     assert!(erase(&["--confirm", "湖光小区"]).ok().contains("only to it (1)"));
@@ -392,7 +392,7 @@ fn erases_only_the_named_community(server: &Server) {
     operator.get("/api/v1/me").ok(200);
     clerk.get(&at("")).problem(404, "not_found");
     let overview = server
-        .signs_in(&clerk.login, PASSWORD)
+        .sign_in(&clerk.login, PASSWORD)
         .get(&format!("/api/v1/offices/{office}/overview"))
         .ok(200);
     assert_eq!(
@@ -403,13 +403,11 @@ fn erases_only_the_named_community(server: &Server) {
 
 #[test]
 fn the_operator_erases_a_community_on_sqlite() {
-    erases_only_the_named_community(&Server::of_the_program(None));
+    erases_only_the_named_community(&Server::spawn(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn the_operator_erases_a_community_on_postgres() {
-    erases_only_the_named_community(&Server::of_the_program(Some(
-        crate::support::cluster::Database::new(),
-    )));
+    erases_only_the_named_community(&Server::spawn(Some(crate::support::cluster::Database::new())));
 }

@@ -84,7 +84,10 @@ fn setup_configures_a_server_and_preserves_existing_files() {
             && !output.contains("first-secret"),
         "{output}"
     );
-    assert!(output.lines().last().unwrap().starts_with("https://vote.example.cn/invite#"), "{output}");
+    assert!(
+        output.lines().last().unwrap().starts_with("https://vote.example.cn/invite#"),
+        "{output}"
+    );
 
     let settings = read(root, SETTINGS);
     for line in [
@@ -151,7 +154,10 @@ fn setup_configures_a_server_and_preserves_existing_files() {
 
     fs::remove_file(root.join(SECRETS)).unwrap();
     let (code, output) = set_up(root, &[], "");
-    assert!(code == 2 && output.contains("密钥文件不在") && !root.join(SECRETS).exists(), "{output}");
+    assert!(
+        code == 2 && output.contains("密钥文件不在") && !root.join(SECRETS).exists(),
+        "{output}"
+    );
 }
 
 #[test]

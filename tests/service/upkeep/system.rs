@@ -30,7 +30,7 @@ fn find<'r>(report: &'r Value, subject: &str) -> &'r Value {
 fn the_system_page_matches_doctor_and_gives_advice() {
     let folder = tempfile::tempdir().unwrap();
     let backup_dir = ["--backup-dir", folder.path().to_str().unwrap()];
-    let server = Server::of_the_program_with(None, &backup_dir);
+    let server = Server::spawn_with(None, &backup_dir);
     let operator = server.operator();
     let report = operator.get(CHECKS).ok(200);
     let findings = report["findings"].as_array().unwrap();
@@ -104,7 +104,7 @@ fn the_system_page_matches_doctor_and_gives_advice() {
 
 #[test]
 fn only_the_last_link_for_the_first_operator_works() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
     let options = [
@@ -117,7 +117,8 @@ fn only_the_last_link_for_the_first_operator_works() {
         &now,
     ];
     let invite = || {
-        program(&[&["admin", "invite", "--role", "operator", "--first"], &options[..]].concat()).ok()
+        program(&[&["admin", "invite", "--role", "operator", "--first"], &options[..]].concat())
+            .ok()
     };
     let secret_of = |link: &str| link.trim().split_once('#').unwrap().1.to_owned();
 
@@ -131,7 +132,7 @@ fn only_the_last_link_for_the_first_operator_works() {
         "password": PASSWORD
     });
     server.post("/api/v1/invitations/accept", &body).problem(410, "invitation_worthless");
-    server.accepts(&secret_of(&last));
+    server.accept_invitation(&secret_of(&last));
     assert_eq!(invite(), "");
 }
 
@@ -229,8 +230,8 @@ fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
 
 fn users_can_change_their_name_and_phone_and_changes_are_audited(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let [chair, teller] = ["chair", "teller"].map(|role| operator.brings(&community, role));
+    let community = operator.create_community("湖光小区");
+    let [chair, teller] = ["chair", "teller"].map(|role| operator.add_staff(&community, role));
 
     let path = "/api/v1/me/profile";
     let before = teller.get(path);
@@ -252,7 +253,7 @@ fn users_can_change_their_name_and_phone_and_changes_are_audited(server: &Server
     assert_eq!(chair.get(path).ok(200)["name"], "王小明");
     let contact = format!("/api/v1/communities/{community}/staff/{}/contact", teller.id);
     assert_eq!(chair.post(&contact, &json!({ "purpose": "call" })).ok(200)["phone"], "13904310002");
-    assert!(!server.stolen().unwrap_or_default().contains("13904310002"));
+    assert!(!server.raw_database().unwrap_or_default().contains("13904310002"));
 
     assert_eq!(
         teller.put(path, &changed.etag(), &json!({ "name": "王晓明" })).ok(200),
@@ -306,7 +307,7 @@ fn test_messages_are_sent_immediately_rate_limited_and_logged(server: &Server) {
     }
     send("13904310003", "6").problem(429, "too_many_requests");
     assert_eq!(count_entries(), entries_before + 5);
-    assert!(!server.stolen().unwrap_or_default().contains("13904310002"));
+    assert!(!server.raw_database().unwrap_or_default().contains("13904310002"));
 }
 
 #[test]
@@ -333,7 +334,7 @@ stories!(
 fn intact_audit_logs_are_summarised_in_one_health_check() {
     let server = Server::on_sqlite();
     let operator = server.operator();
-    (0..20).for_each(|_| drop(operator.founds("湖光小区")));
+    (0..20).for_each(|_| drop(operator.create_community("湖光小区")));
     let report = operator.get(CHECKS).ok(200);
     assert_eq!(find(&report, "audit logs")["state"]["en"], "21 are intact");
     assert_eq!(

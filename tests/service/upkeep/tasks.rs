@@ -65,7 +65,7 @@ pub(crate) fn freeze_notice(chair: &Person<'_>, poll: &str, kind: &str) -> Strin
     notice
 }
 
-pub(crate) fn hang_notice(chair: &Person<'_>, notice: &str) {
+pub(crate) fn record_posting(chair: &Person<'_>, notice: &str) {
     seen(chair, notice, &format!("place={}&seen=hangs", encoded("大门"))).ok(201);
 }
 
@@ -96,19 +96,19 @@ fn enter_resignation(server: &Server, chair: &Person<'_>, community: &str, days:
 
 fn the_first_tasks_are_derived_from_the_communitys_state(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
+    let community = operator.create_community("湖光小区");
     assert_eq!(list_kinds(&read_list(&operator, &community)), ["chair_missing"]);
 
-    let link = operator.invites(&community, "chair");
+    let link = operator.invite(&community, "chair");
     let invited = read_list(&operator, &community);
     assert_eq!(find_task(&invited, "chair_missing")["title"]["zh"], "邀请已经发出，对方还没有加入");
 
-    let chair = server.accepts(&link);
+    let chair = server.accept_invitation(&link);
     assert_eq!(read_list(&operator, &community)["tasks"], json!([]));
     assert_eq!(list_kinds(&read_list(&chair, &community)), ["roll_missing", "poll_missing"]);
 
-    let link = chair.invites(&community, "member");
-    let of_member = read_list(&server.accepts(&link), &community);
+    let link = chair.invite(&community, "member");
+    let of_member = read_list(&server.accept_invitation(&link), &community);
     assert_eq!(list_kinds(&of_member), ["roll_missing"]);
     let others = find_task(&of_member, "poll_missing");
     assert_eq!((&others["mine"], &others["roles"]), (&json!(false), &json!(["chair"])));
@@ -117,16 +117,16 @@ fn the_first_tasks_are_derived_from_the_communitys_state(server: &Server) {
     Raised::new(server, &community, &leak());
     for role in ["teller", "canvasser", "auditor"] {
         assert_eq!(
-            read_list(&chair.brings(&community, role), &community)["tasks"],
+            read_list(&chair.add_staff(&community, role), &community)["tasks"],
             json!([]),
             "{role}"
         );
     }
 
     // A community with a sitting committee is not prompted to create its first poll.
-    chair.takes(&community, ROLL.as_bytes());
+    chair.import_roll(&community, ROLL.as_bytes());
     enter_resignation(server, &chair, &community, 0);
-    chair.uploads(&community, ROLL.replace("89.56", "98.56").as_bytes());
+    chair.upload_roll(&community, ROLL.replace("89.56", "98.56").as_bytes());
     let in_office = read_list(&chair, &community);
     assert!(
         list_kinds(&in_office).contains(&"imports")
@@ -139,11 +139,11 @@ fn the_first_tasks_are_derived_from_the_communitys_state(server: &Server) {
 fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
     let mut stage = Stage::new(server, &[election()]);
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
-    stage.chair.brings(&community, "member");
+    stage.chair.add_staff(&community, "member");
     let kinds = |stage: &Stage<'_>| list_kinds(&read_list(&stage.chair, &community)).join(" ");
     assert_eq!(kinds(&stage), "roll_missing");
 
-    let version = stage.chair.takes(&community, ROLL.as_bytes())["id"].clone();
+    let version = stage.chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
     assert_eq!(read_list(&stage.chair, &community)["tasks"][0]["step"], "publish_roll");
     stage.step("publish-roll", &json!({ "roll_version": version })).ok(200);
 
@@ -170,7 +170,7 @@ fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
         .map(|kind| freeze_notice(&stage.chair, &stage.poll, kind));
     for notice in &round {
         assert_eq!(kinds(&stage), "post_notice");
-        hang_notice(&stage.chair, notice);
+        record_posting(&stage.chair, notice);
     }
 
     // A waiting period creates no task. The poll's card shows when it ends.
@@ -190,13 +190,13 @@ fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
 fn incomplete_agenda_items_and_overlaps_must_be_resolved_before_the_next_step(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否换物业")]);
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
-    stage.chair.brings(&community, "member");
+    stage.chair.add_staff(&community, "member");
     let kinds = |stage: &Stage<'_>| list_kinds(&read_list(&stage.chair, &community)).join(" ");
 
-    stage.chair.takes(&community, OVERLAPPING.as_bytes());
+    stage.chair.import_roll(&community, OVERLAPPING.as_bytes());
     assert_eq!(kinds(&stage), "finish_questions check_roll");
     stage.publishes(ROLL);
-    hang_notice(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
+    record_posting(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
     stage.wait_for("roll");
     assert_eq!(kinds(&stage), "finish_questions");
 
@@ -271,7 +271,7 @@ fn blocking_tasks_come_first_in_the_task_list_and_the_office_overview(server: &S
     assert_eq!((&row["tasks"][0]["key"], &row["chair"]), (&first["key"], &json!(poll.chair.id)));
     assert_ne!(row["poll"]["title"], row["other_polls"][0]["title"]);
 
-    let of_office = read_list(&server.signs_in(&office.login, PASSWORD), &community);
+    let of_office = read_list(&server.sign_in(&office.login, PASSWORD), &community);
     for kind in [
         "name_trustees",
         "post_accounts",
@@ -314,9 +314,9 @@ fn blocking_tasks_come_first_in_the_task_list_and_the_office_overview(server: &S
 
 fn vacancy_tasks_clear_when_ticked_off_drafted_or_recorded_on_the_roll(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    chair.takes(&community, ROLL.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    chair.import_roll(&community, ROLL.as_bytes());
     let term = enter_resignation(server, &chair, &community, 0);
 
     let before = read_list(&chair, &community);
@@ -363,7 +363,7 @@ fn vacancy_tasks_clear_when_ticked_off_drafted_or_recorded_on_the_roll(server: &
         (&json!("把名册上的1栋1单元102改成新业主"), &json!("roll/1-1-102"))
     );
 
-    chair.takes(
+    chair.import_roll(
         &community,
         ROLL.replace("李四,990104196705178472", "王小明,99010419781216883X").as_bytes(),
     );
@@ -374,7 +374,7 @@ fn a_chair_without_a_second_reviewer_is_prompted_to_invite_one(server: &Server) 
     let election = Election::nominating(server);
     let chair = &election.chair;
     let community = &election.community;
-    let nominee = election.nominates("101", &form());
+    let nominee = election.nominate("101", &form());
     election.does(chair, &nominee, "reviews", &json!({ "verdict": "accept" })).ok(200);
     enter_resignation(server, chair, community, 0);
 
@@ -405,7 +405,7 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
     let chair = &stage.chair;
     let poll = &stage.poll;
     let community = stage.community.rsplit('/').next().unwrap();
-    let version = chair.takes(community, ROLL.as_bytes())["id"].clone();
+    let version = chair.import_roll(community, ROLL.as_bytes())["id"].clone();
     let term = enter_resignation(server, chair, community, 5);
 
     for (step, body) in [
@@ -452,7 +452,7 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
     froze(chair, &correction, "\"2\"").ok(200);
     let needs_posting = || read_list(chair, community).to_string().contains("张贴《更正公告》");
     assert_eq!((read_marks(), needs_posting()), ([false, false], true));
-    hang_notice(chair, &correction);
+    record_posting(chair, &correction);
     assert!(!needs_posting());
 }
 
@@ -684,12 +684,12 @@ fn the_delivery_count_reflects_retractions_void_slips_and_failed_messages(server
 
 fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    chair.brings(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    chair.add_staff(&community, "member");
     let roll_with =
         |building: u8| format!("{OVERLAPPING}{building},1,101,80.00,王五,99010419781216883X,,\n");
-    chair.takes(&community, roll_with(2).as_bytes());
+    chair.import_roll(&community, roll_with(2).as_bytes());
 
     let polls = ["1", "2"].map(|building| {
         let items = json!([{
@@ -716,15 +716,15 @@ fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Se
         })
     };
     assert_eq!(read_titles(), ["定下 1 组房屋怎么算票", "公布业主名册"]);
-    chair.takes(&community, roll_with(3).as_bytes());
+    chair.import_roll(&community, roll_with(3).as_bytes());
     assert_eq!(read_titles()[1], "重新选表决范围");
 }
 
 fn a_consultation_has_a_task_during_late_entry_and_for_a_week_after_closing(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let mut chair = operator.brings(&community, "chair");
-    chair.takes(&community, ROLL.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let mut chair = operator.add_staff(&community, "chair");
+    chair.import_roll(&community, ROLL.as_bytes());
     let lists = format!("/api/v1/communities/{community}/lists");
     let survey = json!({
         "purpose": "opinion",
@@ -763,8 +763,8 @@ fn a_consultation_has_a_task_during_late_entry_and_for_a_week_after_closing(serv
 
 fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let mut chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let mut chair = operator.add_staff(&community, "chair");
     assert_eq!(
         read_list(&chair, &community)["voting_years"],
         json!({ "election": 2026, "other": 2026 })
@@ -806,7 +806,7 @@ fn objections_are_due_on_the_last_day_that_causes_no_delay(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否换物业")]);
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
     stage.publishes(ROLL);
-    hang_notice(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
+    record_posting(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
     stage.objects("roll", "张三").ok(201);
 
     let last_day = stage.chair.get(&stage.poll).ok(200)["periods"][0]["last_day"].take();
@@ -904,8 +904,8 @@ fn cancelling_a_public_poll_creates_a_task_to_notify_owners(server: &Server) {
 
 fn the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let mut chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let mut chair = operator.add_staff(&community, "chair");
     let path = enter_resignation(server, &chair, &community, 0);
     let find_id = |name: &str| {
         let term = current(&chair, &community);
@@ -943,7 +943,10 @@ fn the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting(server: &Server)
         chair.post(&format!("/api/v1/communities/{community}/meetings"), &meeting).ok(201);
     let coming = read_list(&chair, &community)["meetings"][0].take();
     assert_eq!((&coming["id"], &coming["note"]), (&meeting["id"], &json!("19:00 活动室")));
-    assert_eq!(read_list(&chair.brings(&community, "teller"), &community)["meetings"], json!([]));
+    assert_eq!(
+        read_list(&chair.add_staff(&community, "teller"), &community)["meetings"],
+        json!([])
+    );
 
     step(
         &chair,
@@ -963,8 +966,8 @@ fn the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting(server: &Server)
 
 fn a_committee_notices_display_period_ends_on_a_working_day(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let mut chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let mut chair = operator.add_staff(&community, "chair");
 
     // Saturday, 7 March.
     wait_days(server, &mut chair, 5);

@@ -122,7 +122,7 @@ impl Drop for TlsCluster {
 fn tls_connections_follow_sslmode() {
     let mut database = TlsCluster::new();
     let migrate = |url: &str| program(&["migrate", "--database", url]);
-    assert!(migrate(&database.url("localhost", "disable", "")).impossible().contains("database"));
+    assert!(migrate(&database.url("localhost", "disable", "")).expect_error().contains("database"));
     assert!(migrate(&database.url("localhost", "require", "")).ok().contains("applied"));
     for (host, mode, root) in
         [("localhost", "verify-full", "ca.crt"), ("127.0.0.1", "verify-ca", "ca.crt")]
@@ -153,9 +153,12 @@ fn tls_connections_follow_sslmode() {
         ("localhost", "verify-full", "", "UnknownIssuer"),
         ("localhost", "verify-full", "none.crt", "none.crt"),
     ] {
-        let printed = migrate(&database.url(host, mode, root)).impossible();
+        let printed = migrate(&database.url(host, mode, root)).expect_error();
         assert!(printed.contains(why), "{host} {mode} {root}: {printed}");
-        assert!(!printed.contains("a%3Ab") && !printed.contains("a:b"), "no password in it: {printed}");
+        assert!(
+            !printed.contains("a%3Ab") && !printed.contains("a:b"),
+            "no password in it: {printed}"
+        );
     }
 
     // Without `sslmode` TLS is tried first; with `allow` second. The first of two hosts does not
@@ -169,14 +172,14 @@ fn tls_connections_follow_sslmode() {
     migrate(&format!("{}&connect_timeout=2", database.url(&two, "verify-full", "ca.crt"))).ok();
 
     assert!(
-        migrate(&database.url("localhost", "verify-ca", "")).impossible().contains("sslrootcert")
+        migrate(&database.url("localhost", "verify-ca", "")).expect_error().contains("sslrootcert")
     );
     assert!(
         migrate(&format!("{bare}channel_binding=require"))
-            .impossible()
+            .expect_error()
             .contains("channel_binding=require is not supported")
     );
-    let printed = migrate(&bare.replace("a%3Ab%25c", "Secret%word")).impossible();
+    let printed = migrate(&bare.replace("a%3Ab%25c", "Secret%word")).expect_error();
     assert!(printed.contains("%25") && !printed.contains("Secret"), "{printed}");
 
     // These certificates have only a common name, like those in the PostgreSQL manual.
@@ -192,12 +195,12 @@ fn tls_connections_follow_sslmode() {
         }
         assert!(
             migrate(&database.url("127.0.0.1", "verify-full", "ca.crt"))
-                .impossible()
+                .expect_error()
                 .contains("not valid for name")
         );
         assert!(
             migrate(&database.url("localhost", "verify-full", "namesake.crt"))
-                .impossible()
+                .expect_error()
                 .contains("TLS")
         );
     }
@@ -205,14 +208,14 @@ fn tls_connections_follow_sslmode() {
     database.use_certificate("elsewhere");
     assert!(
         migrate(&database.url("localhost", "verify-full", "elsewhere.crt"))
-            .impossible()
+            .expect_error()
             .contains("not valid for name")
     );
 
     database.use_certificate("expired");
     assert!(
         migrate(&database.url("localhost", "verify-full", "expired.crt"))
-            .impossible()
+            .expect_error()
             .contains("expired,")
     );
 
@@ -220,10 +223,10 @@ fn tls_connections_follow_sslmode() {
     migrate(&database.url("localhost", "verify-full", "self.crt")).ok();
     assert!(
         migrate(&database.url("127.0.0.1", "verify-full", "self.crt"))
-            .impossible()
+            .expect_error()
             .contains("not valid for name")
     );
-    migrate(&database.url("localhost", "verify-full", "ca.crt")).impossible();
+    migrate(&database.url("localhost", "verify-full", "ca.crt")).expect_error();
 
     // The password can come from a pgpass entry for the server's real host and port.
     let file = database.dir.join("pgpass");

@@ -140,8 +140,8 @@ impl Stage<'_> {
 fn an_attachment_must_belong_to_the_community_and_have_the_right_size(server: &Server) {
     let operator = server.operator();
     let [here, there] = ["湖光小区", "南湖小区"].map(|name| {
-        let id = operator.founds(name);
-        (operator.brings(&id, "chair"), format!("/api/v1/communities/{id}"))
+        let id = operator.create_community(name);
+        (operator.add_staff(&id, "chair"), format!("/api/v1/communities/{id}"))
     });
     let [ours, theirs] =
         [&here, &there].map(|(chair, community)| attach(chair, community, "合同", &pdf(community)));

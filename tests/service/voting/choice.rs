@@ -72,8 +72,8 @@ fn vote_and_publish(open: &mut Open<'_>, answers: &[&str]) -> Value {
 
 fn a_draft_normalises_and_validates_its_options(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let create = |field: &str, value: Value| {
         let mut item = choice();
         item[field] = value;
@@ -115,7 +115,7 @@ fn a_draft_normalises_and_validates_its_options(server: &Server) {
     // Options can be added while the roll is on display, but the announcement needs at least two.
     let poll =
         create("offers", json!([offer("绿园物业")])).ok(201)["id"].as_str().unwrap().to_owned();
-    let version = chair.takes(&community, roll(3).as_bytes())["id"].clone();
+    let version = chair.import_roll(&community, roll(3).as_bytes())["id"].clone();
     let path = format!("/api/v1/communities/{community}/polls/{poll}");
     let poll = Announced { chair, community, poll, path, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version }));
@@ -245,7 +245,7 @@ fn count_first_round(desk: &mut Desk<'_>) -> Value {
 fn open_draft<'s>(server: &'s Server, before: &Announced<'s>, draft: &Value) -> Announced<'s> {
     let poll = draft["id"].as_str().unwrap().to_owned();
     let path = format!("/api/v1/communities/{}/polls/{poll}", before.community);
-    let chair = server.signs_in(&before.chair.login, PASSWORD);
+    let chair = server.sign_in(&before.chair.login, PASSWORD);
     Announced { chair, community: before.community.clone(), poll, path, waited: before.waited }
 }
 

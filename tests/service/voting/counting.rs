@@ -619,7 +619,7 @@ fn a_poll_cancelled_during_voting_has_a_record_without_a_result(server: &Server)
     server.wait(20 * DAY);
     wait_for_round(&[server], &[Job::Scheduler, Job::Counting]);
     assert_eq!(
-        server.beside().get(&open.path("record")).etag(),
+        server.peer().get(&open.path("record")).etag(),
         etag,
         "the same bytes from another instance"
     );
@@ -652,7 +652,7 @@ fn a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted(server: &Serve
 
 fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Server) {
     let mut open = Open::new(server, 6);
-    let beside = server.beside();
+    let beside = server.peer();
     beside.wait(open.poll.waited);
     let teller = open.poll.appoints("teller");
     for voter in 0..3 {

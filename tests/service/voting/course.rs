@@ -414,7 +414,7 @@ fn a_corrected_roll_must_be_posted_before_nominations_open(server: &Server) {
 fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
     let election = Election::nominating(server);
     let [accepted, rejected, withdrawn] =
-        ["101", "102", "103"].map(|room| election.nominates(room, &form()));
+        ["101", "102", "103"].map(|room| election.nominate(room, &form()));
     election.accept(&accepted);
     for member in &election.members {
         let verdict =

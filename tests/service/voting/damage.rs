@@ -83,7 +83,7 @@ fn a_tampered_log_is_not_counted(server: &Server) {
 
     // Once the entry is restored, another instance completes the count.
     swap_entry(server.database(), &open.poll.poll, 1, Some(&original));
-    let beside = server.beside();
+    let beside = server.peer();
     beside.wait(open.poll.waited);
     open.count_comes_to("signing");
     assert_eq!(open.record(RecordStage::Closed).report.log.ballots, 2);

@@ -48,9 +48,9 @@ fn building_3() -> Value {
 
 fn draft<'s>(server: &'s Server, roll: &str, content: &Value) -> Announced<'s> {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    chair.takes(&community, roll.as_bytes());
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    chair.import_roll(&community, roll.as_bytes());
     let polls = format!("/api/v1/communities/{community}/polls");
     let poll = chair.post(&polls, content).ok(201)["id"].as_str().unwrap().to_owned();
     Announced { path: format!("{polls}/{poll}"), chair, community, poll, waited: 0 }
@@ -266,9 +266,9 @@ fn a_new_roll_blocks_the_announcement_only_if_it_differs_within_the_scope(server
         request.header("If-Match", &poll.chair.get(&poll.path).etag()).json(&dates).send()
     };
 
-    poll.chair.takes(&poll.community, community_roll().replace("73.25", "73.00").as_bytes());
+    poll.chair.import_roll(&poll.community, community_roll().replace("73.25", "73.00").as_bytes());
     try_announcing().problem(409, "newer_roll");
-    poll.chair.takes(&poll.community, community_roll().replace("80.00", "81.00").as_bytes());
+    poll.chair.import_roll(&poll.community, community_roll().replace("80.00", "81.00").as_bytes());
     try_announcing().ok(200);
 }
 

@@ -87,7 +87,7 @@ fn a_proof_of_participation_shows_only_that_a_ballot_was_counted(server: &Server
     open.poll.comes_to("final");
     server.get(&paths[0]).problem(410, "participants_taken_down");
     let supervisor =
-        server.signs_in(&operator.login, PASSWORD).brings(&open.poll.community, "supervisor");
+        server.sign_in(&operator.login, PASSWORD).add_staff(&open.poll.community, "supervisor");
     assert_eq!(
         look_at_ballots(&open, &supervisor, objection).ok(200)["voters"][0]["extract"],
         extract
@@ -101,7 +101,7 @@ fn only_a_supervisor_can_see_the_voting_method_of_a_disputed_flat(server: &Serve
     let open = &desk.open;
     let chair = &desk.open.poll.chair;
     let supervisor =
-        server.signs_in(&operator.login, PASSWORD).brings(&open.poll.community, "supervisor");
+        server.sign_in(&operator.login, PASSWORD).add_staff(&open.poll.community, "supervisor");
 
     open.votes(&desk.tellers[0], 0, 0, 1);
     let void = format!("{}/voters/{}/void-ballot", open.poll.path, open.voters[0].number);

@@ -50,13 +50,13 @@ fn publish_roll(chair: &Person<'_>, poll: &str, version: &Value) -> Value {
 }
 
 fn check_holiday_file(postgres: Option<Database>) {
-    let server = Server::of_the_program(postgres);
+    let server = Server::spawn(postgres);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let version = chair.takes(&community, ROLL.as_bytes())["id"].clone();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let version = chair.import_roll(&community, ROLL.as_bytes())["id"].clone();
     advance_to_december(&server, 0);
-    let chair = server.signs_in(&chair.login, PASSWORD);
+    let chair = server.sign_in(&chair.login, PASSWORD);
 
     let polls = format!("/api/v1/communities/{community}/polls");
     let begin = |chair: &Person<'_>| {
@@ -82,10 +82,10 @@ fn check_holiday_file(postgres: Option<Database>) {
     let file = server.folder().join("holidays.toml");
     std::fs::write(&file, TABLE).unwrap();
     let file = file.to_str().unwrap().to_owned();
-    let server = server.started_again_with(&["--holidays", &file]);
+    let server = server.restarted_with(&["--holidays", &file]);
     // Restarting resets the clock. Add an hour so that time moves forward even on a slow machine.
     advance_to_december(&server, 1);
-    let chair = server.signs_in(&login, PASSWORD);
+    let chair = server.sign_in(&login, PASSWORD);
 
     // A published poll keeps the rules it was published under.
     assert_eq!(calendar(&chair, &published), before);
@@ -165,7 +165,7 @@ fn check_holiday_file(postgres: Option<Database>) {
         "--test-clock",
     ];
     let refused = program(&[serve.as_slice(), &["--holidays", broken.to_str().unwrap()]].concat())
-        .impossible();
+        .expect_error();
     assert!(refused.contains("is not a valid holiday table: calendar.value.years"), "{refused}");
 
     std::fs::write(&broken, "\u{feff}[calendar]\r\nbasis = “S”\r\n").unwrap();

@@ -57,9 +57,9 @@ fn publish_roll(chair: &Person<'_>, poll: &str, version: &Value) -> Answer {
 /// Creates a community with a roll, and returns its path, its chair and the roll version.
 fn create_community(server: &Server) -> (String, Person<'_>, Value) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let version = chair.takes(&community, roll(4).as_bytes())["id"].clone();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let version = chair.import_roll(&community, roll(4).as_bytes())["id"].clone();
     (format!("/api/v1/communities/{community}"), chair, version)
 }
 
@@ -139,7 +139,7 @@ fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
     make_key(server, &last);
     let role = format!("/api/v1/communities/{}/staff/{}/roles/canvasser", last.community, gone.id);
     chair.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
-    let newest = chair.takes(&last.community, roll(5).as_bytes())["id"].clone();
+    let newest = chair.import_roll(&last.community, roll(5).as_bytes())["id"].clone();
 
     let handover = chair.get(&next).ok(200);
     assert_eq!(
@@ -187,7 +187,7 @@ fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
 
     // Staff are carried over only if the chair creates the poll.
     let by_member =
-        chair.brings(&last.community, "member").post(&next, &renewal("另一次表决")).ok(201);
+        chair.add_staff(&last.community, "member").post(&next, &renewal("另一次表决")).ok(201);
     assert_eq!(chair.get(&format!("{}/staff", path_of(&by_member))).ok(200)["items"], json!([]));
 }
 
@@ -252,8 +252,9 @@ fn every_new_poll_starts_from_the_community_rules(server: &Server) {
     assert_eq!(rule_of(&chair, &after, "roll_publish_days")["count"], 12);
 
     // An imported roll is counted under the community's rules.
-    let version =
-        chair.takes(community_path.rsplit('/').next().unwrap(), roll(5).as_bytes())["id"].clone();
+    let version = chair.import_roll(community_path.rsplit('/').next().unwrap(), roll(5).as_bytes())
+        ["id"]
+        .clone();
     publish_roll(&chair, &after, &version).ok(200);
 
     // Rules chosen for a single poll do not replace the community's rules.
@@ -266,9 +267,9 @@ fn every_new_poll_starts_from_the_community_rules(server: &Server) {
 
 fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds_under("湖光小区", "national");
+    let community = operator.create_community_with_rules("湖光小区", "national");
     let community_path = format!("/api/v1/communities/{community}");
-    let chair = operator.brings(&community, "chair");
+    let chair = operator.add_staff(&community, "chair");
     let parking = json!({
         "key": "parking_as_area",
         "value": true,
@@ -331,7 +332,7 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
 
     server.wait(13 * DAY);
     let [(first, first_keys), (mut second, second_keys)] = [first, second].map(|made| {
-        let chair = server.signs_in(&chair.login, PASSWORD);
+        let chair = server.sign_in(&chair.login, PASSWORD);
         let poll = made["id"].as_str().unwrap().to_owned();
         let poll = Announced {
             chair,
@@ -356,7 +357,7 @@ fn two_polls_of_a_community_can_be_open_at_once(server: &Server) {
     });
 
     let first = Open::after(server, first, first_keys, 21 * DAY);
-    second.chair = server.signs_in(&chair.login, PASSWORD);
+    second.chair = server.sign_in(&chair.login, PASSWORD);
     second.waited = first.poll.waited;
     let [first, mut second] = [first, Open::after(server, second, second_keys, 1)].map(Desk::of);
 

@@ -99,7 +99,7 @@ fn a_form_is_accepted_when_two_reviewers_have_seen_its_sender(server: &Server) {
 
 fn a_form_reveals_nothing_about_the_roll(server: &Server) {
     let election = Election::nominating(server);
-    election.nominates("102", &form());
+    election.nominate("102", &form());
 
     // An owner, a nominee, a staff member, the wrong name, and a flat that does not exist.
     let senders =
@@ -141,7 +141,7 @@ fn a_flood_of_forms_blocks_neither_owners_nor_reviewers(server: &Server) {
     try_send(&election, "107", "孙七").problem(409, "forms_full");
 
     // Each instance limits addresses separately, so this simulates the owner's own connection.
-    let elsewhere = server.beside();
+    let elsewhere = server.peer();
     let sent = elsewhere.post(&election.public("nominations/forms"), &form_of("107", "孙七"));
     let owner = Nominee::of(&sent.ok(201));
 
@@ -163,10 +163,10 @@ fn a_flood_of_forms_blocks_neither_owners_nor_reviewers(server: &Server) {
 
 fn early_forms_are_held_until_nominations_open(server: &Server) {
     let election = Election::with_published_roll(server, &roll());
-    let by_code = election.nominates("101", &form());
+    let by_code = election.nominate("101", &form());
     let without_code = send(&election, "107", "孙七");
     add_photo(server, &by_code);
-    election.nominates("102", &form()).asks(server, "POST", "/withdraw").send().ok(204);
+    election.nominate("102", &form()).asks(server, "POST", "/withdraw").send().ok(204);
 
     for nominee in [&by_code, &without_code] {
         accept_in_person(&election, 0, nominee).problem(409, "nomination_closed");
@@ -242,7 +242,7 @@ fn an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest(server: &Ser
     let election = Election::nominating(server);
     let nominee = send(&election, "101", "吴新来");
     add_photo(server, &nominee);
-    assert!(server.stolen().is_none_or(|database| !database.contains("吴新来")));
+    assert!(server.raw_database().is_none_or(|database| !database.contains("吴新来")));
 
     election.step("cancel", &json!({ "reason": "改期" })).ok(200);
     let kept = read_details(&election, &nominee);
@@ -272,7 +272,7 @@ fn a_forged_nomination_does_not_block_the_real_owner(server: &Server) {
     forgeries.push(forge(&election, "107", "孙七"));
     accept_in_person(&election, 1, &owner).ok(200);
 
-    election.accept(&election.nominates("101", &form()));
+    election.accept(&election.nominate("101", &form()));
     accept_twice(&election, &enter_paper_form(&election, &election.members[0], "105", "丁一"));
 
     for forged in &forgeries {

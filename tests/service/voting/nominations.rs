@@ -19,16 +19,16 @@ fn with_field(mut value: Value, name: &str, other: Value) -> Value {
 
 fn an_owner_can_self_nominate_with_a_code_and_become_a_candidate(server: &Server) {
     let election = Election::nominating(server);
-    let nominee = election.nominates("103", &form());
+    let nominee = election.nominate("103", &form());
     assert_eq!(nominee.sees(server)["standing"], "in_review");
 
     // A second nomination of the same owner is rejected.
     let before = codes(server, "13900000003").len();
     server.wait(61);
-    let sent = election.asks_for_code("103", "王小明").ok(202);
+    let sent = election.request_code("103", "王小明").ok(202);
     let code = next_code(server, "13900000003", before);
     let again = election
-        .tries(("103", "王小明"), &sent["challenge"], &code, &form())
+        .try_nominate("103", "王小明", &sent["challenge"], &code, &form())
         .problem(409, "nominated_already");
     assert!(again["title"].as_str().unwrap().contains("撤回"), "{again}");
 
@@ -130,9 +130,10 @@ fn an_owner_can_self_nominate_with_a_code_and_become_a_candidate(server: &Server
 
 fn missing_fields_are_reported_before_the_code_is_used_up(server: &Server) {
     let election = Election::nominating(server);
-    let sent = election.asks_for_code("101", "张三").ok(202);
+    let sent = election.request_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
-    let tries = |form: &Value| election.tries(("101", "张三"), &sent["challenge"], &code, form);
+    let tries =
+        |form: &Value| election.try_nominate("101", "张三", &sent["challenge"], &code, form);
 
     let incomplete = json!({
         "sex": "male",
@@ -171,33 +172,33 @@ fn missing_fields_are_reported_before_the_code_is_used_up(server: &Server) {
 
 fn a_code_is_invalid_for_another_owner_or_after_five_attempts(server: &Server) {
     let election = Election::nominating(server);
-    let sent = election.asks_for_code("101", "张三").ok(202);
+    let sent = election.request_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
 
     // The code is bound to both the name and the flat.
     election
-        .tries(("101", "李四"), &sent["challenge"], &code, &form())
+        .try_nominate("101", "李四", &sent["challenge"], &code, &form())
         .problem(410, "code_worthless");
     election
-        .tries(("102", "张三"), &sent["challenge"], &code, &form())
+        .try_nominate("102", "张三", &sent["challenge"], &code, &form())
         .problem(410, "code_worthless");
 
     let wrong = if code == "000000" { "000001" } else { "000000" };
     for _ in 0..3 {
         election
-            .tries(("101", "张三"), &sent["challenge"], wrong, &form())
+            .try_nominate("101", "张三", &sent["challenge"], wrong, &form())
             .problem(422, "code_wrong");
     }
     election
-        .tries(("101", "张三"), &sent["challenge"], &code, &form())
+        .try_nominate("101", "张三", &sent["challenge"], &code, &form())
         .problem(410, "code_worthless");
 
     server.wait(61);
-    let again = election.asks_for_code("101", "张三").ok(202);
+    let again = election.request_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 1);
     server.wait(600);
     election
-        .tries(("101", "张三"), &again["challenge"], &code, &form())
+        .try_nominate("101", "张三", &again["challenge"], &code, &form())
         .problem(410, "code_worthless");
 }
 
@@ -208,7 +209,7 @@ fn requesting_a_code_does_not_reveal_who_is_on_the_roll(server: &Server) {
     for (room, name) in
         [("101", "张三"), ("107", "孙七"), ("101", "孙七"), ("999", "张三"), ("102", "李四")]
     {
-        let request_code = || election.asks_for_code(room, name);
+        let request_code = || election.request_code(room, name);
         let answer = request_code();
         let mut sent = answer.ok(202);
         assert_eq!(sent["challenge"].as_str().unwrap().len(), 43);
@@ -217,8 +218,9 @@ fn requesting_a_code_does_not_reveal_who_is_on_the_roll(server: &Server) {
         sent["again_at"] = Value::Null;
 
         let mut soon = request_code().problem(429, "code_too_soon");
-        let mut wrong =
-            election.tries((room, name), &challenge, "12345x", &form()).problem(422, "code_wrong");
+        let mut wrong = election
+            .try_nominate(room, name, &challenge, "12345x", &form())
+            .problem(422, "code_wrong");
         soon["instance"] = Value::Null;
         wrong["instance"] = Value::Null;
 
@@ -336,14 +338,14 @@ fn a_nominee_without_a_phone_needs_two_document_checks(server: &Server) {
 
     // Staff can withdraw a paper nomination, but not one that was verified by a code.
     election.does(one, &nominee, "withdraw", &Value::Null).ok(200);
-    let other = election.nominates("101", &form());
+    let other = election.nominate("101", &form());
     election.does(one, &other, "withdraw", &Value::Null).problem(409, "nominee_only");
     election.does(one, &other, "photo", &Value::Null).problem(415, "file_kind");
 }
 
 fn a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie(server: &Server) {
     let election = Election::nominating(server);
-    let nominee = election.nominates("101", &form());
+    let nominee = election.nominate("101", &form());
     let [one, two] = &election.members;
     let reject = |reasons: Value, note: &str| {
         json!({
@@ -412,7 +414,7 @@ fn a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie(server: &Server) 
 
 fn one_of_two_concurrent_reviews_is_rejected_as_stale(server: &Server) {
     let election = Election::nominating(server);
-    let nominee = election.nominates("101", &form());
+    let nominee = election.nominate("101", &form());
     let etag = election.etag(&nominee);
     let path = format!("{}/nominations/{}/reviews", election.path(), nominee.id);
 
@@ -436,10 +438,10 @@ fn one_of_two_concurrent_reviews_is_rejected_as_stale(server: &Server) {
 fn election_staff_must_leave_their_role_before_standing(server: &Server) {
     let election = Election::nominating(server);
     // 赵六 has the phone number that all staff accounts use in tests.
-    let sent = election.asks_for_code("106", "赵六").ok(202);
+    let sent = election.request_code("106", "赵六").ok(202);
     let code = next_code(server, "13804312345", 0);
     election
-        .tries(("106", "赵六"), &sent["challenge"], &code, &form())
+        .try_nominate("106", "赵六", &sent["challenge"], &code, &form())
         .problem(409, "candidate_in_group");
 
     let entry = json!({
@@ -456,7 +458,7 @@ fn election_staff_must_leave_their_role_before_standing(server: &Server) {
 
 fn a_former_member_of_the_preparatory_group_can_stand(server: &Server) {
     let election = Election::nominating(server);
-    let body = json!({ "secret": election.chair.invites(
+    let body = json!({ "secret": election.chair.invite(
         &election.community,
         "member"
     ), "login": "zhang-san", "name": "张三",
@@ -466,9 +468,9 @@ fn a_former_member_of_the_preparatory_group_can_stand(server: &Server) {
         .unwrap()
         .to_owned();
 
-    let sent = election.asks_for_code("101", "张三").ok(202);
+    let sent = election.request_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
-    let tries = || election.tries(("101", "张三"), &sent["challenge"], &code, &form());
+    let tries = || election.try_nominate("101", "张三", &sent["challenge"], &code, &form());
     tries().problem(409, "candidate_in_group");
 
     let role = format!("/api/v1/communities/{}/staff/{account}/roles/member", election.community);
@@ -481,10 +483,10 @@ fn a_former_member_of_the_preparatory_group_can_stand(server: &Server) {
 
 fn a_candidate_cannot_be_a_teller(server: &Server) {
     let election = Election::nominating(server);
-    let nominee = election.nominates("101", &form());
+    let nominee = election.nominate("101", &form());
     // One teller has the nominee's phone number, and the other only shares the name.
     let tellers = ["13900000001", "13900000099"].map(|phone| {
-        let link = election.chair.invites(&election.community, "teller");
+        let link = election.chair.invite(&election.community, "teller");
         let login = format!("teller-{phone}");
         let body = json!({
             "secret": link,
@@ -506,7 +508,7 @@ fn a_candidate_cannot_be_a_teller(server: &Server) {
             .send()
     };
     name(&tellers[0]).problem(422, "candidate_serves");
-    let candidate = server.signs_in("teller-13900000001", crate::support::server::PASSWORD);
+    let candidate = server.sign_in("teller-13900000001", crate::support::server::PASSWORD);
     candidate
         .post(&format!("{}/papers", election.path()), &json!({ "count": 1 }))
         .problem(403, "not_serving");
@@ -534,7 +536,7 @@ fn a_candidate_cannot_be_a_teller(server: &Server) {
 fn an_outdated_candidate_list_blocks_the_announcement(server: &Server) {
     let election = Election::nominating(server);
     let nominees: Vec<Nominee> =
-        ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
+        ["101", "102", "103"].iter().map(|room| election.nominate(room, &form())).collect();
     nominees.iter().for_each(|nominee| election.accept(nominee));
 
     let at = |days: i64| {
@@ -590,7 +592,7 @@ fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Se
     let election = Election::nominating(server);
     let rooms = ["101", "102", "103", "104", "105"];
     let nominees: Vec<Nominee> =
-        rooms.iter().map(|room| election.nominates(room, &form())).collect();
+        rooms.iter().map(|room| election.nominate(room, &form())).collect();
     nominees.iter().for_each(|nominee| election.accept(nominee));
 
     let proposed = election.chair.get(&format!("{}/candidates", election.path())).ok(200);
@@ -613,7 +615,7 @@ fn candidates_are_in_stroke_order_and_a_changed_list_is_posted_again(server: &Se
 
     // A withdrawal changes the list, so it must be displayed for the full period again.
     server.wait(3 * DAY);
-    let chair = server.signs_in(&election.chair.login, crate::support::server::PASSWORD);
+    let chair = server.sign_in(&election.chair.login, crate::support::server::PASSWORD);
     let election = Election { chair, ..election };
     nominees[2].asks(server, "POST", "/withdraw").send().ok(204);
     assert_eq!(nominees[2].sees(server)["standing"], "withdrawn");
@@ -668,12 +670,13 @@ fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
         (&json!(true), &json!(8))
     );
 
-    let sent = election.asks_for_code("2-201", "张三").ok(202);
+    let sent = election.request_code("2-201", "张三").ok(202);
     let code = next_code(server, "13900000009", 0);
-    let other =
-        Nominee::of(&election.tries(("2-201", "张三"), &sent["challenge"], &code, &form()).ok(201));
-    let one = election.nominates("101", &form());
-    let third = election.nominates("105", &form());
+    let other = Nominee::of(
+        &election.try_nominate("2-201", "张三", &sent["challenge"], &code, &form()).ok(201),
+    );
+    let one = election.nominate("101", &form());
+    let third = election.nominate("105", &form());
     [&one, &other, &third].into_iter().for_each(|nominee| election.accept(nominee));
 
     let proposed = election.chair.get(&format!("{}/candidates", election.path())).ok(200);
@@ -707,7 +710,7 @@ fn tied_names_are_ordered_manually_with_a_reason(server: &Server) {
 fn a_draw_is_announced_before_its_seed_and_can_be_reproduced(server: &Server) {
     let election = Election::nominating(server);
     let nominees: Vec<Nominee> =
-        ["101", "102", "103"].iter().map(|room| election.nominates(room, &form())).collect();
+        ["101", "102", "103"].iter().map(|room| election.nominate(room, &form())).collect();
     let lots = format!("{}/candidates/lots", election.path());
     let at = |seconds: i64| {
         jiff::Timestamp::from_second(server.now().as_second() + seconds).unwrap().to_string()
@@ -779,7 +782,7 @@ fn a_draw_is_announced_before_its_seed_and_can_be_reproduced(server: &Server) {
 
 fn a_nomination_withdrawn_before_publication_is_erased(server: &Server) {
     let election = Election::nominating(server);
-    let nominee = election.nominates("101", &form());
+    let nominee = election.nominate("101", &form());
     nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(40, 30)).send().ok(200);
     nominee.asks(server, "POST", "/withdraw").send().ok(204);
 
@@ -795,18 +798,18 @@ fn a_nomination_withdrawn_before_publication_is_erased(server: &Server) {
     // The owner can stand again.
     server.wait(61);
     let before = codes(server, "13900000001").len();
-    let sent = election.asks_for_code("101", "张三").ok(202);
+    let sent = election.request_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", before);
-    election.tries(("101", "张三"), &sent["challenge"], &code, &form()).ok(201);
+    election.try_nominate("101", "张三", &sent["challenge"], &code, &form()).ok(201);
 }
 
 fn nominations_are_refused_outside_the_nomination_period(server: &Server) {
     let election = Election::nominating(server);
-    let nominee = election.nominates("101", &form());
+    let nominee = election.nominate("101", &form());
     election.accept(&nominee);
     election.step("publish-candidates", &json!({ "rule": "strokes" })).ok(200);
 
-    election.asks_for_code("102", "李四").problem(409, "nomination_closed");
+    election.request_code("102", "李四").problem(409, "nomination_closed");
     let entry = json!({
         "origin": { "type": "self_nominated" },
         "unit": unit("102"),
@@ -821,7 +824,7 @@ fn nominations_are_refused_outside_the_nomination_period(server: &Server) {
     election.step("go-back", &json!({ "to": "nominating", "reason": "报名人数不足" })).ok(200);
     election.candidates().problem(404, "not_found");
     assert_eq!(nominee.sees(server)["standing"], "accepted");
-    election.asks_for_code("102", "李四").ok(202);
+    election.request_code("102", "李四").ok(202);
     server
         .post(
             "/api/v1/public/polls/nowhere/nominations/code",
@@ -854,7 +857,7 @@ stories!(
 fn guessing_a_nomination_secret_is_rate_limited() {
     let server = Server::with(None, Rates { address: 100_000, attempts: 60, account: 1000 });
     let election = Election::nominating(&server);
-    let nominee = election.nominates("101", &form());
+    let nominee = election.nominate("101", &form());
     let guess = |guess: u32| Nominee { secret: format!("guess{guess}"), ..nominee.clone() };
 
     let begun = std::time::Instant::now();
@@ -872,7 +875,7 @@ fn a_stolen_database_reveals_no_nominee_data() {
     let server = Server::on_sqlite();
     let election = Election::nominating(&server);
     let nominee =
-        election.nominates("101", &with_field(form(), "occupation", json!("水务局退休工程师")));
+        election.nominate("101", &with_field(form(), "occupation", json!("水务局退休工程师")));
     nominee.asks(&server, "POST", "/photo").raw("image/jpeg", &photo(60, 40)).send().ok(200);
 
     let path = server.database().strip_prefix("sqlite:").unwrap().to_owned();

@@ -13,11 +13,11 @@ const GAP: &str = "【请填写】";
 /// Creates a poll in a new community with two buildings. Returns the poll's path and the chair.
 fn create_poll(server: &Server) -> (String, Person<'_>) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let roll = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
         2,1,101,89.56,张三,990104194702218134\n10,1,102,70.10,李四,990104196705178472\n";
-    chair.takes(&community, roll.as_bytes());
+    chair.import_roll(&community, roll.as_bytes());
     let item =
         json!({ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" });
     let polls = format!("/api/v1/communities/{community}/polls");
@@ -226,7 +226,7 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
 
     // After the display period the roll is no longer public, but staff can still print it.
     server.wait(40 * 24 * 3600);
-    chair = server.signs_in(&chair.login, PASSWORD);
+    chair = server.sign_in(&chair.login, PASSWORD);
     let page = server.get(&public);
     assert!(
         page.status == 200 && !page.text.contains(line) && chair.get(&staff).text.contains(line)
@@ -383,7 +383,7 @@ fn postings_are_recorded_with_location_and_photo(server: &Server) {
 
     let first = seen(&chair, &notice, &format!("place={one}&seen=hangs")).ok(201);
     server.wait(3600);
-    let chair = server.signs_in(&chair.login, PASSWORD);
+    let chair = server.sign_in(&chair.login, PASSWORD);
     assert_eq!(chair.get(&notice).ok(200)["hung"]["missing"], json!(["2号楼公告栏"]));
     let second = seen(&chair, &notice, &format!("place={two}&seen=hangs")).ok(201);
     let public = format!("/api/v1/public/notices/{}", made["digest"].as_str().unwrap());

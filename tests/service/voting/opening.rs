@@ -17,7 +17,7 @@ use yepiao::election::parameters::Election;
 use yepiao::election::poll::serial::Serial;
 use yepiao::election::trustees::Trustees;
 
-use crate::base::races::meets;
+use crate::base::races::race_with_lock;
 use crate::stories;
 use crate::support::election::id_number;
 use crate::support::server::{PASSWORD, Person, Server, unset_clock};
@@ -50,7 +50,7 @@ pub(crate) struct Announced<'s> {
 impl<'s> Announced<'s> {
     /// Creates a teller or canvasser and appoints them to this poll.
     pub(crate) fn appoints(&self, role: &str) -> Person<'s> {
-        let person = self.chair.brings(&self.community, role);
+        let person = self.chair.add_staff(&self.community, role);
         self.office("PUT", &person, role).ok(204);
         person
     }
@@ -100,9 +100,10 @@ impl<'s> Announced<'s> {
         items: &Value,
         changes: &[Value],
     ) -> Self {
-        let community = operator.founds("湖光小区");
-        let chair = operator.brings(&community, "chair");
-        let version = chair.takes(&community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
+        let community = operator.create_community("湖光小区");
+        let chair = operator.add_staff(&community, "chair");
+        let version =
+            chair.import_roll(&community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
         Self::of(server, chair, community, &version, waited, items, changes)
     }
 
@@ -155,7 +156,7 @@ impl<'s> Announced<'s> {
     pub(crate) fn wait(&mut self, server: &'s Server, seconds: u32) {
         server.wait(seconds);
         self.waited += seconds;
-        self.chair = server.signs_in(&self.chair.login, PASSWORD);
+        self.chair = server.sign_in(&self.chair.login, PASSWORD);
     }
 
     pub(crate) fn state(&self) -> String {
@@ -364,7 +365,7 @@ fn slips_can_be_printed_by_building_or_stairwell(server: &Server) {
 }
 
 fn a_scheduled_poll_is_opened_once_by_two_resumed_instances(server: &Server) {
-    let beside = server.beside();
+    let beside = server.peer();
     let mut poll = Announced::new(server);
     beside.wait(poll.waited);
 
@@ -611,7 +612,7 @@ fn the_service_generates_credentials_if_the_owners_agree(server: &Server) {
         poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", poll.community)).text;
     assert!(audit.contains("looked.credentials"), "{audit}");
     let mut places = vec![("audit", audit), ("figures", server.get("/metrics").text)];
-    places.extend(server.stolen().map(|text| ("database", text)));
+    places.extend(server.raw_database().map(|text| ("database", text)));
     for slip in &slips {
         let (_, fragment) = slip["link"].as_str().unwrap().split_once('#').unwrap();
         let (secret, serial) = fragment.split_once('.').unwrap();
@@ -648,13 +649,13 @@ fn trustees_are_not_accidentally_replaced_while_they_submit_keys() {
         "UPDATE trustee_boards SET messages = messages + 1; INSERT INTO trustee_messages VALUES ('{}', 1, 1, '{{}}', 0)",
         poll.poll
     );
-    meets(&server, &submission_sql, names, "").problem(409, "trustees_began");
+    race_with_lock(&server, &submission_sql, names, "").problem(409, "trustees_began");
 
     // Simulate the chair replacing the trustees, which invalidates the link in mid-submission.
     let named = "CREATE TEMP TABLE named AS SELECT * FROM trustee_boards; DELETE FROM \
         trustee_messages; DELETE FROM trustee_seats; DELETE FROM trustee_boards; INSERT INTO \
         trustee_boards SELECT * FROM named";
     let program = Program::new(&secrets[0], 1);
-    meets(&server, named, || program.submit_message(&server, 1, "{}"), "")
+    race_with_lock(&server, named, || program.submit_message(&server, 1, "{}"), "")
         .problem(410, "trustee_link_worthless");
 }

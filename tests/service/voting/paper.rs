@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::record::RecordStage;
 
-use crate::base::privacy::nowhere;
-use crate::base::races::meets;
+use crate::base::privacy::assert_not_leaked;
+use crate::base::races::race_with_lock;
 use crate::stories;
 use crate::support::cluster::Database;
 use crate::support::pictures::photo;
@@ -48,7 +48,7 @@ impl<'s> Desk<'s> {
 
     /// Appoints two tellers, without printing any ballots.
     pub(crate) fn of(open: Open<'s>) -> Self {
-        let tellers = [0, 1].map(|_| open.poll.chair.brings(&open.poll.community, "teller"));
+        let tellers = [0, 1].map(|_| open.poll.chair.add_staff(&open.poll.community, "teller"));
         let desk = Self { server: open.server, open, tellers };
         for teller in &desk.tellers {
             desk.appoint(teller, "teller").ok(204);
@@ -119,7 +119,7 @@ impl<'s> Desk<'s> {
         self.open.poll.wait(self.server, seconds);
         self.open.poll.comes_to("closed");
         self.tellers =
-            self.tellers.each_ref().map(|teller| self.server.signs_in(&teller.login, PASSWORD));
+            self.tellers.each_ref().map(|teller| self.server.sign_in(&teller.login, PASSWORD));
     }
 
     pub(crate) fn scans(&self, teller: usize, bytes: &[u8]) -> Answer {
@@ -202,7 +202,7 @@ fn only_outstanding_ballots_are_printed_and_they_do_not_name_the_voter(server: &
     print(0, json!({ "building": "9" })).problem(422, "field_invalid");
 
     // Only tellers appointed to this poll can print ballots.
-    let other = desk.open.poll.chair.brings(&desk.open.poll.community, "teller");
+    let other = desk.open.poll.chair.add_staff(&desk.open.poll.community, "teller");
     other.post(&desk.path("forms"), &json!({})).problem(403, "not_serving");
     let trail = desk
         .open
@@ -293,7 +293,7 @@ fn paper_ballots_are_tracked_by_serial_from_issue_to_return(server: &Server) {
     let chair = &desk.open.poll.chair;
 
     // Neither the chair nor an unappointed teller can handle paper ballots.
-    let other = chair.brings(&desk.open.poll.community, "teller");
+    let other = chair.add_staff(&desk.open.poll.community, "teller");
     other.post(&desk.path(""), &json!({ "count": 1 })).problem(403, "not_serving");
     chair.post(&desk.path(""), &json!({ "count": 1 })).problem(403, "forbidden");
     desk.does(0, "", &json!({ "count": 0 })).problem(422, "field_invalid");
@@ -340,7 +340,7 @@ fn paper_ballots_are_tracked_by_serial_from_issue_to_return(server: &Server) {
         .problem(409, "papers_out");
 
     // Canvassers must be appointed to the poll, and can deliver only in their assigned buildings.
-    let canvasser = chair.brings(&desk.open.poll.community, "canvasser");
+    let canvasser = chair.add_staff(&desk.open.poll.community, "canvasser");
     let paper = json!({ "serial": papers[0]["serial"] });
     canvasser.post(&desk.path("hand-over"), &paper).problem(403, "not_serving");
     desk.appoint(&canvasser, "canvasser").ok(204);
@@ -578,7 +578,7 @@ fn the_count_can_be_restarted_when_a_teller_falls_ill(server: &Server) {
     // The first teller uploaded the scan and so cannot seal it, but the second is in hospital.
     let scan = desk.scans(0, &photo(60, 40)).ok(200)["scan"].clone();
     desk.does(0, "seal", &json!({ "scan": scan })).problem(403, "paper_same_hand");
-    let third = desk.open.poll.chair.brings(&desk.open.poll.community, "teller");
+    let third = desk.open.poll.chair.add_staff(&desk.open.poll.community, "teller");
     third.post(&desk.path("begin-anew"), &reason).problem(403, "not_serving");
     desk.appoint(&third, "teller").ok(204);
     third.post(&desk.path("seal"), &json!({ "scan": scan })).problem(403, "counted_by_others");
@@ -647,33 +647,33 @@ fn check_no_leaks(server: Server) {
     let what = [("serial", serial.as_str()), ("serial", plain.as_str())];
     for error in &errors {
         assert!(error.status >= 400, "{}", error.text);
-        nowhere("an error", &error.text, &what);
+        assert_not_leaked("an error", &error.text, &what);
     }
     assert!(audit.contains("papers.tallied"));
     for (place, text) in [("the audit log", &audit), ("the figures", &metrics)] {
-        nowhere(place, text, &what);
-        nowhere(place, text, &[("area that was counted", &format!(":{area}"))]);
+        assert_not_leaked(place, text, &what);
+        assert_not_leaked(place, text, &[("area that was counted", &format!(":{area}"))]);
     }
-    if let Some(text) = server.stolen() {
-        nowhere("the database", &text, &what);
+    if let Some(text) = server.raw_database() {
+        assert_not_leaked("the database", &text, &what);
     }
 
     drop(desk);
-    let log = server.stopped();
-    nowhere("the log", &log, &what);
-    nowhere("the log", &log, &[("area that was counted", &format!(":{area}"))]);
+    let log = server.stop_and_read_log();
+    assert_not_leaked("the log", &log, &what);
+    assert_not_leaked("the log", &log, &[("area that was counted", &format!(":{area}"))]);
     assert!(!log.contains("fault"), "{log}");
 }
 
 #[test]
 fn no_paper_ballot_data_leaks_into_logs_errors_metrics_or_the_database_sqlite() {
-    check_no_leaks(Server::of_the_program(None));
+    check_no_leaks(Server::spawn(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn no_paper_ballot_data_leaks_into_logs_errors_or_metrics_postgres() {
-    check_no_leaks(Server::of_the_program(Some(Database::new())));
+    check_no_leaks(Server::spawn(Some(Database::new())));
 }
 
 /// The teller must learn of the electronic ballot, or they would tell the voter that none existed.
@@ -689,7 +689,7 @@ fn a_paper_ballot_replaces_a_concurrent_electronic_ballot() {
 
     // Simulate a concurrent cast, which locks the log and records the voter's participation.
     let casts = format!("INSERT INTO participation VALUES ('{poll}', '{credential}', 1, 0, NULL)");
-    let received = meets(
+    let received = race_with_lock(
         &server,
         "UPDATE logs SET appended = appended",
         || desk.takes(&serial, "sound"),

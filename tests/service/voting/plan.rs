@@ -97,7 +97,7 @@ fn proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning(se
 fn the_first_task_warns_if_the_preparation_deadline_will_be_missed(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let path = &stage.community;
-    stage.chair.takes(path.rsplit('/').next().unwrap(), ROLL.as_bytes());
+    stage.chair.import_roll(path.rsplit('/').next().unwrap(), ROLL.as_bytes());
     let is_warned = |days_ago: i64| {
         let formed = &rfc3339(stage.now() - days_ago * DAY)[..10];
         let estate = json!({
@@ -180,11 +180,11 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
 
 fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let members = [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
     let roll = format!("{}2,1,201,80.00,张三,{},13900000050\n", roll(), id_number(50));
-    let version = chair.takes(&community, roll.as_bytes())["id"].clone();
+    let version = chair.import_roll(&community, roll.as_bytes())["id"].clone();
     let made = chair.post(
         &format!("/api/v1/communities/{community}/polls"),
         &json!({ "title": "首次业主大会", "items": [election()] }),
@@ -226,11 +226,11 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     post(chair, &notice, &BOARDS);
     assert_eq!(ends(), proposed + 3 * DAY);
 
-    poll.accept(&poll.nominates("101", &form()));
-    let sent = poll.asks_for_code("2-201", "张三").ok(202);
+    poll.accept(&poll.nominate("101", &form()));
+    let sent = poll.request_code("2-201", "张三").ok(202);
     let code = next_code(server, "13900000050", 0);
     poll.accept(&Nominee::of(
-        &poll.tries(("2-201", "张三"), &sent["challenge"], &code, &form()).ok(201),
+        &poll.try_nominate("2-201", "张三", &sent["challenge"], &code, &form()).ok(201),
     ));
     let expected = [
         "nomination_runs",
@@ -295,7 +295,7 @@ fn preparation_warns_of_too_few_trustees_and_reuses_entered_details(server: &Ser
     let is_open = |kind: &str, part: &str| draft(kind, part).contains("【请填写】");
     assert!(is_open("voting_opens", "place_and_way") && is_open("counting", "matter"));
     freeze(chair, path, "meeting");
-    chair.brings(&poll.community, "teller");
+    chair.add_staff(&poll.community, "teller");
     assert!(!is_open("voting_opens", "place_and_way") && !is_open("counting", "matter"));
 }
 

@@ -43,8 +43,8 @@ impl<'s> Stage<'s> {
     /// Creates a draft with these items. Its calendar covers decades, so tests can run on any date.
     pub(crate) fn new(server: &'s Server, items: &[Value]) -> Self {
         let operator = server.operator();
-        let id = operator.founds("湖光小区");
-        let chair = operator.brings(&id, "chair");
+        let id = operator.create_community("湖光小区");
+        let chair = operator.add_staff(&id, "chair");
         let community = format!("/api/v1/communities/{id}");
         let made = chair
             .post(&format!("{community}/polls"), &json!({ "title": "业主大会", "items": items }))
@@ -96,7 +96,7 @@ impl<'s> Stage<'s> {
     pub(crate) fn publishes(&self, roll: &str) -> String {
         let community = self.community.rsplit('/').next().unwrap();
         let version =
-            self.chair.takes(community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
+            self.chair.import_roll(community, roll.as_bytes())["id"].as_str().unwrap().to_owned();
         self.step("publish-roll", &json!({ "roll_version": version })).ok(200);
         version
     }
@@ -119,7 +119,7 @@ impl<'s> Stage<'s> {
             self.server.wait(some);
             left -= some;
         }
-        self.chair = self.server.signs_in(&self.chair.login, PASSWORD);
+        self.chair = self.server.sign_in(&self.chair.login, PASSWORD);
     }
 
     /// Advances the clock to the end of a legal period.
@@ -193,9 +193,9 @@ fn blocker_codes(next: &Value) -> Vec<&str> {
 
 fn a_draft_is_created_and_edited_without_lost_updates(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let member = chair.brings(&community, "member");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let member = chair.add_staff(&community, "member");
     let polls = format!("/api/v1/communities/{community}/polls");
     let fund =
         |title: &str| json!({ "type": "matter", "subject": "raising_of_fund", "title": title });
@@ -342,7 +342,7 @@ fn a_poll_advances_from_draft_to_announcement(server: &Server) {
 
     // The announcement discards pending imports.
     let community = stage.community.rsplit('/').next().unwrap();
-    let import = stage.chair.uploads(community, CORRECTED.as_bytes());
+    let import = stage.chair.upload_roll(community, CORRECTED.as_bytes());
     let announced = stage.step("announce", &stage.voting_dates()).ok(200);
     assert_eq!(announced["state"], "announced");
     assert_eq!(stage.chair.get(&import).ok(200)["state"], "discarded");
@@ -420,7 +420,7 @@ fn a_roll_imported_after_publication_cannot_be_ignored(server: &Server) {
     let published = stage.publishes(ROLL);
     stage.wait_for("roll");
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
-    stage.chair.takes(&community, CORRECTED.as_bytes());
+    stage.chair.import_roll(&community, CORRECTED.as_bytes());
 
     let refused = stage.step("announce", &stage.voting_dates()).problem(409, "newer_roll");
     assert!(
@@ -703,7 +703,7 @@ fn only_rules_that_the_statute_leaves_open_can_be_changed(server: &Server) {
         ])
         .ok(200);
     let community = stage.community.rsplit('/').next().unwrap();
-    let version = stage.chair.takes(community, ROLL.as_bytes())["id"].clone();
+    let version = stage.chair.import_roll(community, ROLL.as_bytes())["id"].clone();
     stage
         .step("publish-roll", &json!({ "roll_version": version }))
         .problem(409, "roll_counts_otherwise");
@@ -726,7 +726,7 @@ fn polls_of_other_communities_are_not_found(server: &Server) {
 
     // Another community's roll cannot be used either.
     let community = other.community.rsplit('/').next().unwrap();
-    let theirs = other.chair.takes(community, ROLL.as_bytes())["id"].clone();
+    let theirs = other.chair.import_roll(community, ROLL.as_bytes())["id"].clone();
     let refused = stage
         .step("publish-roll", &json!({ "roll_version": theirs }))
         .problem(422, "field_invalid");
@@ -735,15 +735,15 @@ fn polls_of_other_communities_are_not_found(server: &Server) {
 
 fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let polls = format!("/api/v1/communities/{community}/polls");
     let made = chair
         .post(&polls, &json!({ "title": "业主大会", "items": [matter("是否选聘绿园物业")] }))
         .ok(201);
     let staff = format!("{polls}/{}/staff", made["id"].as_str().unwrap());
-    let teller = chair.brings(&community, "teller");
-    let member = chair.brings(&community, "member");
+    let teller = chair.add_staff(&community, "teller");
+    let member = chair.add_staff(&community, "member");
     let office = |person: &Person<'_>, role: &str| format!("{staff}/{}/roles/{role}", person.id);
     let name = |person: &Person<'_>, role: &str| chair.request("PUT", &office(person, role)).send();
 
@@ -766,17 +766,15 @@ fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
     let invitations = format!("/api/v1/communities/{community}/invitations");
     let link =
         chair.post(&invitations, &json!({ "role": "auditor", "property_staff": true })).ok(201);
-    let manager = server.accepts(&secret(link["link"].as_str().unwrap()));
-    let joined = manager.post(
-        "/api/v1/invitations/join",
-        &json!({ "secret": chair.invites(&community, "teller") }),
-    );
+    let manager = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
+    let joined = manager
+        .post("/api/v1/invitations/join", &json!({ "secret": chair.invite(&community, "teller") }));
     joined.ok(204);
     name(&manager, "teller").problem(422, "conflict_of_interest");
 
     // Staff of another community cannot be appointed.
-    let other = operator.founds("南湖小区");
-    let stranger = operator.brings(&other, "teller");
+    let other = operator.create_community("南湖小区");
+    let stranger = operator.add_staff(&other, "teller");
     name(&stranger, "teller").problem(404, "not_found");
 }
 
@@ -787,11 +785,11 @@ fn candidates_cannot_handle_votes(server: &Server) {
         (road()["action"].as_str(), blocker_codes(&road()).as_slice()),
         (Some("publish_candidates"), ["no_candidates"].as_slice())
     );
-    let nominee = election.nominates("103", &form());
+    let nominee = election.nominate("103", &form());
     assert_eq!(blocker_codes(&road()), ["nominations_undecided", "no_candidates"]);
 
     // A nominee who is later invited as a teller is recognised by their phone number.
-    let link = election.chair.invites(&election.community, "teller");
+    let link = election.chair.invite(&election.community, "teller");
     let account = json!({
         "secret": link,
         "login": "wang-xiaoming",

@@ -253,8 +253,8 @@ fn check_no_leaks(server: Server) {
         stage.chair.get(&format!("{}/road", stage.poll)).text,
         server.get("/metrics").text,
     ]);
-    outputs.extend(server.stolen());
-    outputs.push(server.stopped());
+    outputs.extend(server.raw_database());
+    outputs.push(server.stop_and_read_log());
 
     for (place, text) in outputs.iter().enumerate() {
         for secret in SECRETS {
@@ -265,11 +265,11 @@ fn check_no_leaks(server: Server) {
 
 #[test]
 fn a_poll_leaks_no_personal_data_sqlite() {
-    check_no_leaks(Server::of_the_program(None));
+    check_no_leaks(Server::spawn(None));
 }
 
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn a_poll_leaks_no_personal_data_postgres() {
-    check_no_leaks(Server::of_the_program(Some(Database::new())));
+    check_no_leaks(Server::spawn(Some(Database::new())));
 }

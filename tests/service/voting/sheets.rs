@@ -96,7 +96,7 @@ fn every_printout_shows_the_issuer_date_and_space_for_a_seal(server: &Server) {
 fn every_rehearsal_printout_is_marked_once(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let chair = &stage.chair;
-    chair.takes(stage.community.rsplit('/').next().unwrap(), roll(3).as_bytes());
+    chair.import_roll(stage.community.rsplit('/').next().unwrap(), roll(3).as_bytes());
     let rehearsal = chair.post(&format!("{}/rehearsal", stage.community), &json!({})).ok(201);
     let estate = format!("/api/v1/communities/{}", rehearsal["id"].as_str().unwrap());
     let poll = chair

@@ -35,7 +35,7 @@ struct Resumed<'s> {
 }
 
 fn resume_after_days(server: &Server, detached: DetachedPoll, days: u32) -> Resumed<'_> {
-    let beside = server.program_beside();
+    let beside = server.spawn_peer();
     let open = detached.on(server, days * DAY);
     beside.catch_up(open.poll.waited);
     Resumed { open, beside }
@@ -43,7 +43,7 @@ fn resume_after_days(server: &Server, detached: DetachedPoll, days: u32) -> Resu
 
 /// The poll is ready to open, but the service is down until a day after the scheduled start.
 fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
-    let mut server = Server::of_the_program(postgres);
+    let mut server = Server::spawn(postgres);
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let (community, poll, path, login, waited) = {
@@ -58,13 +58,12 @@ fn a_poll_opens_once_after_downtime_over_its_start(postgres: Option<Database>) {
 
     server.kill();
     server = server.resumed();
-    let beside = server.program_beside();
+    let beside = server.spawn_peer();
     for instance in [&server, &beside] {
         instance.catch_up(waited);
     }
 
-    let poll =
-        Announced { chair: server.signs_in(&login, PASSWORD), community, poll, path, waited };
+    let poll = Announced { chair: server.sign_in(&login, PASSWORD), community, poll, path, waited };
     poll.comes_to("open");
     wait_for_round(&[&server, &beside], &[Job::Scheduler]);
     let steps = poll.chair.get(&format!("{}/steps?limit=200", poll.path)).ok(200)["items"].clone();
@@ -94,7 +93,7 @@ fn a_poll_opens_once_after_downtime_over_its_start_postgres() {
 fn a_poll_is_extended_and_closed_once_despite_downtime_at_each_deadline(
     postgres: Option<Database>,
 ) {
-    let mut server = Server::of_the_program(postgres);
+    let mut server = Server::spawn(postgres);
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let detached = {

@@ -45,7 +45,7 @@ fn one_invitation_makes_a_reviewer_teller_and_trustee(server: &Server) {
     let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
     assert_eq!(list_kinds(&read_list(&chair, &community))[0], "name_team");
 
-    let members = invite_team(&chair, &poll).map(|link| server.accepts(&link));
+    let members = invite_team(&chair, &poll).map(|link| server.accept_invitation(&link));
 
     let staff = chair.get(&format!("{poll}/staff")).ok(200);
     let tellers = staff["items"].as_array().unwrap();
@@ -67,7 +67,10 @@ fn one_account_cannot_fill_two_team_positions(server: &Server) {
     let [first, second] = invite_team(&chair, &poll);
     let body = json!({ "secret": second });
     chair.post("/api/v1/invitations/join", &body).problem(409, "team_member_twice");
-    server.accepts(&first).post("/api/v1/invitations/join", &body).problem(409, "role_held");
+    server
+        .accept_invitation(&first)
+        .post("/api/v1/invitations/join", &body)
+        .problem(409, "role_held");
     assert_eq!(read_link_state(server, &second), "good");
 }
 
@@ -76,11 +79,11 @@ fn property_staff_and_auditors_cannot_be_put_on_the_team(server: &Server) {
     let id = community.rsplit('/').next().unwrap();
     let [link, _] = invite_team(&chair, &poll);
 
-    let company = chair.brings(id, "property_company");
+    let company = chair.add_staff(id, "property_company");
     let body = json!({ "secret": link });
     company.post("/api/v1/invitations/join", &body).problem(422, "conflict_of_interest");
 
-    let auditor = chair.brings(id, "auditor");
+    let auditor = chair.add_staff(id, "auditor");
     name_team(&chair, &poll, &[colleague(&auditor), newcomer("刘敏")], "team")
         .problem(404, "not_found");
 }
@@ -88,7 +91,7 @@ fn property_staff_and_auditors_cannot_be_put_on_the_team(server: &Server) {
 fn replaced_members_lose_their_invitation_appointment_and_key(server: &Server) {
     let Stage { chair, poll, .. } = Stage::new(server, &[election()]);
     let [first, second] = invite_team(&chair, &poll);
-    let member = server.accepts(&first);
+    let member = server.accept_invitation(&first);
 
     name_team(&chair, &poll, &[newcomer("赵青"), newcomer("孙红")], "team").ok(201);
 
@@ -100,14 +103,14 @@ fn replaced_members_lose_their_invitation_appointment_and_key(server: &Server) {
 fn an_invitation_lasts_until_it_is_renewed(server: &Server) {
     let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
     let [first, second] = invite_team(&chair, &poll);
-    let member = server.accepts(&first);
+    let member = server.accept_invitation(&first);
 
     name_team(&chair, &poll, &[colleague(&member), newcomer("陈志远")], "others").ok(201);
     assert_eq!(read_link_state(server, &second), "good");
 
     let renewed = chair.request("POST", &format!("{poll}/team/3/invitation")).send().ok(201);
     assert_eq!(read_link_state(server, &second), "withdrawn");
-    server.accepts(&secret(renewed["link"].as_str().unwrap()));
+    server.accept_invitation(&secret(renewed["link"].as_str().unwrap()));
     assert_eq!(chair.get(&format!("{poll}/team")).ok(200)["members"][2]["state"], "joined");
     assert!(has_task(&chair, &community, "name_trustees"));
 }
@@ -115,8 +118,8 @@ fn an_invitation_lasts_until_it_is_renewed(server: &Server) {
 fn a_single_key_is_enough_only_for_a_paper_only_poll(server: &Server) {
     for paper_only in [true, false] {
         let operator = server.operator();
-        let community = operator.founds("柳岸小院");
-        let chair = operator.brings(&community, "chair");
+        let community = operator.create_community("柳岸小院");
+        let chair = operator.add_staff(&community, "chair");
         let polls = format!("/api/v1/communities/{community}/polls");
         let body = json!({ "title": "业主大会", "items": [election()], "paper_only": paper_only });
         let poll = format!("{polls}/{}", chair.post(&polls, &body).ok(201)["id"].as_str().unwrap());
@@ -124,7 +127,7 @@ fn a_single_key_is_enough_only_for_a_paper_only_poll(server: &Server) {
 
         let named = name_team(&chair, &poll, &members, "chair").ok(201);
         for invitation in named["invitations"].as_array().unwrap() {
-            let member = server.accepts(&secret(invitation["link"].as_str().unwrap()));
+            let member = server.accept_invitation(&secret(invitation["link"].as_str().unwrap()));
             request_own_link(&member, &poll).problem(404, "not_found");
         }
 
@@ -136,7 +139,7 @@ fn a_single_key_is_enough_only_for_a_paper_only_poll(server: &Server) {
 fn the_team_cannot_take_over_the_keys_of_outside_trustees(server: &Server) {
     let poll = Announced::new(server);
     let [link, _] = invite_team(&poll.chair, &poll.path);
-    let member = server.accepts(&link);
+    let member = server.accept_invitation(&link);
     assert!(has_task(&member, &poll.community, "make_own_key"));
 
     make_key(server, &poll);
@@ -149,7 +152,7 @@ fn the_team_cannot_take_over_the_keys_of_outside_trustees(server: &Server) {
 fn the_meeting_notice_lists_the_team_and_any_further_teller(server: &Server) {
     let poll = Announced::new(server);
     let [link, _] = invite_team(&poll.chair, &poll.path);
-    server.accepts(&link);
+    server.accept_invitation(&link);
     poll.appoints("teller");
 
     let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "meeting" }));
@@ -162,14 +165,14 @@ fn the_meeting_notice_lists_the_team_and_any_further_teller(server: &Server) {
 fn an_overseer_with_a_staff_role_joins_only_by_invitation(server: &Server) {
     let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
     let id = community.rsplit('/').next().unwrap();
-    let auditor = chair.brings(id, "auditor");
+    let auditor = chair.add_staff(id, "auditor");
     let join = |secret: &str| {
         let answer = auditor.post("/api/v1/invitations/join", &json!({ "secret": secret }));
         assert!(answer.status < 300, "{}", answer.text);
     };
     let colleagues = [colleague(&auditor), newcomer("陈志远")];
 
-    join(&chair.invites(id, "canvasser"));
+    join(&chair.invite(id, "canvasser"));
     name_team(&chair, &poll, &colleagues, "team").problem(404, "not_found");
 
     let [link, _] = invite_team(&chair, &poll);

@@ -7,7 +7,7 @@ use yepiao::crypto::hash::Digest;
 
 use crate::support::cluster::Database;
 use crate::support::server::{Server, program};
-use crate::support::stamp_authority::{Mood, StampAuthority};
+use crate::support::stamp_authority::{Behavior, StampAuthority};
 use crate::support::wait::wait_for;
 use crate::voting::casting::world::Open;
 
@@ -53,10 +53,10 @@ pub(crate) fn find_commands(printed: &str) -> Vec<&str> {
 
 fn a_poll_is_timestamped_without_changing_its_record(postgres: Option<Database>) {
     let authority = StampAuthority::new();
-    authority.set_mood(Mood::IsDown);
-    let server = Server::of_the_program_with(postgres, &["--tsa-url", &authority.url]);
+    authority.set_behavior(Behavior::IsDown);
+    let server = Server::spawn_with(postgres, &["--tsa-url", &authority.url]);
     add_to_secrets(&server, LOGIN);
-    let server = server.started_again();
+    let server = server.restarted();
     let mut open = Open::new(&server, 3);
 
     let doctor_reports = |words: &str| {
@@ -75,7 +75,7 @@ fn a_poll_is_timestamped_without_changing_its_record(postgres: Option<Database>)
     server.get(&open.path("opening.tsr")).problem(404, "not_found");
     let record = server.get(&open.path("record")).bytes;
 
-    authority.set_mood(Mood::WantsPassword);
+    authority.set_behavior(Behavior::WantsPassword);
     wait_for("both are stamped", || {
         server.wait(301);
         server.get(&open.path("time-stamps")).ok(200).as_object().unwrap().len() == 2
@@ -118,7 +118,7 @@ fn a_poll_is_timestamped_without_changing_its_record(postgres: Option<Database>)
     let refused = program(&["verify", &record, "--stamp", &authority.keep("forged.tsr", &forged)]);
     assert!(refused.code == Some(1) && refused.out.contains("another digest"), "{refused:?}");
 
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     for secret in ["customer-key", "sesame", "QWxhZGRpbj"] {
         assert!(!log.contains(secret), "{secret}");
     }
@@ -138,7 +138,7 @@ fn a_poll_is_timestamped_without_changing_its_record_postgres() {
 
 #[test]
 fn timestamps_are_off_by_default_and_an_invalid_url_is_reported() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     assert_eq!(find_doctors_line(&server, ""), None);
     let line = find_doctors_line(&server, "ftp://127.0.0.1/").unwrap();
     assert!(
@@ -155,7 +155,7 @@ fn a_password_goes_over_http_only_when_the_operator_allows_it() {
     let address = listener.local_addr().unwrap();
     let url = format!("http://{address}/");
     let warning = "NOTE  timestamp password: it is sent unencrypted";
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     assert!(find_doctors_line(&server, &url).unwrap().starts_with("good"));
 
     let line = find_doctors_line(&server, &format!("https://Aladdin:sesame@{address}/")).unwrap();

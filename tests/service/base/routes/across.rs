@@ -11,7 +11,7 @@ fn an_object_is_not_found_through_another_communitys_path(server: &Server) {
     let operator = &world.people["operator"];
     let mut theirs: BTreeMap<&str, Person<'_>> = BTreeMap::new();
     for role in &ROLES[1..] {
-        theirs.insert(role, operator.brings(&world.other, role));
+        theirs.insert(role, operator.add_staff(&world.other, role));
     }
 
     let mut asked = 0;

@@ -3,29 +3,29 @@
 use serde_json::json;
 
 use super::Who::{Anybody, Roles};
-use super::{Known, ROLES, none};
+use super::{ROLES, RouteCase, none};
 use crate::support::pictures::PAPER;
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/annexes",
         who: Roles(&["chair", "member"]),
         body: |_| json!(PAPER),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/annexes/{sha256}",
         who: Roles(&ROLES),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/annexes/{sha256}",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
 ];

@@ -3,38 +3,38 @@
 use serde_json::json;
 
 use super::Who::{Anybody, Roles};
-use super::{Known, ROLES, none};
+use super::{ROLES, RouteCase, none};
 
 const WRITERS: &[&str] = &["chair", "member"];
 
-const fn staff(path: &'static str) -> Known {
-    Known { method: "GET", path, who: Roles(&ROLES), body: none, done: 200 }
+const fn staff(path: &'static str) -> RouteCase {
+    RouteCase { method: "GET", path, who: Roles(&ROLES), body: none, status: 200 }
 }
 
-const fn supervisor(path: &'static str, done: u16) -> Known {
-    Known { method: "GET", path, who: Roles(&["supervisor"]), body: none, done }
+const fn supervisor(path: &'static str, status: u16) -> RouteCase {
+    RouteCase { method: "GET", path, who: Roles(&["supervisor"]), body: none, status }
 }
 
-const fn public(path: &'static str, done: u16) -> Known {
-    Known { method: "GET", path, who: Anybody, body: none, done }
+const fn public(path: &'static str, status: u16) -> RouteCase {
+    RouteCase { method: "GET", path, who: Anybody, body: none, status }
 }
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/board",
         who: Roles(WRITERS),
         body: |_| json!({ "kind": "notice", "title": "停水通知", "text": "明天上午停水。" }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/board/preview",
         who: Roles(WRITERS),
         body: |_| json!({ "text": "明天上午停水。" }),
-        done: 200,
+        status: 200,
     },
-    Known { who: Roles(WRITERS), ..staff("/api/v1/communities/{community}/board/defaults") },
+    RouteCase { who: Roles(WRITERS), ..staff("/api/v1/communities/{community}/board/defaults") },
     staff("/api/v1/communities/{community}/board"),
     staff("/api/v1/communities/{community}/board/poster"),
     staff("/api/v1/communities/{community}/board/{entry}"),
@@ -51,14 +51,14 @@ pub(super) const TABLE: &[Known] = &[
     public("/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}", 200),
     // The entry has no final sum: `extent.rs` posts one.
     public("/api/v1/public/communities/{community}/board/{entry}/shares", 404),
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/board/{entry}/take-down",
         who: Roles(WRITERS),
         body: |_| json!({ "only_files": true }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/take-downs",
         who: Roles(&["chair", "member", "supervisor", "operator"]),
@@ -70,22 +70,22 @@ pub(super) const TABLE: &[Known] = &[
                 "reason": "附件里有电话"
             })
         },
-        done: 200,
+        status: 200,
     },
     // `take_downs.rs` covers the success case.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/take-downs/{take_down}/undo",
         who: Roles(&["chair", "member", "supervisor", "operator"]),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/take-downs/{take_down}/text",
         who: Roles(&["chair", "member", "supervisor", "operator"]),
         body: none,
-        done: 404,
+        status: 404,
     },
     supervisor("/api/v1/communities/{community}/take-downs", 200),
     // `take_downs.rs` covers reading the retained copies.

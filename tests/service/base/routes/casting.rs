@@ -3,25 +3,25 @@
 use serde_json::json;
 
 use super::Who::{Anybody, Roles};
-use super::{Known, none, possession};
+use super::{RouteCase, none, possession};
 
-pub(super) const TABLE: &[Known] = &[
+pub(super) const TABLE: &[RouteCase] = &[
     // Voting has not opened. The casting tests cover the success cases.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/challenges",
         who: Anybody,
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/lost-receipts",
         who: Anybody,
         body: |_| json!({ "receipt": "x" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions",
         who: Anybody,
@@ -33,16 +33,16 @@ pub(super) const TABLE: &[Known] = &[
                 "proof": possession()
             })
         },
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/code",
         who: Anybody,
         body: |_| json!({ "session": "nobody has this" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/confirm",
         who: Anybody,
@@ -54,24 +54,24 @@ pub(super) const TABLE: &[Known] = &[
                 "typed": "123456"
             })
         },
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/official",
         who: Anybody,
         body: |_| json!({ "session": "nobody has this" }),
-        done: 409,
+        status: 409,
     },
     // The request is signed, but no voter was referred to the real-name service.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/identity/confirmations",
         who: Anybody,
         body: |_| json!({ "reference": "x", "name": "王小明", "last_four": "123X" }),
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/token",
         who: Anybody,
@@ -83,16 +83,16 @@ pub(super) const TABLE: &[Known] = &[
                 "proof": possession()
             })
         },
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/sent-slips/code",
         who: Anybody,
         body: |_| json!({ "serial": "K7P4-92XD" }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/sent-slips/release",
         who: Anybody,
@@ -104,117 +104,123 @@ pub(super) const TABLE: &[Known] = &[
                 "last_four": "123X"
             })
         },
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/ballots",
         who: Anybody,
         body: |_| json!({ "ballot": "{}" }),
-        done: 401,
+        status: 401,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/receipts/{tracker}",
         who: Anybody,
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/trackers/{code}",
         who: Anybody,
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/turnout",
         who: Anybody,
         body: none,
-        done: 409,
+        status: 409,
     },
     // Nobody has voted. The counting tests cover the success case.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters/{number}/void-ballot",
         who: Roles(&["chair"]),
         body: |_| json!({ "reason": "本人说没有投过" }),
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/log/checkpoint",
         who: Anybody,
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/log/entries",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/log/inclusion",
         who: Anybody,
         body: none,
-        done: 422,
+        status: 422,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/log/consistency",
         who: Anybody,
         body: none,
-        done: 422,
+        status: 422,
     },
-    Known { method: "GET", path: "/.well-known/jwks.json", who: Anybody, body: none, done: 200 },
-    Known {
+    RouteCase {
+        method: "GET",
+        path: "/.well-known/jwks.json",
+        who: Anybody,
+        body: none,
+        status: 200,
+    },
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/turnout",
         who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/attestations/look",
         who: Roles(&["teller", "canvasser"]),
         body: |_| json!({ "serial": "K7P4-92XD", "pairing": "1234" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/attestations",
         who: Roles(&["teller", "canvasser"]),
         body: |_| json!({ "serial": "K7P4-92XD", "pairing": "1234" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/turnout/days",
         who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
         body: none,
-        done: 409,
+        status: 409,
     },
     // This poll has no slips. The voter request tests cover the success cases.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/request",
         who: Anybody,
         body: |_| json!({ "session": "nobody has this", "wants": "paper" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/voter-requests",
         who: Anybody,
         body: |_| json!({ "building": "1", "stair": "1", "room": "101", "wants": "slip" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/voter-requests/own",
         who: Anybody,
@@ -224,34 +230,34 @@ pub(super) const TABLE: &[Known] = &[
                 "way": "slip"
             })
         },
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/voter-requests/own",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
         who: Roles(&["chair", "member", "teller", "canvasser"]),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/voter-requests",
         who: Roles(&["chair", "member", "teller", "canvasser"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done",
         who: Roles(&["chair", "member", "teller", "canvasser"]),
         body: none,
-        done: 404,
+        status: 404,
     },
 ];

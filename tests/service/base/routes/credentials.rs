@@ -51,8 +51,8 @@ pub(super) fn call_as_declared(world: &World<'_>, route: &Route) -> Result<(), S
         }
     };
 
-    if answer.status != known.done {
-        return Err(format!("expected {}, got {}: {}", known.done, answer.status, answer.text));
+    if answer.status != known.status {
+        return Err(format!("expected {}, got {}: {}", known.status, answer.status, answer.text));
     }
     if answer.status == 401 && matches!(route.credential, Credential::NotRequired) {
         return Err(format!("declares no credential, but answers {:?}", code(&answer)));

@@ -4,49 +4,49 @@
 use serde_json::json;
 
 use super::Who::{Anybody, Roles};
-use super::{Known, none};
+use super::{RouteCase, none};
 
 const SEE: &[&str] = &["chair", "member", "supervisor", "teller", "canvasser"];
 const LOOK: &[&str] = &["chair", "member", "supervisor", "canvasser"];
 const VISIT: &[&str] = &["chair", "member", "teller", "canvasser"];
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/doors",
         who: Roles(SEE),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/doors/lists",
         who: Roles(SEE),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/doors/register",
         who: Roles(LOOK),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/doors/photo-rule",
         who: Roles(&["chair"]),
         body: |_| json!({ "photo_rule": "always" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/doors/notice",
         who: Roles(&["chair", "member"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/visits",
         who: Roles(VISIT),
@@ -58,41 +58,41 @@ pub(super) const TABLE: &[Known] = &[
                 "at": "2026-05-01T10:00:00Z"
             })
         },
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back",
         who: Roles(VISIT),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/visits/{visit}/photo",
         who: Roles(LOOK),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/reminders",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/reminders",
         who: Roles(&["chair"]),
         body: |_| json!({ "building": "1", "stair": "1" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/reminder",
         who: Anybody,
         body: |_| json!({ "session": "nobody has this" }),
-        done: 409,
+        status: 409,
     },
 ];

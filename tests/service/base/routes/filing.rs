@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::Who::Roles;
-use super::{Known, none};
+use super::{RouteCase, none};
 use crate::support::pictures::PAPER;
 
 const TELLER: &[&str] = &["teller"];
@@ -12,15 +12,15 @@ const GROUP: &[&str] = &["chair", "member"];
 const SEE: &[&str] = &["chair", "member", "supervisor"];
 const PAST: &str = "2020-01-01T00:00:00Z";
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/mandates",
         who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/mandates",
         who: Roles(DOORS),
@@ -32,51 +32,51 @@ pub(super) const TABLE: &[Known] = &[
                 "property_staff": false
             })
         },
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/polls/{poll}/mandates/{mandate}",
         who: Roles(DOORS),
         body: none,
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/offline",
         who: Roles(TELLER),
         body: none,
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/offline",
         who: Roles(TELLER),
         body: none,
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/offline/entries",
         who: Roles(TELLER),
         body: |_| json!({ "serial": "K7P4-92XD", "envelope": "sound", "received_at": PAST }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/offline/discard",
         who: Roles(TELLER),
         body: |_| json!({ "serial": "K7P4-92XD" }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
         who: Roles(TELLER),
@@ -84,90 +84,90 @@ pub(super) const TABLE: &[Known] = &[
             json!({ "opened_at": PAST, "place": "门厅", "boxes": "1", "witnesses": ["甲", "乙"],
             "seals_intact": true, "remark": "" })
         },
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",
         who: Roles(TELLER),
         body: |_| json!({ "box": "北门", "sealed_at": PAST, "envelopes": 3 }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/areas",
         who: Roles(TELLER),
         body: none,
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
         who: Roles(GROUP),
         body: |_| json!(PAPER),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
         who: Roles(SEE),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
         who: Roles(GROUP),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/filing",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/filing/bundle",
         who: Roles(SEE),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/filing/minutes",
         who: Roles(GROUP),
         body: |_| json!({ "host": "甲", "recorder": "乙", "guests": "", "remarks": "" }),
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/filing/dealings",
         who: Roles(GROUP),
         body: |_| json!({ "event": "asked", "at": PAST, "office": "街道", "text": "用房证明" }),
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/polls/{poll}/filing/dealings/{dealing}",
         who: Roles(GROUP),
         body: none,
-        done: 404,
+        status: 404,
     },
 ];

@@ -3,70 +3,70 @@
 use serde_json::json;
 
 use super::Who::{Anybody, Roles};
-use super::{Known, none};
+use super::{RouteCase, none};
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/communities/{community}/check-offer",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/communities/{community}/owner/check-requests",
         who: Anybody,
         body: |_| json!({ "unit": { "building": "1", "room": "101" }, "name": "张三" }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/communities/{community}/owner/check-requests/collect",
         who: Anybody,
         body: |_| json!({ "secret": "unknown" }),
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/cast-sessions/check",
         who: Anybody,
         body: |_| json!({ "session": "unknown", "passes": [] }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/check-requests/look",
         who: Roles(&["teller", "canvasser"]),
         body: |_| json!({ "serial": "582047193366" }),
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/check-requests/confirm",
         who: Roles(&["teller", "canvasser"]),
         body: |_| json!({ "serial": "582047193366" }),
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/check-requests/decline",
         who: Roles(&["teller", "canvasser"]),
         body: |_| json!({ "serial": "582047193366" }),
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/identity-checks",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/identity-checks/revoke",
         who: Roles(&["chair"]),
         body: |_| json!({ "check": "unknown" }),
-        done: 404,
+        status: 404,
     },
 ];

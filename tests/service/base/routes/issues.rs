@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::Who::{Anybody, Roles, SignedIn};
-use super::{Known, World, code, none, request, request_as, routes};
+use super::{RouteCase, World, code, none, request, request_as, routes};
 use crate::governance::issues::{Raised, assign, leak};
 use crate::stories;
 use crate::support::pictures::PAPER;
@@ -31,7 +31,7 @@ impl<'s> Issues<'s> {
             .post(&format!("{}/replies", raised.path), &json!({ "text": "已联系维修单位" }))
             .ok(200);
         let photo = raised.look(chair).ok(200)["photos"][0].as_str().unwrap().to_owned();
-        Self { raised, photo, company: chair.brings(community, "property_company") }
+        Self { raised, photo, company: chair.add_staff(community, "property_company") }
     }
 
     pub(super) fn fill(&self, template: &str) -> String {
@@ -43,127 +43,127 @@ impl<'s> Issues<'s> {
     }
 }
 
-pub(super) const TABLE: &[Known] = &[
-    Known { method: "GET", path: ISSUES, who: Roles(HANDLERS), body: none, done: 200 },
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase { method: "GET", path: ISSUES, who: Roles(HANDLERS), body: none, status: 200 },
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/issues/{issue}",
         who: Roles(HANDLERS),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/issues/{issue}/look",
         who: Roles(HANDLERS),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/issues/{issue}/photos/{picture}",
         who: Roles(HANDLERS),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/issues/{issue}/assignment",
         who: Roles(HANDLERS),
         body: |_| json!({ "summary": "8 栋屋顶漏水", "party": "residents_committee" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/issues/{issue}/replies",
         who: Roles(HANDLERS),
         body: |_| json!({ "text": "周五上门查看" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/issues/{issue}/links",
         who: Roles(HANDLERS),
         body: |world| json!({ "kind": "poll", "id": world.polls.of("") }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/issues/{issue}/replies/{reply}",
         who: Roles(HANDLERS),
         body: none,
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/communities/{community}/issues",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/communities/{community}/issues",
         who: Anybody,
         body: |_| leak(),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/communities/{community}/issues/{issue}",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/communities/{community}/owner/issues",
         who: Anybody,
         body: none,
-        done: 401,
+        status: 401,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/communities/{community}/owner/objections",
         who: Anybody,
         body: none,
-        done: 401,
+        status: 401,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/communities/{community}/issues/{issue}/additions",
         who: Anybody,
         body: |_| json!({ "text": "又漏了" }),
-        done: 401,
+        status: 401,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/objections/{objection}/additions",
         who: Anybody,
         body: |_| json!({ "text": "房产证上是 89.56" }),
-        done: 401,
+        status: 401,
     },
     // This table can only send text. The issue tests upload real photos.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/communities/{community}/issues/{issue}/photos",
         who: Anybody,
         body: |_| PAPER.into(),
-        done: 415,
+        status: 415,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/company-staff",
         who: Roles(&["chair", "operator", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/company-staff/{account}",
         who: Roles(&["chair", "operator"]),
         body: none,
-        done: 204,
+        status: 204,
     },
 ];
 
@@ -189,7 +189,7 @@ fn the_property_company_cannot_see_owners_through_any_route(server: &Server) {
                     ("phone", "1390431"),
                 ];
                 let text = if route.known.path.ends_with("{picture}") { "" } else { &answer.text };
-                crate::base::privacy::nowhere(&route.place, text, &owners);
+                crate::base::privacy::assert_not_leaked(&route.place, text, &owners);
                 answered.push(route.place.replace(ISSUES, "…"));
             } else {
                 assert_eq!(code(&answer), (404, "not_found".into()), "{}", route.place);

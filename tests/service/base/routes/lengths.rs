@@ -34,7 +34,7 @@ fn documented_limits_on_url_parameters_are_enforced(server: &Server) {
     for route in routes() {
         let Route { known, place, .. } = &route;
         // Skip routes that already fail for another reason in this fixture.
-        if known.done >= 300 {
+        if known.status >= 300 {
             continue;
         }
 

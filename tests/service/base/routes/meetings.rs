@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use serde_json::{Value, json};
 
 use super::Who::Roles;
-use super::{Known, Who, World, none};
+use super::{RouteCase, Who, World, none};
 use crate::governance::meetings::{plan, record, scan, step};
 use crate::governance::terms::day;
 use crate::support::server::{Person, Server};
@@ -78,66 +78,66 @@ fn today(world: &World<'_>) -> Value {
     plan(&json!(day(world.server, 0)))
 }
 
-pub(super) const TABLE: &[Known] = &[
-    Known { method: "GET", path: MEETINGS, who: READERS, body: none, done: 200 },
-    Known { method: "POST", path: MEETINGS, who: WRITERS, body: today, done: 201 },
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase { method: "GET", path: MEETINGS, who: READERS, body: none, status: 200 },
+    RouteCase { method: "POST", path: MEETINGS, who: WRITERS, body: today, status: 201 },
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/meetings/attendance",
         who: READERS,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known { method: "GET", path: MEETING, who: READERS, body: none, done: 200 },
-    Known { method: "PUT", path: MEETING, who: WRITERS, body: today, done: 200 },
-    Known { method: "DELETE", path: MEETING, who: WRITERS, body: none, done: 204 },
-    Known {
+    RouteCase { method: "GET", path: MEETING, who: READERS, body: none, status: 200 },
+    RouteCase { method: "PUT", path: MEETING, who: WRITERS, body: today, status: 200 },
+    RouteCase { method: "DELETE", path: MEETING, who: WRITERS, body: none, status: 204 },
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/meetings/{meeting}/agenda",
         who: WRITERS,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/meetings/{meeting}/cancel",
         who: WRITERS,
         body: |_| json!({ "reason": "改期" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: MINUTES,
         who: WRITERS,
         body: |_| json!({ "present": [], "guests": "王书记", "resolutions": [] }),
-        done: 200,
+        status: 200,
     },
-    Known { method: "GET", path: MINUTES, who: READERS, body: none, done: 200 },
-    Known {
+    RouteCase { method: "GET", path: MINUTES, who: READERS, body: none, status: 200 },
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/meetings/{meeting}/notice",
         who: WRITERS,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/meetings/{meeting}/scans",
         who: WRITERS,
         body: |_| json!(crate::support::pictures::PAPER),
-        done: 201,
+        status: 201,
     },
-    Known { method: "GET", path: SCAN, who: READERS, body: none, done: 200 },
-    Known { method: "DELETE", path: SCAN, who: WRITERS, body: none, done: 204 },
+    RouteCase { method: "GET", path: SCAN, who: READERS, body: none, status: 200 },
+    RouteCase { method: "DELETE", path: SCAN, who: WRITERS, body: none, status: 204 },
     // The resolutions are not posted: `board_log.rs` posts some.
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/meetings/{meeting}/evidence",
         who: READERS,
         body: none,
-        done: 409,
+        status: 409,
     },
     // No member has changed.
-    Known { method: "PUT", path: TICK, who: READERS, body: none, done: 404 },
-    Known { method: "DELETE", path: TICK, who: READERS, body: none, done: 404 },
+    RouteCase { method: "PUT", path: TICK, who: READERS, body: none, status: 404 },
+    RouteCase { method: "DELETE", path: TICK, who: READERS, body: none, status: 404 },
 ];

@@ -3,29 +3,29 @@
 use serde_json::json;
 
 use super::Who::{Anybody, Roles};
-use super::{Known, none};
+use super::{RouteCase, none};
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/messages",
         who: Roles(&["operator", "chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/messages/trial",
         who: Roles(&["operator", "chair"]),
         body: none,
-        done: 202,
+        status: 202,
     },
-    Known { method: "GET", path: "/api/v1/public/sms", who: Anybody, body: none, done: 200 },
-    Known {
+    RouteCase { method: "GET", path: "/api/v1/public/sms", who: Anybody, body: none, status: 200 },
+    RouteCase {
         method: "POST",
         path: "/api/v1/messages/reports",
         who: Anybody,
         body: |_| json!({ "reports": [{ "id": "none-of-ours", "state": "delivered" }] }),
-        done: 204,
+        status: 204,
     },
 ];

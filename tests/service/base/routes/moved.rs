@@ -19,7 +19,7 @@ fn drop_times_of_day(text: &str) -> String {
 #[ignore = "needs PostgreSQL"]
 fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() {
     let target = Database::new();
-    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let server = Server::spawn_with(None, &["--log", "warn"]);
     let world = World::new(&server);
     let close = world.path("/api/v1/communities/{community}/lists/{list}/close");
     world.people["chair"].request("POST", &close).send().ok(200);
@@ -27,7 +27,7 @@ fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() 
     let known = routes()
         .into_iter()
         .map(|route| route.known)
-        .filter(|known| known.method == "GET" && known.done == 200);
+        .filter(|known| known.method == "GET" && known.status == 200);
     let requests: Vec<_> = known
         .filter(|known| COMPARED.iter().any(|part| known.path.contains(part)))
         // Workbooks and evidence files contain the request time in compressed form.
@@ -59,7 +59,7 @@ fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() 
     server.kill();
     program(&["move", "--database", server.database(), "--to", target.url()]).ok();
 
-    let after = read_all(&server.serving(target.url()));
+    let after = read_all(&server.restarted_on(target.url()));
     for ((path, _), (before, after)) in requests.iter().zip(before.iter().zip(&after)) {
         assert_eq!(before, after, "{path}");
     }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::Who::{Anybody, Roles};
-use super::{Known, ROLES, Who, World, none};
+use super::{ROLES, RouteCase, Who, World, none};
 use crate::support::pictures::PAPER;
 use crate::support::server::Person;
 
@@ -118,9 +118,9 @@ const fn route(
     path: &'static str,
     who: Who,
     body: fn(&World<'_>) -> Value,
-    done: u16,
-) -> Known {
-    Known { method, path, who, body, done }
+    status: u16,
+) -> RouteCase {
+    RouteCase { method, path, who, body, status }
 }
 
 macro_rules! staff {
@@ -135,7 +135,7 @@ macro_rules! public {
     };
 }
 
-pub(super) const TABLE: &[Known] = &[
+pub(super) const TABLE: &[RouteCase] = &[
     route("GET", staff!(""), Roles(&ROLES), none, 200),
     route("POST", staff!(""), WRITE, |_| survey(), 201),
     route("GET", staff!("/{list}"), Roles(&ROLES), none, 200),

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use serde_json::{Value, json};
 
-use super::Known;
+use super::RouteCase;
 use super::Who::{Anybody, Roles};
 use crate::support::election::{Nominee, form, unit};
 use crate::support::pictures::photo;
@@ -130,175 +130,175 @@ fn none(_: &super::World<'_>) -> Value {
 const SEE: &[&str] = &["chair", "member", "supervisor"];
 const REVIEW: &[&str] = &["chair", "member"];
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/nominations/forms",
         who: Anybody,
         body: |_| json!({ "unit": unit("101"), "name": "张三", "form": form() }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/forms",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
     // Only an unchecked form can be dismissed, and this is a nomination.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/dismiss",
         who: Roles(REVIEW),
         body: |_| json!({ "reason": "本人没有来核对" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/nominations/own",
         who: Anybody,
         body: none,
-        done: 401,
+        status: 401,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/nominations/own",
         who: Anybody,
         body: |_| form(),
-        done: 401,
+        status: 401,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations",
         who: Roles(REVIEW),
         body: |_| nominated("张三", "102"),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photo",
         who: Roles(REVIEW),
         // The nomination tests upload a real photo.
         body: |_| json!("no photo"),
-        done: 415,
+        status: 415,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/identify",
         who: Roles(REVIEW),
         body: |_| json!({}),
-        done: 200,
+        status: 200,
     },
     // Only one person has confirmed this nominee's identity, so the review is rejected.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews",
         who: Roles(REVIEW),
         body: |_| json!({ "verdict": "accept" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/remove",
         who: Roles(&["chair"]),
         body: |_| json!({ "cause": "died" }),
-        done: 200,
+        status: 200,
     },
     // This nominee is still on the roll.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/match",
         who: Roles(&["chair"]),
         body: |_| json!({ "unit": unit("101"), "name": "李四" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen",
         who: Roles(REVIEW),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/withdraw",
         who: Roles(REVIEW),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/candidates",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
     // No nominee has been approved. The nomination tests cover the success cases.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/candidates/lots",
         who: Roles(&["chair"]),
         body: |_| json!({ "source": "双色球开奖号码", "seed_from": "2100-01-01T00:00:00Z" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike",
         who: Roles(&["chair"]),
         body: |_| json!({ "name": "张三", "cause": "withdrew" }),
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/candidates/lots/seed",
         who: Roles(&["chair"]),
         body: |_| json!({ "seed": "03 08 11" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/publish-candidates",
         who: Roles(&["chair"]),
         body: |_| json!({ "rule": "strokes" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/nominations/code",
         who: Anybody,
         body: |_| json!({ "unit": unit("101"), "name": "张三" }),
-        done: 202,
+        status: 202,
     },
     // These requests have no valid code. The nomination tests cover the success cases.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/nominations/code/again",
         who: Anybody,
         body: |_| json!({ "unit": unit("101"), "name": "张三", "challenge": "none" }),
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/nominations",
         who: Anybody,
@@ -311,71 +311,71 @@ pub(super) const TABLE: &[Known] = &[
                 "form": form()
             })
         },
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/nominations/{number}",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/public/nominations/{number}",
         who: Anybody,
         body: |_| form(),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/nominations/{number}/photo",
         who: Anybody,
         body: |_| json!("no photo"),
-        done: 415,
+        status: 415,
     },
     // A self-nomination needs no consent.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/nominations/{number}/consent/code",
         who: Anybody,
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/nominations/{number}/consent",
         who: Anybody,
         body: |_| json!({ "challenge": "none", "code": "123456", "form": form() }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/nominations/{number}/withdraw",
         who: Anybody,
         body: none,
-        done: 204,
+        status: 204,
     },
     // Nothing is published here.
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/candidates",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/candidates/lots",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/candidates/photos/{photo}",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
 ];

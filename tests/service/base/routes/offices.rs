@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::Who::{Anybody, Roles, SignedIn};
-use super::{Known, ROLES, Who, World, about, code, none, request, routes};
+use super::{ROLES, RouteCase, Who, World, about, code, none, request, routes};
 use crate::accounts::offices::{assign, create, invite};
 use crate::base::lists::escaped;
 use crate::stories;
@@ -33,7 +33,7 @@ impl Office {
         assign(operator, community, &id);
         let invitation =
             operator.post(&format!("/api/v1/offices/{id}/invitations"), &json!({})).ok(201);
-        let staff = server.accepts(&invite(operator, &id));
+        let staff = server.accept_invitation(&invite(operator, &id));
         (Self { id, district, invitation: invitation["id"].as_str().unwrap().to_owned() }, staff)
     }
 
@@ -53,12 +53,12 @@ const fn route(
     path: &'static str,
     who: Who,
     body: fn(&World<'_>) -> Value,
-    done: u16,
-) -> Known {
-    Known { method, path, who, body, done }
+    status: u16,
+) -> RouteCase {
+    RouteCase { method, path, who, body, status }
 }
 
-pub(super) const TABLE: &[Known] = &[
+pub(super) const TABLE: &[RouteCase] = &[
     route("GET", "/api/v1/offices", SignedIn, none, 200),
     route(
         "POST",
@@ -107,7 +107,7 @@ fn a_subdistrict_office_can_only_access_its_own_communities(server: &Server) {
     let own = &world.people["street"];
     let next_door = create(operator, "street", "南湖街道", Some(&world.office.district));
     assign(operator, &world.other, &next_door);
-    let neighbour = server.accepts(&invite(operator, &next_door));
+    let neighbour = server.accept_invitation(&invite(operator, &next_door));
     let is_secret = |text: &str| {
         [world.community.as_str(), world.office.id.as_str(), "湖光小区"]
             .iter()
@@ -228,7 +228,7 @@ fn a_subdistrict_office_can_only_access_its_own_communities(server: &Server) {
         .send()
         .ok(204);
     assert_eq!(has_supervisor(), false);
-    server.accepts(&invite(operator, &world.office.district));
+    server.accept_invitation(&invite(operator, &world.office.district));
     assert_eq!(has_supervisor(), true);
 
     let polls = |words: &str| {

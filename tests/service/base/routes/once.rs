@@ -1,6 +1,6 @@
 //! Checks that every route that documents `Idempotency-Key` honours it.
 
-use super::{Known, Route, World, allowed, code, request, routes};
+use super::{Route, RouteCase, World, allowed, code, request, routes};
 use crate::base::document::{document, operations};
 use crate::stories;
 use crate::support::server::Server;
@@ -8,7 +8,7 @@ use crate::support::server::Server;
 /// The routes that document an idempotency key.
 fn idempotent_routes() -> Vec<Route> {
     let described = operations(&document());
-    let named = |known: &Known| {
+    let named = |known: &RouteCase| {
         let found =
             described.iter().find(|(path, method, _)| known.path == path && known.method == method);
         let parameters = found.unwrap().2["parameters"].as_array().cloned().unwrap_or_default();
@@ -31,7 +31,7 @@ fn repeating_a_post_with_the_same_key_replays_the_response(server: &Server) {
         };
 
         // Errors are not stored, and images are validated before the key is.
-        if known.done >= 300 {
+        if known.status >= 300 {
             continue;
         }
         for bad in ["a b", "", &"k".repeat(101)] {
@@ -45,7 +45,7 @@ fn repeating_a_post_with_the_same_key_replays_the_response(server: &Server) {
         let key = format!("{at:0>100}");
         let first = with(&key).send();
         let again = with(&key).send();
-        assert_eq!(first.status, known.done, "{place}: {}", first.text);
+        assert_eq!(first.status, known.status, "{place}: {}", first.text);
         assert_eq!(
             (again.status, &again.text, again.header("etag")),
             (first.status, &first.text, first.header("etag")),

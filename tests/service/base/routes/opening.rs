@@ -4,17 +4,17 @@
 use serde_json::json;
 
 use super::Who::{Anybody, Roles};
-use super::{Known, ROLES, none};
+use super::{ROLES, RouteCase, none};
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/extend",
         who: Roles(&["chair"]),
         body: |_| json!({ "until": "2027-01-01T00:00:00Z" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/team",
         who: Roles(&["chair"]),
@@ -23,197 +23,197 @@ pub(super) const TABLE: &[Known] = &[
                 ["刘敏", "陈志远"].map(|name| json!({ "name": name, "side": "owners" }));
             json!({ "chair_side": "office", "colleagues": colleagues, "key_holders": "team" })
         },
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/team",
         who: Roles(&["operator", "chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
     // The first place is the chair's, who needs no invitation.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/team/{place}/invitation",
         who: Roles(&["chair"]),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/team/trustee-link",
         who: Roles(&["chair", "member"]),
         body: none,
-        done: 201,
+        status: 201,
     },
     // Most of these routes reject a draft poll.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/trustees",
         who: Roles(&["chair"]),
         body: |_| json!({ "singles": ["赵书记"] }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/trustees",
         who: Roles(&ROLES),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link",
         who: Roles(&["chair"]),
         body: none,
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters",
         who: Roles(&["chair"]),
         body: |_| json!({ "made_by": "authority" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/voters",
         who: Roles(&ROLES),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters/export",
         who: Roles(&["chair"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters/points",
         who: Roles(&["chair"]),
         body: |_| json!("{\"format\":\"yepiao/points/v1\",\"points\":[],\"uuid\":\"x\"}"),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip",
         who: Roles(&["chair"]),
         body: |_| json!({ "because": "lost" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/slips/print",
         who: Roles(&["chair"]),
         body: |_| json!({}),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/send",
         who: Roles(&["chair"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/void",
         who: Roles(&["chair"]),
         body: |_| json!({ "because": "misdelivered" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/voters/{number}/slip/code",
         who: Roles(&["chair"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/slips/sheet",
         who: Roles(&["chair"]),
         body: |_| json!({}),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
         who: Roles(&["chair", "member", "teller", "canvasser"]),
         body: |_| json!({ "serial": "K7P4-92XD", "how": "in_person" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back",
         who: Roles(&["chair", "member", "teller", "canvasser"]),
         body: |_| json!({ "because": "other_slip" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/slips/deliveries",
         who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list",
         who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/opening",
         who: Roles(&["chair"]),
         body: |_| json!({}),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/opening",
         who: Roles(&ROLES),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/trustee/table",
         who: Anybody,
         body: |_| json!({ "secret": "nobody has this" }),
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/trustee/messages",
         who: Anybody,
         body: |_| json!({ "secret": "nobody has this", "step": 1, "message": "{}" }),
-        done: 410,
+        status: 410,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/trustees",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/jwks.json",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/opening/{file}",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
 ];

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::Known;
+use super::RouteCase;
 use super::Who::Roles;
 use crate::support::pictures::PAPER;
 
@@ -18,50 +18,50 @@ fn the_paper(_: &super::World<'_>) -> Value {
     json!({ "serial": "K7P4-92XD" })
 }
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers",
         who: Roles(SEE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers",
         who: Roles(TELLER),
         body: |_| json!({ "count": 3 }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/list",
         who: Roles(TELLER),
         body: none,
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/issue",
         who: Roles(TELLER),
         body: |_| json!({ "building": "1号楼" }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/hand-over",
         who: Roles(&["teller", "canvasser"]),
         body: the_paper,
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/return",
         who: Roles(TELLER),
         body: |_| json!({ "serial": "K7P4-92XD", "envelope": "sound" }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/tally",
         who: Roles(TELLER),
@@ -71,55 +71,55 @@ pub(super) const TABLE: &[Known] = &[
                 "questions": []
             })
         },
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/totals",
         who: Roles(SEE),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
         who: Roles(SEE),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/forms",
         who: Roles(TELLER),
         body: |_| json!({ "building": "1号楼" }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/scan",
         who: Roles(TELLER),
         body: |_| json!(PAPER),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/scan",
         who: Roles(SEE),
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/seal",
         who: Roles(TELLER),
         body: |_| json!({ "scan": "00" }),
-        done: 403,
+        status: 403,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",
         who: Roles(TELLER),
         body: |_| json!({ "reason": "住院" }),
-        done: 403,
+        status: 403,
     },
 ];

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::Who::{Anybody, Roles};
-use super::{Known, Who, World, none};
+use super::{RouteCase, Who, World, none};
 use crate::governance::petitions::with_code;
 use crate::support::server::Server;
 
@@ -30,9 +30,9 @@ const fn route(
     path: &'static str,
     who: Who,
     body: fn(&World<'_>) -> Value,
-    done: u16,
-) -> Known {
-    Known { method, path, who, body, done }
+    status: u16,
+) -> RouteCase {
+    RouteCase { method, path, who, body, status }
 }
 
 macro_rules! public {
@@ -42,7 +42,7 @@ macro_rules! public {
 }
 
 /// The petition tests cover the routes that need a valid code or signer token.
-pub(super) const TABLE: &[Known] = &[
+pub(super) const TABLE: &[RouteCase] = &[
     route(
         "GET",
         "/api/v1/communities/{community}/petitions",

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::Who::{Anybody, Roles};
-use super::{Known, ROLES};
+use super::{ROLES, RouteCase};
 use crate::support::server::{Person, Server};
 
 /// Polls in every state that the routes need. Each transition gets its own poll.
@@ -117,57 +117,57 @@ fn none(_: &super::World<'_>) -> Value {
 const CHAIR: &[&str] = &["chair"];
 const PREPARE: &[&str] = &["chair", "member"];
 
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls",
         who: Roles(&ROLES),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls",
         who: Roles(PREPARE),
         body: |_| poll_body(),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}",
         who: Roles(&ROLES),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/steps",
         who: Roles(&ROLES),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/road",
         who: Roles(&ROLES),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/preview",
         who: Roles(&["chair"]),
         body: |world| json!({ "step": "publish_roll", "roll_version": world.version }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/rules",
         who: Roles(&ROLES),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/rules",
         who: Roles(CHAIR),
@@ -182,30 +182,30 @@ pub(super) const TABLE: &[Known] = &[
                 }]
             })
         },
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/contact",
         who: Roles(PREPARE),
         body: |_| json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/publish-roll",
         who: Roles(CHAIR),
         body: |world| json!({ "roll_version": world.version }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/open-nomination",
         who: Roles(CHAIR),
         body: |_| json!({ "override_reason": "街道同意" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/announce",
         who: Roles(CHAIR),
@@ -216,153 +216,153 @@ pub(super) const TABLE: &[Known] = &[
                 "override_reason": "街道同意"
             })
         },
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/go-back",
         who: Roles(CHAIR),
         body: |_| json!({ "to": "draft", "reason": "名册有误" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/cancel",
         who: Roles(CHAIR),
         body: |_| json!({ "reason": "不再需要" }),
-        done: 200,
+        status: 200,
     },
     // This poll is neither announced nor cancelled. The lifecycle tests cover the success cases.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/open",
         who: Roles(CHAIR),
         body: |_| json!({ "override_reasons": { "notice": "街道同意" } }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/begin-again",
         who: Roles(CHAIR),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/next",
         who: Roles(PREPARE),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/next",
         who: Roles(PREPARE),
         body: |_| poll_body(),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/rules",
         who: Roles(&ROLES),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/rules",
         who: Roles(CHAIR),
         body: |_| json!({ "changes": [] }),
-        done: 200,
+        status: 200,
     },
     // There is no result yet. The end-to-end tests cover the success cases.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/revote",
         who: Roles(CHAIR),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/run-off",
         who: Roles(CHAIR),
         body: none,
-        done: 409,
+        status: 409,
     },
     // These rules break ties by a run-off. The tie tests cover drawing lots.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/tie-lot",
         who: Roles(CHAIR),
         body: |_| json!({ "source": "双色球开奖号码", "seed_from": "2100-01-01T00:00:00Z" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/tie-lot/seed",
         who: Roles(CHAIR),
         body: |_| json!({ "seed": "03 08 11" }),
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/tie-lot",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/staff",
         who: Roles(&["operator", "chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
         who: Roles(CHAIR),
         body: none,
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
         who: Roles(CHAIR),
         body: none,
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}",
         who: Roles(PREPARE),
         body: |_| poll_body(),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/objections",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
         who: Roles(&["supervisor"]),
         body: none,
         // The objection is about the roll.
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
         who: Roles(PREPARE),
@@ -373,101 +373,101 @@ pub(super) const TABLE: &[Known] = &[
                 "answer": "已按房产证改正"
             })
         },
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/communities/{community}/polls",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/steps",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/rules",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/rules.toml",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/roll",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/roll/corrections",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/shares",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/shares",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/shares/sheet",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/shares/workbook",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/stairs",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
     // The package does not exist until the poll is announced.
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/package.json",
         who: Anybody,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/objection-answers",
         who: Roles(PREPARE),
@@ -481,20 +481,20 @@ pub(super) const TABLE: &[Known] = &[
                 }
             })
         },
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/polls/{poll}/objections",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/public/polls/{poll}/objections",
         who: Anybody,
         body: |_| objection(),
-        done: 201,
+        status: 201,
     },
 ];

@@ -3,37 +3,43 @@
 use serde_json::json;
 
 use super::Who::{Roles, SignedIn};
-use super::{Known, WAITING, World, none};
+use super::{RouteCase, WAITING, World, none};
 
 /// The path of the import under test.
 fn import(world: &World<'_>) -> String {
     format!("/api/v1/communities/{}/roll/imports/{}", world.community, world.import.borrow())
 }
 
-pub(super) const TABLE: &[Known] = &[
-    Known { method: "GET", path: "/api/v1/roll-template", who: SignedIn, body: none, done: 200 },
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
+        method: "GET",
+        path: "/api/v1/roll-template",
+        who: SignedIn,
+        body: none,
+        status: 200,
+    },
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/words",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/roll/words/{word}",
         who: Roles(&["chair", "member"]),
         body: none,
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/imports",
         who: Roles(&["chair", "member"]),
         body: |_| json!(WAITING),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/import-rows",
         who: Roles(&["chair", "member"]),
@@ -42,72 +48,72 @@ pub(super) const TABLE: &[Known] = &[
                 json!({ "building": "1", "room": "101", "area_centi_m2": 8956, "name": "张三" });
             json!({ "rows": [row] })
         },
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}/rows",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}/corrections",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/imports/{import}/rows/look",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "line": 2 }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/roll/imports/{import}/columns",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "columns": { "专有面积": "area" } }),
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/imports/{import}/decisions",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "line": 2, "action": "leave_out", "reason": "重复" }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}/decisions",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}/causes",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/imports/{import}/causes/decisions",
         who: Roles(&["chair", "member"]),
@@ -116,16 +122,16 @@ pub(super) const TABLE: &[Known] = &[
             let cause = causes["causes"][0]["id"].as_str().unwrap_or("decided");
             json!({ "cause": cause, "actions": [{ "action": "confirm", "code": "id_missing" }] })
         },
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}/causes/question",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/imports/{import}/causes/answers",
         who: Roles(&["chair", "member"]),
@@ -137,23 +143,23 @@ pub(super) const TABLE: &[Known] = &[
                 "answer": "confirm"
             })
         },
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}/columns",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}/questions",
         who: Roles(&["chair", "member"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/imports/{import}/answers",
         who: Roles(&["chair", "member"]),
@@ -162,147 +168,147 @@ pub(super) const TABLE: &[Known] = &[
             let file = &shown["file_digest"].as_str().unwrap()[..6];
             json!(format!("编号,请填：证件号码\nR1-2-{file},990104194702218134\n"))
         },
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/imports/{import}/changes",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/roll/imports/{import}/decisions/{decision}",
         who: Roles(&["chair", "member"]),
         body: none,
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/imports/{import}/take",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "parking_as_area": true }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/roll/imports/{import}",
         who: Roles(&["chair", "member"]),
         body: none,
-        done: 204,
+        status: 204,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/versions",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/versions/{version}",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/versions/{version}/voters",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/versions/{version}/changes",
         who: Roles(&["chair", "member", "supervisor", "teller", "auditor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/versions/{version}/overlaps",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/versions/{version}/overlaps/{pair}",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "reason": "夫妻一方单独所有" }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/namesakes/look",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/namesakes/answers",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "base": "none", "answers": [{ "question": "none", "verdict": "same" }] }),
-        done: 412,
+        status: 412,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/buildings",
         who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/card",
         who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/units",
         who: Roles(&["chair", "member", "supervisor", "teller", "canvasser"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/units/{unit}/look",
         who: Roles(&["chair", "member", "supervisor", "canvasser"]),
         body: |_| json!({ "purpose": "call" }),
-        done: 200,
+        status: 200,
     },
     // This correction changes nothing, so the next route can use the same unit.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/units/{unit}/correct",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "reason": "核对无误" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/units/{unit}/preview",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "reason": "核对无误" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/roll/versions/{version}/preview",
         who: Roles(&["chair", "member"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/roll/versions/{version}/restore",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "base": "another", "reason": "收错了文件" }),
-        done: 412,
+        status: 412,
     },
 ];

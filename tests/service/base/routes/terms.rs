@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::Who::{Anybody, Roles};
-use super::{Known, Who, World, none};
+use super::{RouteCase, Who, World, none};
 use crate::support::server::{Person, Server};
 
 const KEEPERS: Who = Roles(&["chair", "supervisor"]);
@@ -30,22 +30,22 @@ fn member(world: &World<'_>, position: usize) -> Value {
 }
 
 /// It comes last, because its last route replaces the term.
-pub(super) const TABLE: &[Known] = &[
-    Known {
+pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
         method: "GET",
         path: "/api/v1/public/communities/{community}/terms/current",
         who: Anybody,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/terms",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/terms/{term}",
         who: KEEPERS,
@@ -56,98 +56,98 @@ pub(super) const TABLE: &[Known] = &[
                 "director": member(world, 1)
             })
         },
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "PUT",
         path: "/api/v1/communities/{community}/terms/{term}/members/{member}",
         who: KEEPERS,
         body: |_| json!({ "name": "周武" }),
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/terms/{term}/members",
         who: KEEPERS,
         body: |_| json!({ "name": "孙七" }),
-        done: 202,
+        status: 202,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/terms/{term}/events",
         who: KEEPERS,
         body: |world| json!({ "kind": "resigned", "member": member(world, 2) }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "DELETE",
         path: "/api/v1/communities/{community}/terms/{term}/events/{event}",
         who: KEEPERS,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/terms/{term}/invitations",
         who: KEEPERS,
         body: |world| json!({ "member": member(world, 0) }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/term-proposals",
         who: Roles(&["chair", "member", "supervisor", "operator"]),
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/term-proposals/{proposal}/confirm",
         who: SECOND_PARTIES,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/term-proposals/{proposal}/reject",
         who: SECOND_PARTIES,
         body: none,
-        done: 404,
+        status: 404,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/me/hand-overs",
         who: Who::SignedIn,
         body: none,
-        done: 200,
+        status: 200,
     },
-    Known {
+    RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/terms/{term}/hand-over/print",
         who: Roles(&["chair", "member", "supervisor"]),
         body: none,
-        done: 200,
+        status: 200,
     },
     // The director has no account.
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/terms/{term}/hand-over",
         who: KEEPERS,
         body: none,
-        done: 409,
+        status: 409,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/terms/{term}/polls",
         who: Roles(&["chair", "member"]),
         body: |world| json!({ "purpose": "recall", "recalls": [{ "member": member(world, 0) }] }),
-        done: 201,
+        status: 201,
     },
-    Known {
+    RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/terms",
         who: KEEPERS,
         body: |world| committee(world.server),
-        done: 201,
+        status: 201,
     },
 ];

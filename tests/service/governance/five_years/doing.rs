@@ -30,7 +30,7 @@ impl<'s> Simulation<'s> {
         let meeting = format!("{path}/meetings/{}", task["subject"].as_str().unwrap_or_default());
         match text(&task["kind"]) {
             "name_team" => drop(self.find_colleague()),
-            "roll_missing" => drop(chair.takes(&self.community, write_roll().as_bytes())),
+            "roll_missing" => drop(chair.import_roll(&self.community, write_roll().as_bytes())),
             "poll_missing" => {
                 let election = json!({
                     "type": "committee",
@@ -61,7 +61,7 @@ impl<'s> Simulation<'s> {
                     .post(&self.term_path("/invitations"), &json!({ "member": task["member"] }))
                     .ok(201);
                 self.successor =
-                    Some(self.server.accepts(&secret(text(&invitation["link"]))).login);
+                    Some(self.server.accept_invitation(&secret(text(&invitation["link"]))).login);
             }
             "post_rules" => {
                 let mut entry =
@@ -126,7 +126,7 @@ impl<'s> Simulation<'s> {
                         .send()
                         .ok(204);
                 }
-                chair.brings(&self.community, "property_company");
+                chair.add_staff(&self.community, "property_company");
             }
             "fill_seat" => drop(
                 chair.post(&self.term_path("/polls"), &json!({ "purpose": "by_election" })).ok(201),
@@ -152,7 +152,7 @@ impl<'s> Simulation<'s> {
     pub(super) fn find_colleague(&mut self) -> Person<'s> {
         let colleague = match &self.colleague {
             Some(login) => self.sign_in(login),
-            None => self.chair.brings(&self.community, "member"),
+            None => self.chair.add_staff(&self.community, "member"),
         };
         self.colleague = Some(colleague.login.clone());
         colleague

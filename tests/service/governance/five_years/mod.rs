@@ -85,8 +85,8 @@ fn items(value: &Value) -> &[Value] {
 impl<'s> Simulation<'s> {
     fn new(server: &'s Server) -> Self {
         let operator = server.operator();
-        let community = operator.founds("湖光小区");
-        let chair = operator.brings(&community, "chair");
+        let community = operator.create_community("湖光小区");
+        let chair = operator.add_staff(&community, "chair");
         let Office { overview, login: clerk } = supervise(server, &community);
         Self {
             server,
@@ -97,7 +97,7 @@ impl<'s> Simulation<'s> {
             successor: None,
             colleague: None,
             tellers: Vec::new(),
-            clerk: server.signs_in(&clerk, PASSWORD),
+            clerk: server.sign_in(&clerk, PASSWORD),
             overview,
             notices: BTreeMap::new(),
             nominations: Vec::new(),
@@ -111,7 +111,7 @@ impl<'s> Simulation<'s> {
     }
 
     fn sign_in(&self, login: &str) -> Person<'s> {
-        self.server.signs_in(login, PASSWORD)
+        self.server.sign_in(login, PASSWORD)
     }
 
     fn term(&self) -> Value {
@@ -209,7 +209,7 @@ impl<'s> Simulation<'s> {
         match event {
             Event::Contract => {
                 self.post_contract("2023-10-01", "2028-09-30");
-                self.chair.brings(&self.community, "property_company");
+                self.chair.add_staff(&self.community, "property_company");
             }
             Event::Meeting => {
                 self.chair

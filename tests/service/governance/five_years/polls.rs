@@ -78,7 +78,7 @@ impl<'s> Simulation<'s> {
             "lock_opening" => drop(chair.post(&format!("{path}/opening"), &json!({})).ok(201)),
             "name_tellers" => {
                 while self.tellers.len() < 2 {
-                    self.tellers.push(chair.brings(&self.community, "teller"));
+                    self.tellers.push(chair.add_staff(&self.community, "teller"));
                 }
                 for teller in &self.tellers {
                     poll.office("PUT", teller, "teller").ok(204);

@@ -96,7 +96,7 @@ fn a_sale_a_revocation_or_a_newer_check_ends_a_check(server: &Server) {
     let sold = write_roll(6)
         .replace(owner(1)["name"].as_str().unwrap(), "赵买家")
         .replace(&number(1), &number(99));
-    poll.chair.takes(&poll.community, sold.as_bytes());
+    poll.chair.import_roll(&poll.community, sold.as_bytes());
     assert_ended(1, "roll_changed");
 
     let voter = &open.voters[2];
@@ -141,7 +141,7 @@ fn an_id_check_allows_voting_only_for_its_owner_and_if_the_poll_offers_checks(se
 
     // The chair puts their own name beside an owner's ID number, and shows their own ID card.
     let edited = write_roll(3).replace(owner(1)["name"].as_str().unwrap(), "李组长");
-    poll.chair.takes(&poll.community, edited.as_bytes());
+    poll.chair.import_roll(&poll.community, edited.as_bytes());
     let impostor = json!({ "unit": owner(1)["unit"], "name": "李组长" });
     try_pass(1, &phone.get_checked(poll, &teller, &impostor)).problem(403, "check_missing");
 
@@ -230,21 +230,21 @@ fn a_verified_owner_without_a_phone_number_can_report_issues_and_read_old_record
 fn an_id_check_cannot_be_used_to_vote_once_its_witness_is_a_candidate(server: &Server) {
     let election = Election::nominating(server);
     let poll = Announced {
-        chair: server.signs_in(&election.chair.login, PASSWORD),
+        chair: server.sign_in(&election.chair.login, PASSWORD),
         community: election.community.clone(),
         poll: election.poll.clone(),
         path: election.path(),
         waited: 0,
     };
     let account = json!({
-        "secret": poll.chair.invites(&poll.community, "teller"),
+        "secret": poll.chair.invite(&poll.community, "teller"),
         "login": "zhang-san",
         "name": "张三",
         "phone": "13900000001",
         "password": PASSWORD
     });
     server.post("/api/v1/invitations/accept", &account).ok(201);
-    let future_candidate = server.signs_in("zhang-san", PASSWORD);
+    let future_candidate = server.sign_in("zhang-san", PASSWORD);
     poll.office("PUT", &future_candidate, "teller").ok(204);
     let colleague = poll.appoints("teller");
 
@@ -261,7 +261,7 @@ fn an_id_check_cannot_be_used_to_vote_once_its_witness_is_a_candidate(server: &S
         phone
     });
     for room in ["101", "102", "103", "104", "105"] {
-        election.accept(&election.nominates(room, &form()));
+        election.accept(&election.nominate(room, &form()));
     }
     election.publish().ok(200);
     election.announce().ok(200);

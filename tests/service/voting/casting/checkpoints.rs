@@ -22,7 +22,7 @@ fn checkpoints_in_the_backup_folder_reveal_what_a_restore_lost() {
     let disk = tempfile::tempdir().unwrap();
     let folder = disk.path().join("backups");
     let backup_dir = ["--backup-dir", folder.to_str().unwrap()];
-    let server = Server::of_the_program_with(None, &backup_dir);
+    let server = Server::spawn_with(None, &backup_dir);
     let open = Open::new(&server, 3);
     let poll = open.poll.poll.clone();
     let file = folder.join(format!("checkpoints/{poll}.txt"));
@@ -50,7 +50,7 @@ fn checkpoints_in_the_backup_folder_reveal_what_a_restore_lost() {
     let open = open.put_away();
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, printed.lines().next().unwrap()]).ok();
-    let server = server.serving(&restored);
+    let server = server.restarted_on(&restored);
     let mut open = open.on(&server, 0);
 
     let secrets = server.folder().join("secrets.toml");
@@ -70,7 +70,7 @@ fn checkpoints_in_the_backup_folder_reveal_what_a_restore_lost() {
         )
     };
 
-    assert!(resume(&[]).impossible().contains("is missing 1 entries"));
+    assert!(resume(&[]).expect_error().contains("is missing 1 entries"));
     assert_eq!(
         fs::read_to_string(&file).unwrap(),
         before_loss,

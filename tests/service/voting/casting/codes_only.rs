@@ -11,7 +11,7 @@ use crate::voting::casting::world::Open;
 
 #[test]
 fn other_messages_are_refused_when_the_provider_only_sends_codes() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let provider = Gateway::new();
     add_keys(&server.folder().join("secrets.toml"));
     let endpoint = provider.url.split('/').take(3).collect::<Vec<_>>().join("/");
@@ -22,7 +22,7 @@ fn other_messages_are_refused_when_the_provider_only_sends_codes() {
         ["--sms-signature", "速通互联验证码"],
         ["--sms-templates", "3"],
     ];
-    let server = server.started_again_with(flags.as_flattened());
+    let server = server.restarted_with(flags.as_flattened());
 
     let sms = server.get("/api/v1/public/service").ok(200)["sms"].clone();
     assert_eq!((&sms["codes_only"], &sms["signature"]), (&json!(true), &json!("速通互联验证码")));
@@ -57,5 +57,5 @@ fn other_messages_are_refused_when_the_provider_only_sends_codes() {
         )
         .ok(200);
     assert_eq!(chair.get(&messages).ok(200)["items"], json!([]));
-    provider.is_quiet();
+    provider.assert_no_requests();
 }

@@ -30,7 +30,7 @@ fn cast(server: &Server, path: &str, ready: &PreparedBallot) -> Option<Answer> {
 
 /// Kills the server repeatedly during casting. `shift` varies the point at which it is killed.
 fn check_power_cuts(postgres: Option<Database>, shift: usize) {
-    let mut server = Server::of_the_program(postgres);
+    let mut server = Server::spawn(postgres);
     let (path, phi, opening, ready): (String, String, Opening, Vec<PreparedBallot>) = {
         let open = Open::new(&server, VOTERS);
         let teller = open.poll.appoints("teller");
@@ -121,7 +121,7 @@ fn check_power_cuts(postgres: Option<Database>, shift: usize) {
     assert!(verify_receipts() > 1 + u64::from(VOTERS), "the close");
 
     // Even the most verbose log contains no tokens or credentials.
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     assert!(log.contains("answered"));
     for ready in &ready {
         let (head, rest) = ready.ballot.split_once("\"credential\":\"").unwrap();

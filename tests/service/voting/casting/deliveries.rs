@@ -92,7 +92,7 @@ fn whoever_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
     let path = deliveries_path(&open, "");
     first.post(&path, &named("nobody")).problem(422, "field_invalid");
     first
-        .post(&path, &named(&open.poll.chair.brings(&open.poll.community, "auditor").id))
+        .post(&path, &named(&open.poll.chair.add_staff(&open.poll.community, "auditor").id))
         .problem(422, "field_invalid");
     assert_eq!(first.post(&path, &named(&second.id)).ok(201)["handed_by"], json!(second.id));
     for staff in [&first, &second] {
@@ -190,7 +190,7 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
     let unknown = json!({ "serial": "ABCDEFGH", "how": "post" });
     canvasser.post(&deliveries_path(&open, ""), &unknown).problem(403, "slip_unknown");
     chair
-        .brings(&open.poll.community, "auditor")
+        .add_staff(&open.poll.community, "auditor")
         .get(&deliveries_path(&open, ""))
         .problem(403, "forbidden");
 

@@ -48,7 +48,7 @@ pub(super) fn assert_each_logged_once(
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
 fn a_full_disk_rejects_new_ballots_and_loses_none() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let open = Open::new(&server, 24);
     let ready = prepare_ballots(&open);
     let log = std::path::PathBuf::from(format!(
@@ -89,19 +89,19 @@ fn a_full_disk_rejects_new_ballots_and_loses_none() {
 #[ignore = "needs PostgreSQL"]
 fn casting_resumes_after_a_database_restart() {
     let database = Database::new();
-    let server = Server::of_the_program(Some(database));
+    let server = Server::spawn(Some(database));
     let open = Open::new(&server, 24);
     let ready = prepare_ballots(&open);
 
     let mut acknowledged = BTreeMap::new();
     for (index, PreparedBallot { token, ballot, hints }) in ready.iter().enumerate() {
         match index {
-            6 => server.postgres().goes_away(),
-            10 => server.postgres().comes_back(),
+            6 => server.postgres().go_offline(),
+            10 => server.postgres().go_online(),
             // Restart the database between two ballots.
             16 => {
-                server.postgres().goes_away();
-                server.postgres().comes_back();
+                server.postgres().go_offline();
+                server.postgres().go_online();
             }
             _ => {}
         }

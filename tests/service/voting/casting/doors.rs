@@ -163,7 +163,7 @@ fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
     let poll = &open.poll;
     let voter = &open.voters[0];
     let visits = path(&open, "visits");
-    let canvasser = poll.chair.brings(&poll.community, "canvasser");
+    let canvasser = poll.chair.add_staff(&poll.community, "canvasser");
     assign_buildings(&open, &canvasser, &json!(["1栋"]));
     let attests = || open.attest(&canvasser, voter, &open.page(voter).pairing);
     let tasks =
@@ -184,7 +184,7 @@ fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
     // Any canvasser can confirm owners until the chair appoints someone to the poll, and can
     // deliver slips until a canvasser is appointed.
     attests().ok(204);
-    poll.office("PUT", &poll.chair.brings(&poll.community, "teller"), "teller").ok(204);
+    poll.office("PUT", &poll.chair.add_staff(&poll.community, "teller"), "teller").ok(204);
     tap().ok(200);
     attests().problem(403, "not_serving");
     poll.office("PUT", &canvasser, "canvasser").ok(204);
@@ -205,7 +205,7 @@ fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
     canvasser
         .post(
             "/api/v1/invitations/join",
-            &json!({ "secret": poll.chair.invites(&poll.community, "canvasser") }),
+            &json!({ "secret": poll.chair.invite(&poll.community, "canvasser") }),
         )
         .ok(204);
     attests().problem(403, "not_serving");
@@ -253,7 +253,9 @@ fn the_delivery_register_lists_recipients_attempts_and_the_public_notice(server:
         photo.header("content-type") == Some("image/jpeg") && !photo.text.contains(pictures::GPS)
     );
     assert!(
-        server.stolen().is_none_or(|disk| !disk.contains("钱多多") && !disk.contains("M17 23"))
+        server
+            .raw_database()
+            .is_none_or(|disk| !disk.contains("钱多多") && !disk.contains("M17 23"))
     );
 
     chair

@@ -9,7 +9,7 @@ use serde_json::json;
 
 use super::world::Open;
 use crate::support::cluster::{is_root, programs};
-use crate::support::server::{Answer, Said, Server, program};
+use crate::support::server::{Answer, CommandOutput, Server, program};
 use crate::support::wait::wait_for_some;
 
 /// Runs each line of its input as a command and answers with its exit code. When the input ends, it
@@ -113,7 +113,7 @@ pub(super) fn retry_while_busy(ask: impl Fn() -> Answer) -> Answer {
 }
 
 /// Runs an operator command against the service's database.
-pub(super) fn run_command(server: &Server, command: &[&str]) -> Said {
+pub(super) fn run_command(server: &Server, command: &[&str]) -> CommandOutput {
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
     let service = ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap()];
@@ -126,7 +126,7 @@ fn a_poll_resumes_automatically_after_a_failover_only_if_nothing_was_lost() {
     let mut servers = Servers::new();
     let url = servers.url(&["a", "b", "c", "d"]);
     let replication_args = ["--replication", "synchronous"];
-    let server = Server::of_the_program_with(None, &replication_args).serving(&url);
+    let server = Server::spawn_with(None, &replication_args).restarted_on(&url);
     let open = Open::new(&server, 4);
     let teller = open.poll.appoints("teller");
     let votes: Vec<_> = open
@@ -164,7 +164,7 @@ fn a_poll_resumes_automatically_after_a_failover_only_if_nothing_was_lost() {
     assert!(doctor(&server).out.contains("BAD   restoration mark"));
 
     let resume = ["admin", "resume", "--without-checkpoint", &open.poll.poll];
-    assert!(run_command(&server, &resume).impossible().contains("is missing 1 entries"));
+    assert!(run_command(&server, &resume).expect_error().contains("is missing 1 entries"));
     run_command(&server, &[&resume[..], &["--accept-loss"]].concat()).ok();
     let public = open.path("").trim_end_matches('/').to_owned();
     assert_eq!(server.get(&public).ok(200)["losses"][0]["index"], open.promise(&lost).leaf.index);
@@ -185,7 +185,7 @@ fn a_poll_resumes_automatically_after_a_failover_only_if_nothing_was_lost() {
         "{before_start:?}"
     );
 
-    let server = server.started_again_with(&[]);
+    let server = server.restarted_with(&[]);
     let open = open.on(&server, 0);
     cast(&open, 3).problem(503, "restored");
     run_command(&server, &["admin", "resume", "--without-checkpoint", &open.poll.poll]).ok();

@@ -32,12 +32,12 @@ fn assert_retryable(answer: &Answer) {
 #[ignore = "needs initdb; needs the right to mount a disk"]
 fn a_full_postgres_disk_rejects_new_ballots_and_loses_none() {
     let mut disk = SmallDisk::new(DISK_MIB);
-    let server = Server::of_the_program(None).serving(disk.url());
+    let server = Server::spawn(None).restarted_on(disk.url());
     let open = Open::new(&server, BALLOTS);
     let ready = prepare_ballots(&open);
 
     // Leave room in the write-ahead log, so that only the tables run out of space.
-    disk.with_a_fresh_segment();
+    disk.switch_wal_segment();
     let mut acknowledged: BTreeMap<usize, Value> = BTreeMap::new();
     let mut rejected: usize = 0;
     for (index, PreparedBallot { token, ballot, hints }) in ready.iter().enumerate() {
@@ -80,7 +80,7 @@ fn a_full_postgres_disk_rejects_new_ballots_and_loses_none() {
 #[ignore = "needs initdb; needs the right to mount a disk"]
 fn no_receipt_is_issued_while_postgres_cannot_write_its_wal() {
     let mut disk = SmallDisk::new(DISK_MIB);
-    let server = Server::of_the_program(None).serving(disk.url());
+    let server = Server::spawn(None).restarted_on(disk.url());
     let open = Open::new(&server, BALLOTS);
     let ready = prepare_ballots(&open);
     let cast = |index: usize| {
@@ -92,7 +92,7 @@ fn no_receipt_is_issued_while_postgres_cannot_write_its_wal() {
 
     // With no room for the next WAL segment, PostgreSQL crashes and fails to recover.
     disk.fill();
-    disk.needs_another_segment();
+    disk.exhaust_wal_space();
     for index in BALLOTS_BEFORE_FULL..BALLOTS_BEFORE_FULL + 2 {
         assert_retryable(&cast(index));
     }

@@ -50,10 +50,10 @@ struct Meter<'s> {
 impl Meter<'_> {
     fn measure<T>(&self, step: &str, work: impl FnOnce() -> T) -> T {
         let begun = Instant::now();
-        let before = self.server.total_processor();
+        let before = self.server.total_cpu_time();
         let done = work();
         let wall_time = begun.elapsed();
-        let cpu_time = self.server.total_processor() - before;
+        let cpu_time = self.server.total_cpu_time() - before;
         let memory = self.server.memory();
 
         eprintln!(
@@ -75,7 +75,7 @@ impl Meter<'_> {
     /// access. Lists are also searched and exported as spreadsheets.
     fn read_everything(&self, stage: &str, logins: &[String], ids: &[(&str, &str)]) {
         let staff: Vec<_> =
-            logins.iter().map(|login| self.server.signs_in(login, PASSWORD)).collect();
+            logins.iter().map(|login| self.server.sign_in(login, PASSWORD)).collect();
         let lists = paths("/api/v1/", Some("count"));
         let mut patterns = paths("/api/v1/", None);
         patterns.extend(SHEETS.iter().map(|sheet| {
@@ -119,11 +119,12 @@ impl Meter<'_> {
 fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
     let server = meter.server;
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = meter.measure("sign in", || operator.brings(&community, "chair"));
+    let community = operator.create_community("湖光小区");
+    let chair = meter.measure("sign in", || operator.add_staff(&community, "chair"));
 
     let file = estate(flats);
-    let import = meter.measure("upload the roll", || chair.uploads(&community, file.as_bytes()));
+    let import =
+        meter.measure("upload the roll", || chair.upload_roll(&community, file.as_bytes()));
     for rest in ["", "/causes", "/changes", "/columns", "/questions", "/rows?state=waiting"] {
         meter.measure_answer(&format!("look at the import{rest}"), || {
             chair.get(&format!("{import}{rest}"))
@@ -210,7 +211,7 @@ fn vote_online(desk: &Desk<'_>) {
     let open = &desk.open;
     let percent = usize::try_from(env_numbers("ONLINE", &[60])[0]).unwrap();
     for batch in open.voters[open.voters.len() * (100 - percent) / 100..].chunks(1000) {
-        let witness = desk.server.signs_in(&desk.tellers[1].login, PASSWORD);
+        let witness = desk.server.sign_in(&desk.tellers[1].login, PASSWORD);
         for_each_parallel(
             4,
             batch,
@@ -278,9 +279,7 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
 /// or take more than twice as long per flat as in the smallest.
 fn compare_sizes(database: impl Fn() -> Option<Database>) {
     let sizes = env_numbers("FLATS", &[3_750, 37_500]);
-    let hold = |flats: &u32| {
-        hold_poll(&Server::of_the_program_with(database(), &["--log", "warn"]), *flats)
-    };
+    let hold = |flats: &u32| hold_poll(&Server::spawn_with(database(), &["--log", "warn"]), *flats);
     let costs: Vec<Vec<Cost>> = sizes.iter().map(hold).collect();
 
     // Steps shorter than a second are too noisy to compare.

@@ -133,7 +133,7 @@ fn a_cast_ballot_gets_a_receipt_that_matches_the_log(server: &Server) {
 
 fn two_instances_append_to_the_same_log_without_duplicates(server: &Server) {
     let open = Open::new(server, 8);
-    let beside = server.beside();
+    let beside = server.peer();
     beside.wait(open.poll.waited);
     let teller = open.poll.appoints("teller");
     let ready: Vec<(String, String, String)> = open

@@ -38,7 +38,7 @@ fn list_orders(acts: &[Act]) -> Vec<Vec<Act>> {
 
 /// The first account on a test server is the operator's.
 fn sign_in_operator(server: &Server) -> Person<'_> {
-    server.signs_in("person-0", PASSWORD)
+    server.sign_in("person-0", PASSWORD)
 }
 
 /// Resets a colleague's password and signs in as them.
@@ -47,7 +47,7 @@ fn take_over<'s>(open: &Open<'s>, superior: &Person<'_>, colleague: &Person<'_>)
     let reset = superior.request("POST", &path).send().ok(201);
     let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
     open.server.post("/api/v1/invitations/reset", &body).ok(204);
-    open.server.signs_in(&colleague.login, PASSWORD)
+    open.server.sign_in(&colleague.login, PASSWORD)
 }
 
 fn print_slip(open: &Open<'_>, printer: &Person<'_>, number: i64) -> Voter {
@@ -119,7 +119,7 @@ fn no_order_of_acts_gives_one_person_both_the_slip_and_the_check() {
     let server = Server::on_sqlite();
     let open = Open::of(&server, announce(&server, plans.len()));
     let [insider, colleague] = [(); 2].map(|()| open.poll.appoints("teller"));
-    let invitation = sign_in_operator(&server).invites(&open.poll.community, "chair");
+    let invitation = sign_in_operator(&server).invite(&open.poll.community, "chair");
     insider.post("/api/v1/invitations/join", &json!({ "secret": invitation })).ok(204);
 
     alter(&server, "DROP TRIGGER slip_printers_no_delete");

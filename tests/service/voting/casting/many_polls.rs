@@ -30,9 +30,9 @@ const COMMITS: &str = "yepiao_ballot_commits_total";
 fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
     let operator = server.operator();
     let begin = |_| {
-        let community = operator.founds("湖光小区");
-        let chair = operator.brings(&community, "chair");
-        let version = chair.takes(&community, roll(voters).as_bytes())["id"].clone();
+        let community = operator.create_community("湖光小区");
+        let chair = operator.add_staff(&community, "chair");
+        let version = chair.import_roll(&community, roll(voters).as_bytes())["id"].clone();
         let items = json!([{
             "type": "matter",
             "subject": "property_company",
@@ -53,7 +53,7 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
     server.wait(13 * DAY);
     let mut trustees = Vec::new();
     for poll in &mut polls {
-        poll.chair = server.signs_in(&poll.chair.login, PASSWORD);
+        poll.chair = server.sign_in(&poll.chair.login, PASSWORD);
         poll.waited = 13 * DAY;
         poll.step(
             "announce",
@@ -71,7 +71,7 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
 
     server.wait(21 * DAY);
     for poll in &mut polls {
-        poll.chair = server.signs_in(&poll.chair.login, PASSWORD);
+        poll.chair = server.sign_in(&poll.chair.login, PASSWORD);
         poll.waited = 34 * DAY;
     }
     polls
@@ -107,7 +107,7 @@ fn a_poll_is_loaded_once_and_the_least_used_is_evicted() {
         server.request("POST", &polls[poll].path("challenges")).send().ok(201)
     };
 
-    let roomy = server.beside();
+    let roomy = server.peer();
     std::thread::scope(|scope| {
         for request in 0..16 {
             let roomy = &roomy;
@@ -119,7 +119,7 @@ fn a_poll_is_loaded_once_and_the_least_used_is_evicted() {
     // The cache holds three of the four polls. The first is requested constantly, and the rest in
     // rotation.
     let limit = read_metric(&roomy, CACHED_BYTES) * 7 / 8;
-    let tight = server.beside_with_cache(limit);
+    let tight = server.peer_with_cache(limit);
     ask(&tight, 0);
     for other in [1, 2, 3, 1, 2, 3, 1, 2, 3] {
         ask(&tight, other);
@@ -171,7 +171,7 @@ fn closed_polls_cache_their_records_and_add_no_idle_work() {
     let backups = tempfile::tempdir().unwrap();
     let arguments =
         ["--backup-dir", backups.path().to_str().unwrap(), "--cache-mib", "16", "--log", "warn"];
-    let server = Server::of_the_program_with(None, &arguments);
+    let server = Server::spawn_with(None, &arguments);
     let without_polls = count_idle_statements(&server);
     let polls = open_polls(&server, 10, 3);
     server.wait(10 * DAY);

@@ -28,7 +28,7 @@ fn forget_origins(server: &Server) {
 
 fn a_slip_works_at_its_printed_address_and_the_new_one_but_no_other(server: &Server) {
     let open = Open::new(server, 4);
-    let moved = server.beside_at(NEW_ORIGIN);
+    let moved = server.peer_at(NEW_ORIGIN);
     let check = || {
         start_session(&open, &moved, ORIGIN).ok(201);
         start_session(&open, &moved, NEW_ORIGIN).ok(201);
@@ -44,7 +44,7 @@ fn a_slip_works_at_its_printed_address_and_the_new_one_but_no_other(server: &Ser
 
 #[test]
 fn doctor_names_the_address_on_slips_until_voting_ends() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let mut open = Open::new(&server, 4);
     let secrets = server.folder().join("secrets.toml");
     let find_note = |public_url: &str| {

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::organiser::of_room;
 use super::world::{Open, Page, Voter, last_four, name};
-use crate::base::privacy::nowhere;
+use crate::base::privacy::assert_not_leaked;
 use crate::stories;
 use crate::support::election::id_number;
 use crate::support::gateway::GatewayKey;
@@ -32,7 +32,7 @@ fn report(server: &Server, key: &GatewayKey, body: &Value) -> Answer {
 /// Reports a verified identity as the real-name service.
 fn report_identity(open: &Open<'_>, reference: &str, name: &str, last_four: &str) -> Answer {
     let body = json!({ "reference": reference, "name": name, "last_four": last_four });
-    report(open.server, &GatewayKey::of_real_names(), &body)
+    report(open.server, &GatewayKey::demo_identity(), &body)
 }
 
 fn levels(open: &Open<'_>, voter: &Voter) -> Value {
@@ -43,14 +43,14 @@ fn levels(open: &Open<'_>, voter: &Voter) -> Value {
 /// representative's ID number, and an owner with no ID number.
 fn announce_with_irregular_roll(server: &Server) -> Announced<'_> {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let file = format!(
         "楼栋,单元,房号,专有面积,权利人姓名,证件类型,证件号码,手机号\n\
         1,1,101,80.00,长春市湖光餐饮有限公司,居民身份证,{},13900000001\n1,1,102,80.00,业主丙,居民身份证,,13900000002\n",
         id_number(1),
     );
-    let import = chair.uploads(&community, file.as_bytes());
+    let import = chair.upload_roll(&community, file.as_bytes());
     let mut etag = "\"1\"".to_owned();
     for (line, code) in [(2, "id_check_digit"), (3, "id_missing")] {
         let request =
@@ -135,9 +135,9 @@ fn only_the_real_name_service_can_report_a_verification(server: &Server) {
         "name": format!("业主{}", name(0)),
         "last_four": last_four(0)
     });
-    let without = server.beside_without_real_names();
+    let without = server.peer_without_real_names();
     without.wait(open.poll.waited);
-    let key = GatewayKey::of_real_names();
+    let key = GatewayKey::demo_identity();
     let now = server.now().as_second();
     let bytes = body.to_string();
     let post_signed = |seconds: i64, name: &str, signature: &str| {
@@ -153,7 +153,7 @@ fn only_the_real_name_service_can_report_a_verification(server: &Server) {
 
     for (what, answer) in [
         ("nothing signed", server.post("/api/v1/identity/confirmations", &body)),
-        ("the gateway of messages", report(server, &GatewayKey::of_the_demo(), &body)),
+        ("the gateway of messages", report(server, &GatewayKey::demo(), &body)),
         ("another body", post_signed(now, &key.name, &key.says(now, b"{}"))),
         (
             "signed as a report about messages",
@@ -192,7 +192,7 @@ fn only_the_real_name_service_can_report_a_verification(server: &Server) {
 }
 
 fn real_name_verification_is_not_offered_unless_configured(server: &Server) {
-    let without = server.beside_without_real_names();
+    let without = server.peer_without_real_names();
     let mut open = Open::new(server, 2);
     without.wait(open.poll.waited);
     open.server = &without;
@@ -238,7 +238,7 @@ fn references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Se
         .problem(410, "reference_worthless");
 
     server.wait(24 * 3600);
-    let chair = server.signs_in(&open.poll.chair.login, PASSWORD);
+    let chair = server.sign_in(&open.poll.chair.login, PASSWORD);
     let again = chair
         .post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number }))
         .ok(200);
@@ -326,10 +326,10 @@ stories!(
 
 #[test]
 fn no_identity_data_leaks_into_logs_metrics_urls_or_the_database() {
-    let server = Server::of_the_program_with(None, &["--identity-url", REAL_NAMES]);
+    let server = Server::spawn_with(None, &["--identity-url", REAL_NAMES]);
     let open = Open::new(&server, 2);
     let voter = of_room(&open, "1-1-101");
-    let key = GatewayKey::of_real_names_in(&server.folder().join("secrets.toml"));
+    let key = GatewayKey::identity_from_file(&server.folder().join("secrets.toml"));
     let page = open.page(voter);
     let owner_name = format!("业主{}", name(0));
     let another = "欧阳无名";
@@ -365,16 +365,16 @@ fn no_identity_data_leaks_into_logs_metrics_urls_or_the_database() {
         ("name", another),
     ];
     for answer in &answers {
-        nowhere("an answer", &answer.text, &secrets);
+        assert_not_leaked("an answer", &answer.text, &secrets);
     }
     for path in server.asked() {
-        nowhere("an address", &path, &secrets);
+        assert_not_leaked("an address", &path, &secrets);
     }
-    nowhere("the database", &server.stolen().unwrap(), &secrets);
+    assert_not_leaked("the database", &server.raw_database().unwrap(), &secrets);
 
-    let log = server.stopped();
+    let log = server.stop_and_read_log();
     assert!(log.contains("\"answered\""), "requests are logged: {log}");
-    nowhere("the log", &log, &secrets);
-    nowhere("the log", &log, &[("name", &owner_name)]);
+    assert_not_leaked("the log", &log, &secrets);
+    assert_not_leaked("the log", &log, &[("name", &owner_name)]);
     assert!(!log.contains("fault"), "{log}");
 }

@@ -100,7 +100,7 @@ fn staff_who_issued_slips_cannot_confirm_voters(server: &Server) {
     open.attest(&open.poll.chair, voter, &page.pairing).problem(403, "forbidden");
 
     // The chair also becomes a teller.
-    let link = open.poll.chair.invites(&open.poll.community, "teller");
+    let link = open.poll.chair.invite(&open.poll.community, "teller");
     open.poll.chair.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
     open.poll.office("PUT", &open.poll.chair, "teller").ok(204);
     open.attest(&open.poll.chair, voter, &page.pairing).problem(403, "same_hand");
@@ -115,8 +115,8 @@ fn staff_who_only_printed_slips_cannot_confirm_voters(server: &Server) {
     let voter = &open.voters[0];
 
     // A second chair did not issue the slips, but sees credentials by printing one.
-    let second = server.signs_in(&operator.login, PASSWORD).brings(&open.poll.community, "chair");
-    let link = second.invites(&open.poll.community, "teller");
+    let second = server.sign_in(&operator.login, PASSWORD).add_staff(&open.poll.community, "chair");
+    let link = second.invite(&open.poll.community, "teller");
     second.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
     open.poll.office("PUT", &second, "teller").ok(204);
 
@@ -144,7 +144,7 @@ fn a_canvassers_buildings_match_in_any_spelling(server: &Server) {
     let canvasser = open.poll.appoints("canvasser");
     let turnout = || {
         server
-            .signs_in(&canvasser.login, PASSWORD)
+            .sign_in(&canvasser.login, PASSWORD)
             .get(&format!("{}/turnout", open.poll.path))
             .ok(200)
     };

@@ -42,11 +42,11 @@ fn connections() -> usize {
 /// Announces a poll with the reference ballot. Its nine candidates are nominated on paper.
 fn announce_reference_poll(server: &Server, voters: u32) -> Announced<'_> {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let members = [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
     let version =
-        chair.takes(&community, roll(voters).as_bytes())["id"].as_str().unwrap().to_owned();
+        chair.import_roll(&community, roll(voters).as_bytes())["id"].as_str().unwrap().to_owned();
 
     let polls = format!("/api/v1/communities/{community}/polls");
     let matter =
@@ -290,14 +290,14 @@ fn casts_per_second(server: &Server, engine: &str) {
     let mut cast = 0;
     let mut rate = 1;
     for batch in full.chunks(BATCH_SIZE) {
-        let teller = server.signs_in(&teller.login, PASSWORD);
+        let teller = server.sign_in(&teller.login, PASSWORD);
         let ready = prepare_ballots(&open, &teller, batch, hinted);
         rate = measure_throughput(&open, &ready);
         cast += batch.len();
         println!("{engine}, {mode}, up to ballot {cast}: {rate} casts/s");
     }
 
-    let teller = server.signs_in(&teller.login, PASSWORD);
+    let teller = server.sign_in(&teller.login, PASSWORD);
     let batch = &half[..half.len().min(BATCH_SIZE)];
     let ready = prepare_ballots(&open, &teller, batch, hinted);
     let p99 = measure_p99_latency(&open, &ready, rate / 2);
@@ -308,14 +308,11 @@ fn casts_per_second(server: &Server, engine: &str) {
 #[test]
 #[ignore = "measures; by hand"]
 fn casts_per_second_sqlite() {
-    casts_per_second(&Server::of_the_program_with(None, &BENCHMARK_ARGS), "SQLite");
+    casts_per_second(&Server::spawn_with(None, &BENCHMARK_ARGS), "SQLite");
 }
 
 #[test]
 #[ignore = "measures; by hand"]
 fn casts_per_second_postgres() {
-    casts_per_second(
-        &Server::of_the_program_with(Some(Database::durable()), &BENCHMARK_ARGS),
-        "PostgreSQL",
-    );
+    casts_per_second(&Server::spawn_with(Some(Database::durable()), &BENCHMARK_ARGS), "PostgreSQL");
 }

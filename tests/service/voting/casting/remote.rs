@@ -6,7 +6,7 @@ use yepiao::api::Rates;
 
 use super::organiser::{of_room, register_staff_phone};
 use super::world::{ORIGIN, Open, Page, Voter, last_four, roll};
-use crate::base::privacy::{has_code, nowhere};
+use crate::base::privacy::{assert_not_leaked, has_code};
 use crate::owners::claims::{of, submit};
 use crate::stories;
 use crate::support::election::{codes, next_code};
@@ -21,7 +21,7 @@ pub(super) const PHONE: &str = "13804310000";
 /// Advances to noon, because slips are not sent at night, and signs the chair in again.
 pub(crate) fn by_day<'s>(server: &'s Server, chair: &Person<'s>) -> Person<'s> {
     server.wait_until(12);
-    server.signs_in(&chair.login, PASSWORD)
+    server.sign_in(&chair.login, PASSWORD)
 }
 
 pub(crate) fn sends(chair: &Person<'_>, poll: &str, number: i64) -> Answer {
@@ -136,10 +136,10 @@ pub(super) fn count_stored_secrets(server: &Server) -> i64 {
 /// the chair, the community and the roll version.
 fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let file = format!("{}2,1,201,90.00,业主丙,,13804310008\n", roll(2));
-    let import = chair.uploads(&community, file.as_bytes());
+    let import = chair.upload_roll(&community, file.as_bytes());
     let act = |path: &str, etag: &str, body: &Value| {
         let answer = chair.request("POST", path).header("If-Match", etag).json(body).send();
         assert!(matches!(answer.status, 200 | 201), "{}", answer.text);
@@ -322,7 +322,7 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
     let without =
         [(of_room(&open, "2-1-201"), "13804310008"), (of_room(&open, "2-1-301"), "13804310009")];
     let chair = by_day(server, &open.poll.chair);
-    let teller = chair.brings(&open.poll.community, "teller");
+    let teller = chair.add_staff(&open.poll.community, "teller");
 
     for (voter, phone) in without {
         let refused =
@@ -411,7 +411,7 @@ fn a_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced(server
     let released = |before: usize| {
         // The phone gets one code a minute.
         server.wait(63);
-        sends(&server.signs_in(&chair.login, PASSWORD), &open.poll.path, voter.number).ok(202);
+        sends(&server.sign_in(&chair.login, PASSWORD), &open.poll.path, voter.number).ok(202);
         let serial = next_serial(server, before);
         let (challenge, code) = obtain_code(server, &serial);
         let body = release_credential(
@@ -516,7 +516,7 @@ fn guessing_serials_is_rate_limited_by_ip_address() {
 
 #[test]
 fn no_sms_slip_data_leaks_into_logs_metrics_urls_or_the_database() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let open = Open::new(&server, 2);
     let voter = of_room(&open, "1-1-101");
     let chair = by_day(&server, &open.poll.chair);
@@ -557,15 +557,15 @@ fn no_sms_slip_data_leaks_into_logs_metrics_urls_or_the_database() {
     ];
 
     for answer in &answers {
-        nowhere("an answer", &answer.text, &secrets);
+        assert_not_leaked("an answer", &answer.text, &secrets);
     }
     for path in server.asked() {
-        nowhere("an address", &path, &secrets);
+        assert_not_leaked("an address", &path, &secrets);
         assert!(!has_code(&path, &code), "an address holds the code");
     }
-    nowhere("the database", &server.stolen().unwrap(), &secrets);
-    let log = server.stopped();
+    assert_not_leaked("the database", &server.raw_database().unwrap(), &secrets);
+    let log = server.stop_and_read_log();
     assert!(log.contains("\"answered\""), "requests are logged: {log}");
-    nowhere("the log", &log, &secrets);
+    assert_not_leaked("the log", &log, &secrets);
     assert!(!log.contains("fault"), "{log}");
 }

@@ -19,7 +19,7 @@ const DAY: u32 = 24 * 3600;
 /// Advances the clock to the given hour and signs the chair in again.
 fn sign_in_at_hour<'s>(server: &'s Server, chair: &Person<'s>, hour: i64) -> Person<'s> {
     server.wait_until(hour);
-    server.signs_in(&chair.login, PASSWORD)
+    server.sign_in(&chair.login, PASSWORD)
 }
 
 /// Gives a voter a printed slip.

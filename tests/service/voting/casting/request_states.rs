@@ -283,7 +283,7 @@ fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Ser
     let by_sms = ask(&open, "sms", Some(PHONE)).ok(201);
     sends(&open.poll.chair, &open.poll.path, of_room(&open, "1-1-101").number).ok(202);
     assert_eq!(read_by_ticket(&open, &by_sms)["state"], "sent");
-    assert!(!server.stolen().unwrap_or_default().contains(NEW_PHONE));
+    assert!(!server.raw_database().unwrap_or_default().contains(NEW_PHONE));
 
     open.poll.step("cancel", &json!({ "reason": "改期" }));
     assert_eq!(act_on(&open, &pending, "look").ok(200)["callbacks"], json!([]));
@@ -319,7 +319,7 @@ stories!(
 
 #[test]
 fn the_owner_is_notified_by_sms_when_a_request_is_handled() {
-    let server = Server::of_the_program_with(None, &["--sms-templates", "4"]);
+    let server = Server::spawn_with(None, &["--sms-templates", "4"]);
     let mut open = Open::new(&server, 2);
     open.poll.chair = by_day(&server, &open.poll.chair);
     assert_eq!(

@@ -95,7 +95,7 @@ fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
         .chair
         .post(&invitations, &json!({ "role": "canvasser", "buildings": ["2"] }))
         .ok(201);
-    let canvasser = server.accepts(&secret(link["link"].as_str().unwrap()));
+    let canvasser = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
     let own = list_requests(&open.poll, &canvasser);
     assert_eq!((own.len(), &task(&canvasser).unwrap()["count"]), (1, &json!(1)));
 

@@ -8,7 +8,7 @@ use crate::support::server::{PASSWORD, Server, program};
 
 #[test]
 fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let (path, waited, casts, copy, [oldest, early, late], receipt, chair) = {
         let open = Open::new(&server, 4);
         let teller = open.poll.appoints("teller");
@@ -75,7 +75,7 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
         ]);
         assert!(doctor.out.contains("BAD   copies and standbys"), "{}", doctor.out);
 
-        let server = server.serving(&database);
+        let server = server.restarted_on(&database);
         server.wait(waited);
         // Casting is paused, because the second ballot's log index is already on a receipt.
         cast(&server, 2).problem(503, "restored");
@@ -86,7 +86,7 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     // With no evidence newer than the backup, the poll resumes and the restore is made public.
     let server = serve_copy(server, "first.db");
     let tasks = || {
-        let work = server.signs_in(&chair, PASSWORD).get("/api/v1/work").ok(200).to_string();
+        let work = server.sign_in(&chair, PASSWORD).get("/api/v1/work").ok(200).to_string();
         ["restored", "log_waits"].map(|kind| work.contains(&format!(r#""kind":"{kind}""#)))
     };
     assert_eq!(tasks(), [true, true]);
@@ -125,7 +125,10 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     let server = serve_copy(server, "second.db");
     let poll = path.rsplit('/').next().unwrap();
     for shown in [&[early, late][..], &[early], &["--without-checkpoint", poll]] {
-        assert!(resume(&server, shown).impossible().contains("is missing 1 entries"), "{shown:?}");
+        assert!(
+            resume(&server, shown).expect_error().contains("is missing 1 entries"),
+            "{shown:?}"
+        );
     }
     cast(&server, 2).problem(503, "restored");
     resume(&server, &["--accept-loss", early]).ok();
@@ -136,7 +139,7 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     assert_eq!(submit_receipt(&server).ok(202), json!({ "has_vote": false }));
     assert_eq!(server.get(&path).ok(200)["lost_receipts"], 1);
     for shown in [early, receipt_file] {
-        assert!(resume(&server, &[shown]).impossible().contains("is missing 1 entries"));
+        assert!(resume(&server, &[shown]).expect_error().contains("is missing 1 entries"));
     }
     assert!(
         resume(&server, &["--accept-loss", receipt_file])
@@ -152,7 +155,7 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
     // The user version (https://www.sqlite.org/fileformat.html#the_database_header).
     bytes[60..64].fill(0);
     std::fs::write(&unmarked, bytes).unwrap();
-    let server = server.serving(&format!("sqlite:{}", unmarked.display()));
+    let server = server.restarted_on(&format!("sqlite:{}", unmarked.display()));
     server.wait(waited);
     cast(&server, 2).ok(201);
     assert_eq!(submit_receipt(&server).ok(201), json!({ "index": 3, "has_vote": false }));
@@ -162,14 +165,14 @@ fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
 /// Only one of the two polls receives ballots after the backup.
 #[test]
 fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently() {
-    let server = Server::of_the_program(None);
+    let server = Server::spawn(None);
     let file = |name: &str| server.folder().join(name);
     let save = |name: &str, path: &str| std::fs::write(file(name), server.get(path).text).unwrap();
     let copy = file("copy.db");
     let (other, open, casts) = {
         let operator = server.operator();
         let other = Open::by(&server, &operator, 0, 2);
-        let operator = server.signs_in(&operator.login, PASSWORD);
+        let operator = server.sign_in(&operator.login, PASSWORD);
         let open = Open::by(&server, &operator, other.poll.waited, 4);
         let teller = open.poll.appoints("teller");
         let casts: Vec<(String, String)> = open
@@ -200,7 +203,7 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
         output.contains("yepiao admin resume") && output.contains("may have been lost"),
         "{output}"
     );
-    let server = server.serving(&restored);
+    let server = server.restarted_on(&restored);
     let mut open = open.on(&server, 0);
 
     let secrets = server.folder().join("secrets.toml");
@@ -225,7 +228,7 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
     assert_eq!(server.get(&other).status, 200, "it does not wait for the other one");
     open.cast(&casts[2].0, &casts[2].1, None).problem(503, "restored");
 
-    let output = resume(&[late.to_str().unwrap()]).impossible();
+    let output = resume(&[late.to_str().unwrap()]).expect_error();
     assert!(
         output.contains("is missing 1 entries") && output.contains("--accept-loss"),
         "{output}"

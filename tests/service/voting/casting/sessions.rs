@@ -114,8 +114,8 @@ fn property_company_staff_cannot_confirm_voters(server: &Server) {
         .chair
         .post(&invitations, &json!({ "role": "auditor", "property_staff": true }))
         .ok(201);
-    let manager = server.accepts(&secret(link["link"].as_str().unwrap()));
-    let link = open.poll.chair.invites(&open.poll.community, "teller");
+    let manager = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
+    let link = open.poll.chair.invite(&open.poll.community, "teller");
     manager.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
 
     let page = open.page(voter);

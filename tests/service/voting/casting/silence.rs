@@ -102,7 +102,7 @@ fn casting_recovers_from_a_stalled_connection_or_frozen_instance() {
     let database = Database::migrated();
     let (relay, url) = Relay::start(&database)
         .expect("the relay needs the tests' own cluster: unset TEST_DATABASE_URL");
-    let server = Server::of_the_program(Some(database));
+    let server = Server::spawn(Some(database));
     let direct = server.database().to_owned();
 
     let matter =
@@ -120,7 +120,7 @@ fn casting_recovers_from_a_stalled_connection_or_frozen_instance() {
     }));
 
     let open = open.put_away();
-    let server = server.serving(&url);
+    let server = server.restarted_on(&url);
     let open = open.on(&server, 0);
     let cast = |voter: usize| {
         retry_while_busy(|| open.cast(&votes[voter].0, &votes[voter].1, None)).ok(201)
@@ -163,7 +163,7 @@ fn casting_recovers_from_a_stalled_connection_or_frozen_instance() {
 #[ignore = "needs PostgreSQL"]
 fn the_service_is_not_ready_until_a_read_only_database_becomes_writable() {
     let database = Database::migrated();
-    let server = Server::of_the_program(Some(database));
+    let server = Server::spawn(Some(database));
     let login = server.operator().login;
     let set_read_only = |value: &str| {
         let alter = format!("ALTER DATABASE %I SET default_transaction_read_only = {value}");
@@ -177,8 +177,8 @@ fn the_service_is_not_ready_until_a_read_only_database_becomes_writable() {
     };
 
     set_read_only("on");
-    server.postgres().goes_away();
-    server.postgres().comes_back();
+    server.postgres().go_offline();
+    server.postgres().go_online();
     retry_while_busy(|| server.get("/api/v1/public/polls")).ok(200);
     server.get("/health/ready").problem(503, "busy");
     server.try_sign_in(&login, PASSWORD).problem(503, "busy");

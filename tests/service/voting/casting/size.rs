@@ -69,9 +69,9 @@ impl Costs {
         let succeeds = || server.get(path).status == 200;
         // The first request warms the caches.
         let cost = succeeds().then(|| {
-            let before = server.processor();
+            let before = server.cpu_time();
             assert!((0..SAMPLES).all(|_| succeeds()));
-            (server.processor() - before) / SAMPLES
+            (server.cpu_time() - before) / SAMPLES
         });
         let row = self.rows.entry(format!("{stage}: {shown}")).or_default();
         row.resize(self.sizes.len() - 1, None);
@@ -144,13 +144,13 @@ fn simulate_turnout(server: &Server, poll: &str) {
 
 /// Measures a poll at each stage from the published roll to the published result.
 fn measure_poll(costs: &mut Costs, flats: u32) {
-    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let server = Server::spawn_with(None, &["--log", "warn"]);
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let begun = Instant::now();
     let version =
-        chair.takes(&community, estate(flats).as_bytes())["id"].as_str().unwrap().to_owned();
+        chair.import_roll(&community, estate(flats).as_bytes())["id"].as_str().unwrap().to_owned();
     eprintln!("{flats} flats: on the roll after {:.1?}", begun.elapsed());
 
     let polls = format!("/api/v1/communities/{community}/polls");
@@ -219,16 +219,16 @@ fn public_requests_by_size_of_the_estate() {
 #[test]
 #[ignore = "measures; by hand"]
 fn lists_of_the_desk() {
-    let server = Server::of_the_program_with(None, &["--log", "warn"]);
+    let server = Server::spawn_with(None, &["--log", "warn"]);
     let flats = env_numbers("FLATS", &[6_000])[0];
     let operator = server.operator();
     let communities = env_numbers("COMMUNITIES", &[20])[0];
     let mut people = Vec::new();
     for at in 0..communities {
-        let community = operator.founds(&format!("小区{at}"));
-        let chair = operator.brings(&community, "chair");
+        let community = operator.create_community(&format!("小区{at}"));
+        let chair = operator.add_staff(&community, "chair");
         let begun = Instant::now();
-        let import = chair.uploads(&community, estate(flats).as_bytes());
+        let import = chair.upload_roll(&community, estate(flats).as_bytes());
         let uploaded = begun.elapsed();
         let looked = slowest_response(&chair, &import);
         let listed = slowest_response(&chair, &format!("{import}/rows?state=waiting&limit=50"));
@@ -253,9 +253,9 @@ fn lists_of_the_desk() {
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open =
         Open::of(&server, Announced::of(&server, chair, community, &version, 0, &items, &[]));
-    let chair = server.signs_in(&open.poll.chair.login, PASSWORD);
+    let chair = server.sign_in(&open.poll.chair.login, PASSWORD);
     let community = &open.poll.community;
-    let teller = chair.brings(community, "teller");
+    let teller = chair.add_staff(community, "teller");
     chair
         .request("PUT", &format!("{}/staff/{}/roles/teller", open.poll.path, teller.id))
         .send()
@@ -288,7 +288,7 @@ fn lists_of_the_desk() {
     println!("{:.2?}: {card}", slowest_response(&chair, &card));
     println!(
         "work of {communities} communities: {:.2?}",
-        slowest_response(&server.signs_in(&operator.login, PASSWORD), "/api/v1/work")
+        slowest_response(&server.sign_in(&operator.login, PASSWORD), "/api/v1/work")
     );
 }
 
@@ -299,19 +299,19 @@ fn others_wait_while_a_roll_is_taken() {
     for (engine, database) in
         [("SQLite", None), ("PostgreSQL", Some(crate::support::cluster::Database::durable()))]
     {
-        let server = Server::of_the_program_with(database, &["--log", "warn"]);
+        let server = Server::spawn_with(database, &["--log", "warn"]);
         let operator = server.operator();
-        let community = operator.founds("湖光小区");
-        let chair = operator.brings(&community, "chair");
+        let community = operator.create_community("湖光小区");
+        let chair = operator.add_staff(&community, "chair");
         let file = estate(env_numbers("FLATS", &[60_000])[0]);
 
         let begun = Instant::now();
         let mut waits = Vec::new();
         std::thread::scope(|scope| {
-            let taking = scope.spawn(|| chair.takes(&community, file.as_bytes()));
+            let taking = scope.spawn(|| chair.import_roll(&community, file.as_bytes()));
             while !taking.is_finished() {
                 let asked = Instant::now();
-                operator.founds("南湖小区");
+                operator.create_community("南湖小区");
                 waits.push(asked.elapsed());
                 std::thread::sleep(Duration::from_millis(20));
             }

@@ -35,7 +35,7 @@ fn vote_online(desk: &Desk<'_>, voter: usize, seed: u8) {
 fn sign_in_again(desk: &mut Desk<'_>) {
     desk.open.poll.wait(desk.server, 0);
     for teller in &mut desk.tellers {
-        *teller = desk.server.signs_in(&teller.login, PASSWORD);
+        *teller = desk.server.sign_in(&teller.login, PASSWORD);
     }
 }
 
@@ -81,7 +81,7 @@ fn stairwell_turnout_names_canvassers_and_shows_them_only_their_buildings(server
         .chair
         .post(&invitations, &json!({ "role": "canvasser", "buildings": ["2号楼"] }))
         .ok(201);
-    let canvasser = server.accepts(&secret(link["link"].as_str().unwrap()));
+    let canvasser = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
 
     let stairs =
         open.poll.chair.get(&format!("{}/turnout", open.poll.path)).ok(200)["stairs"].take();

@@ -22,8 +22,8 @@ const RENTED: usize = 14;
 /// Announces a poll. `verdict` says whether the two owners called 王建国 are the same person.
 fn announce<'s>(server: &'s Server, verdict: Option<&str>) -> Announced<'s> {
     let operator = server.operator();
-    let community = operator.founds("棉纺厂宿舍");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("棉纺厂宿舍");
+    let chair = operator.add_staff(&community, "chair");
     let version = import_without_ids(&chair, &community, ROLL);
     if let Some(verdict) = verdict {
         let path = format!("/api/v1/communities/{community}");
@@ -71,7 +71,7 @@ fn merged_and_late_owners_each_count_once_in_the_result(server: &Server) {
     assert_eq!(open.voters.len(), 23);
     let teller = open.poll.appoints("teller");
     let chair = &open.poll.chair;
-    let member = chair.brings(&open.poll.community, "member");
+    let member = chair.add_staff(&open.poll.community, "member");
     let read_public = || server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200);
     let announced_roll = read_public()["roll"].clone();
     let voter = &open.voters[RENTED];
@@ -139,7 +139,7 @@ fn nobody_can_vote_for_a_flat_whose_owner_is_unknown(server: &Server) {
         .post(&format!("{}/mandates", open.poll.path), &help)
         .problem(409, "owner_unknown");
 
-    let member = chair.brings(&open.poll.community, "member");
+    let member = chair.add_staff(&open.poll.community, "member");
     let claim = register(server, &open.poll, "2-1-201", "林国栋");
     confirm(chair, &claim, "joins", Some("长房权字第1号")).ok(200);
     assert!(!read_community(&open.poll, "roll/units").contains("待**"));
@@ -158,8 +158,8 @@ fn nobody_can_vote_for_a_flat_whose_owner_is_unknown(server: &Server) {
 
 fn a_tenant_can_neither_sign_in_nor_join_a_recorded_vote(server: &Server) {
     let operator = server.operator();
-    let id = operator.founds_under("棉纺厂宿舍", "national");
-    let chair = operator.brings(&id, "chair");
+    let id = operator.create_community_with_rules("棉纺厂宿舍", "national");
+    let chair = operator.add_staff(&id, "chair");
     let roll = "楼栋,单元,房号,专有面积,权利人姓名,手机号\n\
         1,1,101,56.80,不详,13900000001\n1,1,102,72.35,李秀英,13900000002\n";
     import_without_ids(&chair, &id, roll.as_bytes());

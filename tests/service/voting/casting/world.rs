@@ -103,7 +103,7 @@ impl DetachedPoll {
     pub(crate) fn on<'s>(self, server: &'s Server, later: u32) -> Open<'s> {
         let waited = self.waited + later;
         server.catch_up(waited);
-        let chair = server.signs_in(&self.chair, PASSWORD);
+        let chair = server.sign_in(&self.chair, PASSWORD);
         let poll = Announced {
             chair,
             community: self.community,

@@ -79,7 +79,7 @@ fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
     let office = supervise(server, &poll.community);
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), ["record_answer soon"]);
     assert_eq!(
-        list_filing_tasks(&read_list(&server.signs_in(&office.login, PASSWORD), &poll.community)),
+        list_filing_tasks(&read_list(&server.sign_in(&office.login, PASSWORD), &poll.community)),
         ["record_answer soon"]
     );
 

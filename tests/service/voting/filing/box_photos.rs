@@ -26,7 +26,7 @@ fn the_chair_can_add_missing_box_photos_but_not_delete_them(server: &Server) {
         || list_kinds(&read_list(chair, &desk.open.poll.community)).contains(&"upload_box_photos");
     assert_eq!((read_gap(), has_task()), (json!(["缺开箱照片", true]), true));
 
-    desk.upload_document(&chair.brings(&desk.open.poll.community, "auditor"), "boxes")
+    desk.upload_document(&chair.add_staff(&desk.open.poll.community, "auditor"), "boxes")
         .problem(403, "forbidden");
     desk.upload_document(chair, "offline").problem(403, "forbidden");
     let photo = desk.upload_document(chair, "boxes").ok(201);

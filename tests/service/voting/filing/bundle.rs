@@ -230,9 +230,10 @@ fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Serve
 
 fn attachments_are_in_the_bundle_but_not_in_the_record(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
-    let version = chair.takes(&community, roll(4).as_bytes())["id"].as_str().unwrap().to_owned();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    let version =
+        chair.import_roll(&community, roll(4).as_bytes())["id"].as_str().unwrap().to_owned();
     let contract = pdf("the contract");
     let annexes = [("../合同", &contract), ("屋顶", &crate::support::pictures::photo(60, 80))].map(
         |(title, file)| attach(&chair, &format!("/api/v1/communities/{community}"), title, file),

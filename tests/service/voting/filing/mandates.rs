@@ -5,7 +5,7 @@ use yepiao::election::envelope::EnvelopeCounts;
 use yepiao::election::record::RecordStage;
 
 use super::{assert_invalid_field, with_fields};
-use crate::base::privacy::nowhere;
+use crate::base::privacy::assert_not_leaked;
 use crate::stories;
 use crate::support::election::with_check_digit;
 use crate::support::server::{Answer, Server, secret};
@@ -90,8 +90,10 @@ fn proxy_limits_exclusions_and_expiry_are_enforced(server: &Server) {
         .chair
         .post(&format!("/api/v1/communities/{}/invitations", poll.community), &invitation)
         .ok(201);
-    let manager =
-        server.accepts(&secret(invited["link"].as_str().unwrap())).get("/api/v1/me").ok(200);
+    let manager = server
+        .accept_invitation(&secret(invited["link"].as_str().unwrap()))
+        .get("/api/v1/me")
+        .ok(200);
     desk.record_mandate(0, &with_fields(&proxy, &json!({ "agent": manager["name"] })))
         .problem(409, "proxy_banned");
 
@@ -124,11 +126,11 @@ fn proxy_limits_exclusions_and_expiry_are_enforced(server: &Server) {
         .map(|own| own["state"].clone())
         .collect();
     assert_eq!(states, json!(["expired", "withdrawn", "scan_missing", "expired"]));
-    for text in [Some(listed.text), server.stolen()].into_iter().flatten() {
-        nowhere("list or database", &text, &[("name", "司马代理"), ("ID number", ID)]);
+    for text in [Some(listed.text), server.raw_database()].into_iter().flatten() {
+        assert_not_leaked("list or database", &text, &[("name", "司马代理"), ("ID number", ID)]);
     }
 
-    let auditor = poll.chair.brings(&poll.community, "auditor");
+    let auditor = poll.chair.add_staff(&poll.community, "auditor");
     auditor
         .get(&desk.poll_path(&format!("documents/{}", first["folder"].as_str().unwrap())))
         .problem(403, "forbidden");

@@ -246,7 +246,7 @@ fn tellers_are_reminded_of_hand_overs_while_they_can_record_them(server: &Server
     desk.open
         .poll
         .wait(server, u32::try_from((end - server.now().as_millisecond()) / 1000 - 3600).unwrap());
-    desk.tellers[0] = server.signs_in(&desk.tellers[0].login, PASSWORD);
+    desk.tellers[0] = server.sign_in(&desk.tellers[0].login, PASSWORD);
     assert!(is_reminded(&desk));
 
     desk.advance_past_close();

@@ -36,7 +36,7 @@ fn fill_and_free_disk(
 ) {
     match &mut disk {
         Some(disk) => {
-            disk.with_a_fresh_segment();
+            disk.switch_wal_segment();
             disk.fill();
         }
         None => open.server.full_disk(Some(1)),
@@ -104,7 +104,7 @@ macro_rules! restart {
         let database = $database.to_owned();
         let then = $then;
         let detached = $open.put_away();
-        let $server = $server.serving(&database);
+        let $server = $server.restarted_on(&database);
         let $open = detached.on(&$server, 0);
         $server.wait(u32::try_from(then.as_second() + 1 - $server.now().as_second()).unwrap_or(0));
     };
@@ -171,7 +171,7 @@ fn run_poll_with_failures(server: Server, disk: Option<&mut SmallDisk>, spare: O
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
 fn the_record_verifies_despite_infrastructure_failures_on_sqlite() {
-    run_poll_with_failures(Server::of_the_program(None), None, None);
+    run_poll_with_failures(Server::spawn(None), None, None);
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn the_record_verifies_despite_infrastructure_failures_on_postgres() {
     let mut disk = SmallDisk::new(112);
     let spare = Database::new();
     run_poll_with_failures(
-        Server::of_the_program(None).serving(disk.url()),
+        Server::spawn(None).restarted_on(disk.url()),
         Some(&mut disk),
         Some(&spare),
     );

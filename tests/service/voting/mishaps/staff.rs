@@ -13,9 +13,9 @@ use crate::voting::polls::matter;
 
 /// Imports the wrong roll, restores the correct one and returns its version.
 fn import_wrong_roll_and_restore(chair: &Person<'_>, community: &str) -> String {
-    let member = chair.brings(community, "member");
-    let right = member.takes(community, roll(6).as_bytes());
-    let import = member.uploads(community, roll(1).as_bytes());
+    let member = chair.add_staff(community, "member");
+    let right = member.import_roll(community, roll(6).as_bytes());
+    let import = member.upload_roll(community, roll(1).as_bytes());
     let take = |body| {
         member
             .request("POST", &format!("{import}/take"))
@@ -46,12 +46,12 @@ fn post_notice_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
         .chair
         .post(&format!("/api/v1/communities/{}/invitations", poll.community), &invitation)
         .ok(201);
-    let login = server.accepts(&secret(link["link"].as_str().unwrap())).login;
+    let login = server.accept_invitation(&secret(link["link"].as_str().unwrap())).login;
 
     for (board, days) in BOARDS.into_iter().zip([0, 10]) {
         poll.wait(server, days * DAY);
         seen(
-            &server.signs_in(&login, PASSWORD),
+            &server.sign_in(&login, PASSWORD),
             &notice,
             &format!("place={}&seen=hangs", encoded(board)),
         )
@@ -61,12 +61,13 @@ fn post_notice_late<'s>(server: &'s Server, poll: &mut Announced<'s>) {
 }
 
 fn replace_chair<'s>(server: &'s Server, operator: &Person<'s>, poll: &mut Announced<'s>) {
-    let link = poll.chair.invites(&poll.community, "member");
-    let dismissed = std::mem::replace(&mut poll.chair, operator.brings(&poll.community, "chair"));
+    let link = poll.chair.invite(&poll.community, "member");
+    let dismissed =
+        std::mem::replace(&mut poll.chair, operator.add_staff(&poll.community, "chair"));
     let role = format!("/api/v1/communities/{}/staff/{}/roles/chair", poll.community, dismissed.id);
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
 
-    let dismissed = server.signs_in(&dismissed.login, PASSWORD);
+    let dismissed = server.sign_in(&dismissed.login, PASSWORD);
     dismissed
         .post("/api/v1/invitations/join", &json!({ "secret": link }))
         .problem(410, "invitation_worthless");
@@ -74,7 +75,7 @@ fn replace_chair<'s>(server: &'s Server, operator: &Person<'s>, poll: &mut Annou
 }
 
 fn reset_supervisor_password(server: &Server, operator: &Person<'_>, poll: &Announced<'_>) {
-    let supervisor = operator.brings(&poll.community, "supervisor");
+    let supervisor = operator.add_staff(&poll.community, "supervisor");
     let link = operator
         .request(
             "POST",
@@ -87,7 +88,7 @@ fn reset_supervisor_password(server: &Server, operator: &Person<'_>, poll: &Anno
         "password": "a-new-one-written-down"
     });
     assert!(server.post("/api/v1/invitations/reset", &reset).status < 300);
-    server.signs_in(&supervisor.login, "a-new-one-written-down").get(&poll.path).ok(200);
+    server.sign_in(&supervisor.login, "a-new-one-written-down").get(&poll.path).ok(200);
 }
 
 fn replace_teller_during_count(desk: &mut Desk<'_>, area: u64) {
@@ -100,7 +101,7 @@ fn replace_teller_during_count(desk: &mut Desk<'_>, area: u64) {
     };
     let scan = count(desk);
 
-    desk.tellers[1] = desk.open.poll.chair.brings(&desk.open.poll.community, "teller");
+    desk.tellers[1] = desk.open.poll.chair.add_staff(&desk.open.poll.community, "teller");
     desk.appoint(&desk.tellers[1], "teller").ok(204);
     desk.does(1, "seal", &scan).problem(403, "counted_by_others");
     desk.does(1, "begin-anew", &json!({ "reason": "计票人住院，不能签字" })).ok(200);
@@ -109,8 +110,8 @@ fn replace_teller_during_count(desk: &mut Desk<'_>, area: u64) {
 
 fn the_record_verifies_despite_staff_mistakes(server: &Server) {
     let operator = server.operator();
-    let community = operator.founds("湖光小区");
-    let chair = operator.brings(&community, "chair");
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
     let version = import_wrong_roll_and_restore(&chair, &community);
     let mut poll = Announced::of(
         server,
@@ -134,11 +135,11 @@ fn the_record_verifies_despite_staff_mistakes(server: &Server) {
     post_notice_late(server, &mut poll);
     let mut open = Open::after(server, poll, trustees, 11 * DAY + 60);
 
-    let operator = server.signs_in(&operator.login, PASSWORD);
+    let operator = server.sign_in(&operator.login, PASSWORD);
     replace_chair(server, &operator, &mut open.poll);
     reset_supervisor_password(server, &operator, &open.poll);
 
-    let tellers = [0, 1].map(|_| open.poll.chair.brings(&open.poll.community, "teller"));
+    let tellers = [0, 1].map(|_| open.poll.chair.add_staff(&open.poll.community, "teller"));
     let mut desk = Desk { server, open, tellers };
     for teller in &desk.tellers {
         desk.appoint(teller, "teller").ok(204);

@@ -71,7 +71,7 @@ fn announce_revote<'s>(
 
     let poll = begun["id"].as_str().unwrap().to_owned();
     let path = format!("/api/v1/communities/{}/polls/{poll}", before.community);
-    let chair = server.signs_in(&before.chair.login, PASSWORD);
+    let chair = server.sign_in(&before.chair.login, PASSWORD);
     let mut poll =
         Announced { chair, community: before.community.clone(), poll, path, waited: before.waited };
     start_revote(&poll.path).problem(409, "not_published");

@@ -21,7 +21,7 @@ fn elect<'s>(
     winners: &[&str],
     waited: &mut u32,
 ) -> Value {
-    let chair = server.signs_in(&estate.chair.login, PASSWORD);
+    let chair = server.sign_in(&estate.chair.login, PASSWORD);
     let term = current(&chair, &estate.community);
     let path = format!(
         "/api/v1/communities/{}/terms/{}/polls",
@@ -83,7 +83,7 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
     );
 
     // The list of elected members shows flats and phone numbers, and officers once they are chosen.
-    let chair = server.signs_in(&estate.chair.login, PASSWORD);
+    let chair = server.sign_in(&estate.chair.login, PASSWORD);
     let community = format!("/api/v1/communities/{}", estate.community);
     let print = || {
         chair

@@ -24,7 +24,7 @@ pub(super) struct Owner {
     pub(super) phone: &'static str,
 }
 
-/// The correct data of the single-flat owners. Flat 106 has the phone number that `Server::accepts`
+/// The correct data of the single-flat owners. Flat 106 has the phone number that `Server::accept_invitation`
 /// gives to all staff.
 pub(super) const OWNERS: [Owner; 11] = [
     Owner { building: "1", room: "101", area: 8050, name: "张三", phone: "13900000001" },
@@ -146,11 +146,12 @@ impl<'s> Estate<'s> {
     pub(super) fn new(server: &'s Server) -> Self {
         let operator = server.operator();
         // The national rules allow a tie to be broken by a second vote.
-        let community = operator.founds_under("湖光小区", "national");
-        let chair = operator.brings(&community, "chair");
-        let members = [chair.brings(&community, "member"), chair.brings(&community, "member")];
+        let community = operator.create_community_with_rules("湖光小区", "national");
+        let chair = operator.add_staff(&community, "chair");
+        let members =
+            [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
 
-        let import = chair.uploads(&community, messy_roll().as_bytes());
+        let import = chair.upload_roll(&community, messy_roll().as_bytes());
         let shown = chair.get(&import);
         let waiting =
             chair.get(&format!("{import}/rows?state=waiting&limit=200")).ok(200)["items"].clone();

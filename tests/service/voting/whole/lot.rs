@@ -28,7 +28,7 @@ fn tied_poll(server: &Server) -> Open<'_> {
     let chair = &voting.open.poll.chair;
     let community = &voting.open.poll.community;
     let office = json!({
-        "secret": chair.invites(community, "teller"),
+        "secret": chair.invite(community, "teller"),
         "login": "stands",
         "name": "张三",
         "phone": owner("张三").phone,
@@ -39,7 +39,7 @@ fn tied_poll(server: &Server) -> Open<'_> {
     let page = voting.open.page(voter);
     voting
         .open
-        .attest(&server.signs_in("stands", PASSWORD), voter, &page.pairing)
+        .attest(&server.sign_in("stands", PASSWORD), voter, &page.pairing)
         .problem(422, "candidate_serves");
 
     for (name, _) in BACKERS_OF_TIED {
@@ -178,11 +178,11 @@ fn a_reproducible_lot_breaks_a_tie(server: &Server) {
     wait_for("the term", || !terms::current(&open.poll.chair, &open.poll.community).is_null());
     assert_seated(&open);
 
-    let other = server.beside();
+    let other = server.peer();
     other.wait(open.poll.waited);
     assert_eq!(other.get(&public).ok(200), lot);
     let member =
-        server.signs_in(&open.poll.chair.login, PASSWORD).brings(&open.poll.community, "member");
+        server.sign_in(&open.poll.chair.login, PASSWORD).add_staff(&open.poll.community, "member");
     member
         .post(&format!("{}/tie-lot/seed", open.poll.path), &json!({ "seed": "1" }))
         .problem(403, "forbidden");

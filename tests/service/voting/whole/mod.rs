@@ -18,7 +18,7 @@ use crate::stories;
 use crate::support::election::id_number;
 use crate::support::pictures::PAPER;
 use crate::support::server::Server;
-use crate::upkeep::rehearsal::leaves_nothing;
+use crate::upkeep::rehearsal::assert_fully_erased;
 use crate::voting::casting::world::Open;
 use crate::voting::counting::falsified;
 use crate::voting::opening::{TRUSTEES, later};
@@ -163,7 +163,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
     let plan = json!({ "extend_until": later(poll.waited, 41) });
     let open = Open::with_plan(server, poll, &plan);
     assert_eq!(open.voters.len(), 13);
-    let beside = server.beside();
+    let beside = server.peer();
     beside.wait(open.poll.waited);
     let mut voting = Voting::new(open, candidates);
     let mut desk = Desk::new(&voting, 4);
@@ -303,7 +303,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
     again::vote_again(server, &voting.open.poll, &version, &took_part);
 
     // The elected committee convenes future polls.
-    let chair = server.signs_in(&voting.open.poll.chair.login, crate::support::server::PASSWORD);
+    let chair = server.sign_in(&voting.open.poll.chair.login, crate::support::server::PASSWORD);
     assert_eq!(
         chair.get(&format!("{}/next", voting.open.poll.path)).ok(200)["convener"],
         "owners_committee"
@@ -313,7 +313,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
 
     // This community now has every kind of data, so it is the best test of whether deleting a
     // rehearsal leaves anything behind.
-    leaves_nothing(server, &voting.open.poll.community);
+    assert_fully_erased(server, &voting.open.poll.community);
 }
 
 stories!(an_election_runs_from_a_messy_roll_file_to_a_final_result);

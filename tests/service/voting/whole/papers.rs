@@ -16,7 +16,7 @@ pub(super) struct Desk<'s> {
 impl<'s> Desk<'s> {
     pub(super) fn new(voting: &Voting<'s>, stock: u32) -> Self {
         let poll = &voting.open.poll;
-        let tellers = [0, 1].map(|_| poll.chair.brings(&poll.community, "teller"));
+        let tellers = [0, 1].map(|_| poll.chair.add_staff(&poll.community, "teller"));
         for teller in &tellers {
             poll.chair
                 .request("PUT", &format!("{}/staff/{}/roles/teller", poll.path, teller.id))
@@ -34,7 +34,7 @@ impl<'s> Desk<'s> {
         self.tellers = self
             .tellers
             .each_ref()
-            .map(|teller| voting.open.server.signs_in(&teller.login, PASSWORD));
+            .map(|teller| voting.open.server.sign_in(&teller.login, PASSWORD));
     }
 
     /// Has one teller issue a ballot and the other receive it. Returns the outcome.

@@ -26,7 +26,7 @@ fn self_nominate(election: &Election<'_>, server: &Server, who: &str) -> Nominee
         .post(&election.public("nominations/code"), &json!({ "unit": unit(&place), "name": name }));
     let code = next_code(server, phone, before);
     Nominee::of(
-        &election.tries((&place, name), &asked.ok(202)["challenge"], &code, &form()).ok(201),
+        &election.try_nominate(&place, name, &asked.ok(202)["challenge"], &code, &form()).ok(201),
     )
 }
 
@@ -87,7 +87,7 @@ pub(super) fn announce_draft<'s>(
     nominees: &[&str],
     mut waited: u32,
 ) -> (Announced<'s>, Vec<String>) {
-    let sign_in_again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
+    let sign_in_again = |person: &Person<'_>| server.sign_in(&person.login, PASSWORD);
     let chair = sign_in_again(&estate.chair);
     let members = estate.members.each_ref().map(sign_in_again);
     let version = &estate.version;

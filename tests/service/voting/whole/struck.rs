@@ -37,7 +37,7 @@ fn a_disqualified_candidates_seat_goes_to_the_next_in_line(server: &Server) {
     );
     strike_off(&poll.chair, &poll.path, place("丁一"), &sold).problem(409, "struck_already");
     poll.chair
-        .brings(&poll.community, "member")
+        .add_staff(&poll.community, "member")
         .post(&format!("{}/candidates/0/strike", poll.path), &sold)
         .problem(403, "forbidden");
 

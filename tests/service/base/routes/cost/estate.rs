@@ -268,7 +268,7 @@ fn measure_upload(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
         write_rows(flats).split_inclusive('\n').enumerate().map(drop_number).collect::<String>()
     );
     let upload = || {
-        let import = world.people["chair"].uploads(&world.community, file.as_bytes());
+        let import = world.people["chair"].upload_roll(&world.community, file.as_bytes());
         world.import.replace(import.rsplit('/').next().unwrap().to_owned())
     };
 
@@ -332,7 +332,8 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
 
     let create_passes = |operation: &str,
                          group: usize,
-                         code_path: &str, pass_path: &str,
+                         code_path: &str,
+                         pass_path: &str,
                          wrap: fn(Value) -> Value| {
         let prove = |flat: usize| {
             with_code(server, code_path, &identify(flat), &phone(flat), wrap(identify(flat)))
@@ -350,7 +351,8 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
     let passes = create_passes(
         "public_create_owner_pass",
         3,
-        &owner_code, &format!("{public}/owner/pass"),
+        &owner_code,
+        &format!("{public}/owner/pass"),
         |owner| owner,
     );
     let own = |method: &str, index: usize| {
@@ -381,7 +383,8 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
     let passes = create_passes(
         "petitions_create_signer_pass",
         4,
-        &signer_code, &signer_pass,
+        &signer_code,
+        &signer_pass,
         |owner| json!({ "owner": owner }),
     );
     let signature = format!("{public}/petitions/{petition}/signature");
@@ -476,7 +479,7 @@ fn measure_poll_reads(
 ) {
     meter.settle();
     let people =
-        [open.poll.chair.login.as_str(), teller].map(|login| open.server.signs_in(login, PASSWORD));
+        [open.poll.chair.login.as_str(), teller].map(|login| open.server.sign_in(login, PASSWORD));
 
     for operation in
         list_measured_reads().iter().filter(|operation| operation.known.path.contains("{poll}"))

@@ -123,7 +123,7 @@ impl<'s> Meter<'s> {
             return;
         }
 
-        let read = || self.server.processor() + self.read_postgres(false);
+        let read = || self.server.cpu_time() + self.read_postgres(false);
         let mut costs = Vec::new();
         while costs.len() < 2 {
             let before = read();
@@ -141,7 +141,8 @@ impl<'s> Meter<'s> {
         &self,
         operation: &str,
         circumstances: &'static str,
-        size: usize, with_ended: bool,
+        size: usize,
+        with_ended: bool,
         ask: &dyn Fn(usize),
     ) {
         if !is_wanted(operation) {
@@ -149,7 +150,7 @@ impl<'s> Meter<'s> {
         }
 
         ask(0);
-        let read = || self.server.processor() + self.read_postgres(with_ended);
+        let read = || self.server.cpu_time() + self.read_postgres(with_ended);
         let rounds = (0..ROUNDS).filter_map(|round| {
             let before = read();
             (1..=size).for_each(|index| ask(round * size + index));

@@ -11,7 +11,7 @@ use std::time::Instant;
 
 use self::kinds::{CONSTANT, MEASURED, READS_EVERYTHING};
 use self::meter::{Costs, Meter, is_wanted};
-use super::{Known, table};
+use super::{RouteCase, table};
 use crate::base::document::{document, operations};
 use crate::support::cluster::Database;
 use crate::support::server::Server;
@@ -24,7 +24,7 @@ const MAX_RATIO_OF_EVERYTHING: u128 = 1200;
 /// A route of the table, as the document describes it.
 struct Operation {
     id: String,
-    known: &'static Known,
+    known: &'static RouteCase,
     /// The query with which the staff console requests the first page.
     query: &'static str,
 }
@@ -104,7 +104,7 @@ fn read_sizes(variable: &str, otherwise: usize) -> Option<[usize; 2]> {
 /// Measures the service-wide routes with the given number of communities.
 fn measure_service(server: &Server, meter: &Meter<'_>, estates: usize) {
     let operator = server.operator();
-    (0..estates).for_each(|index| drop(operator.founds(&format!("小区{index}"))));
+    (0..estates).for_each(|index| drop(operator.create_community(&format!("小区{index}"))));
 
     // The first request verifies every audit log.
     let look = |_| drop(operator.get("/api/v1/system/checks?fresh=true").ok(200));
@@ -189,7 +189,7 @@ fn compare_sizes(
 
         let begun = Instant::now();
         let [small, large] = sizes.map(|size| {
-            let server = Server::of_the_program_with(create_database(), &["--log", "warn"]);
+            let server = Server::spawn_with(create_database(), &["--log", "warn"]);
             let meter = Meter::new(&server);
             measure(&server, &meter, size);
             meter.into_costs()

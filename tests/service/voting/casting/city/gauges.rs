@@ -170,7 +170,7 @@ impl<'s> Gauges<'s> {
 
     /// Measures the CPU time of the instances and their database while `work` runs.
     pub(super) fn measure<T>(&self, work: impl FnOnce() -> T) -> (T, Cost) {
-        let service = || self.instances.iter().map(Server::total_processor).sum::<Duration>();
+        let service = || self.instances.iter().map(Server::total_cpu_time).sum::<Duration>();
         let before = Cost { service: service(), postgres: self.postgres_cpu_time() };
         let result = work();
         let postgres = self.postgres_cpu_time().saturating_sub(before.postgres);

@@ -81,13 +81,13 @@ fn measure_city(engine: &'static str, instances: &[Server]) {
 #[test]
 #[ignore = "measures; by hand"]
 fn sqlite() {
-    measure_city("SQLite", &[Server::of_the_program_with(None, &BENCHMARK_ARGS)]);
+    measure_city("SQLite", &[Server::spawn_with(None, &BENCHMARK_ARGS)]);
 }
 
 #[test]
 #[ignore = "measures; by hand"]
 fn postgres() {
-    let first = Server::of_the_program_with(Some(Database::durable()), &BENCHMARK_ARGS);
-    let second = first.program_beside();
+    let first = Server::spawn_with(Some(Database::durable()), &BENCHMARK_ARGS);
+    let second = first.spawn_peer();
     measure_city("PostgreSQL", &[first, second]);
 }

@@ -68,8 +68,8 @@ pub(super) fn map_parallel<T: Sync, R: Send>(all: &[T], work: impl Fn(&T) -> R +
 impl<'s> City<'s> {
     pub(super) fn new(instances: &'s [Server]) -> Self {
         let operator = instances[0].operator();
-        let chair = operator.brings(&operator.founds("湖光小区"), "chair");
-        let teller = operator.brings(&operator.founds("南湖小区"), "chair");
+        let chair = operator.add_staff(&operator.create_community("湖光小区"), "chair");
+        let teller = operator.add_staff(&operator.create_community("南湖小区"), "chair");
         Self { instances, operator: operator.login, chair: chair.login, teller: teller.login }
     }
 
@@ -78,15 +78,15 @@ impl<'s> City<'s> {
     }
 
     pub(super) fn operator(&self) -> Person<'s> {
-        self.server().signs_in(&self.operator, PASSWORD)
+        self.server().sign_in(&self.operator, PASSWORD)
     }
 
     pub(super) fn chair(&self) -> Person<'s> {
-        self.server().signs_in(&self.chair, PASSWORD)
+        self.server().sign_in(&self.chair, PASSWORD)
     }
 
     pub(super) fn teller(&self) -> Person<'s> {
-        self.server().signs_in(&self.teller, PASSWORD)
+        self.server().sign_in(&self.teller, PASSWORD)
     }
 
     fn set_clocks(&self, time: Timestamp) {
@@ -159,7 +159,7 @@ impl<'s> City<'s> {
     ) -> Open<'s> {
         let server = self.server();
         poll.chair = chair.clone();
-        join(teller, &chair.invites(&poll.community, "teller"));
+        join(teller, &chair.invite(&poll.community, "teller"));
         poll.office("PUT", teller, "teller").ok(204);
 
         let printed = chair.post(&format!("{}/slips/print", poll.path), filter).ok(200);
@@ -189,9 +189,9 @@ fn create_community<'s>(
     name: &str,
     roll: &str,
 ) -> Announced<'s> {
-    let community = operator.founds(name);
-    join(chair, &operator.invites(&community, "chair"));
-    let version = chair.takes(&community, roll.as_bytes());
+    let community = operator.create_community(name);
+    join(chair, &operator.invite(&community, "chair"));
+    let version = chair.import_roll(&community, roll.as_bytes());
 
     let matter = |number| {
         json!({

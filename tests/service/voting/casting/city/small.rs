@@ -36,7 +36,8 @@ impl Office {
         let id = office["id"].as_str().unwrap().to_owned();
         let invitation =
             operator.post(&format!("/api/v1/offices/{id}/invitations"), &json!({})).ok(201);
-        let login = city.server().accepts(&secret(invitation["link"].as_str().unwrap())).login;
+        let login =
+            city.server().accept_invitation(&secret(invitation["link"].as_str().unwrap())).login;
         Self { id, login, communities: 0 }
     }
 
@@ -54,7 +55,7 @@ impl Office {
 
     /// The median time until each of [`OVERVIEW_PATHS`] is answered.
     fn time_overview(&self, city: &City<'_>) -> [Duration; 3] {
-        let person = city.server().signs_in(&self.login, PASSWORD);
+        let person = city.server().sign_in(&self.login, PASSWORD);
         let page =
             person.get(&format!("/api/v1/offices/{}/{}", self.id, OVERVIEW_PATHS[0])).ok(200);
         assert_eq!(page["items"].as_array().unwrap().len(), self.communities.min(20));
