@@ -3,6 +3,7 @@
 
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::{poll, poll_staff};
 
 use crate::accounts::audit::{self, Action};
@@ -66,7 +67,7 @@ pub(crate) fn remove_role(
 
     // A rehearsal needs a chair. Otherwise nobody could end it or start another one.
     if membership::count(ctx.conn, &id, Role::Chair)? == 0 {
-        let staff = membership::page(ctx.conn, source, ("", ""), MAX_STAFF)?.into_iter();
+        let staff = membership::page(ctx.conn, source, StaffCursor::START, MAX_STAFF)?.into_iter();
         for chair in
             staff.map(|colleague| colleague.membership).filter(|member| member.role == Role::Chair)
         {

@@ -6,6 +6,7 @@ use yepiao_store::TextEnum;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::invitation::Grant;
 use yepiao_store::accounts::membership::{self, Membership, StaffRow};
+use yepiao_store::base::cursor::StaffCursor;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action, LookupPurpose};
@@ -31,7 +32,8 @@ pub fn page(
     after_role: &str,
     limit: i64,
 ) -> Result<Vec<StaffRow>> {
-    Ok(membership::page(ctx.conn, access.community(), (after_account, after_role), limit)?)
+    let after = StaffCursor { account: after_account, role: after_role };
+    Ok(membership::page(ctx.conn, access.community(), after, limit)?)
 }
 
 /// Returns the login, name and role of every account, with operators first. Only the demo uses
@@ -177,7 +179,7 @@ pub fn canvassers_by_building(
     access: &CommunityAccess,
 ) -> Result<HashMap<String, Vec<String>>> {
     let mut names: HashMap<String, Vec<String>> = HashMap::new();
-    for colleague in membership::page(ctx.conn, access.community(), ("", ""), i64::MAX)? {
+    for colleague in membership::page(ctx.conn, access.community(), StaffCursor::START, i64::MAX)? {
         // There is no need to filter by role, because only canvassers have assigned buildings.
         let assigned_buildings = parse_buildings(&colleague.membership.buildings)?;
         for building in normalize_buildings(ctx, access.community(), &assigned_buildings)? {

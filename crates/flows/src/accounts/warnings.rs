@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::{account, community, look, membership};
+use yepiao_store::base::cursor::StaffCursor;
 
 use crate::accounts::audit::Action;
 use crate::accounts::roles::Role;
@@ -94,7 +95,7 @@ fn list_staff_past_term(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec
     let Some(current) = terms.next() else { return Ok(Vec::new()) };
 
     let estate = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
-    let mut staff = membership::page(ctx.conn, community_id, ("", ""), i64::MAX)?;
+    let mut staff = membership::page(ctx.conn, community_id, StaffCursor::START, i64::MAX)?;
     staff.retain(|row| matches!(row.membership.role, Role::Chair | Role::Member));
     staff.retain(|row| !current.is_caretaker(&row.membership.account_id));
 

@@ -9,6 +9,7 @@ use yepiao_assembly::list::{Purpose, Way};
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::{UnitAddress, UnitUse, masked_name};
 use yepiao_store::Millis;
+use yepiao_store::base::cursor::TimeCursor;
 
 use crate::governance::issues;
 use crate::governance::lists::own::{self, Participation};
@@ -112,7 +113,7 @@ fn list_units(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<V
 }
 
 fn list_polls(ctx: &mut Context<'_>, community: &str, units: &[HomeUnit]) -> Result<Vec<String>> {
-    let mut polls = polls::public_page(ctx, community, (Millis::MIN, ""), i64::MAX)?;
+    let mut polls = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
     polls.retain(|poll| {
         (Phase::RollPublished..=Phase::Open).contains(&poll.phase())
             && !poll.has_lapsed(ctx.now)

@@ -12,6 +12,7 @@ use yepiao_store::Millis;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::upkeep::wipe;
 
 use crate::accounts::access::{self, CommunityAccess};
@@ -52,7 +53,8 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
     community::add(ctx.conn, &rehearsal)?;
     yepiao_store::accounts::audit::create_chain(ctx.conn, &rehearsal.id)?;
 
-    for colleague in membership::page(ctx.conn, access.community(), ("", ""), MAX_STAFF)? {
+    for colleague in membership::page(ctx.conn, access.community(), StaffCursor::START, MAX_STAFF)?
+    {
         let member = Membership {
             community_id: rehearsal.id.clone(),
             version: 1,

@@ -8,6 +8,7 @@
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::trustee;
 
@@ -138,7 +139,7 @@ fn list_returning_staff(
         return Ok(staff);
     }
 
-    for (appointment, name) in polls::list_staff(ctx, last, ("", ""), i64::MAX)? {
+    for (appointment, name) in polls::list_staff(ctx, last, StaffCursor::START, i64::MAX)? {
         let account = appointment.account_id;
         let role = appointment.role;
         let memberships = membership::list_in_community(ctx.conn, access.community(), &account)?;

@@ -4,6 +4,7 @@
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, CommitteeItem};
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::poll;
 
@@ -68,7 +69,7 @@ fn find_repeat_of_items(
         ctx.conn,
         &poll.row.community_id,
         false,
-        (poll.row.created_at, &poll.row.id),
+        TimeCursor { at: poll.row.created_at, id: &poll.row.id },
         i64::MAX,
     )?;
     for row in later_rows.into_iter().filter(|row| row.state != Phase::Cancelled) {

@@ -10,7 +10,7 @@ use yepiao_assembly::board::MAX_FIGURE;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::fund::{Cost, Yuan, list_costs};
 use yepiao_election::roll::{Roll, UnitAddress, UnitUse, shares};
-use yepiao_store::Millis;
+use yepiao_store::base::cursor::TimeCursor;
 
 use crate::base::cache::Cached;
 use crate::base::expiry;
@@ -166,7 +166,7 @@ pub fn list_carried_costs(
     community: &str,
 ) -> Result<Vec<(String, String, Cost)>> {
     let mut carried = Vec::new();
-    for poll in polls::public_page(ctx, community, (Millis::MIN, ""), i64::MAX)?.iter().rev() {
+    for poll in polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?.iter().rev() {
         for item in 0..poll.items.len() {
             carried.extend(
                 find_carried_cost(ctx, poll, item)?

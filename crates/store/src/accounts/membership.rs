@@ -2,6 +2,7 @@
 
 use yepiao_assembly::role::Role as Office;
 
+use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, memberships};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
@@ -93,15 +94,15 @@ pub fn list_in_community(
 pub fn page(
     conn: &mut Connection,
     community: &str,
-    (after_account, after_role): (&str, &str),
+    after: StaffCursor<'_>,
     limit: i64,
 ) -> Result<Vec<StaffRow>> {
     let rows =
         memberships::table
             .inner_join(accounts::table)
             .filter(memberships::community_id.eq(community))
-            .filter(memberships::account_id.gt(after_account).or(
-                memberships::account_id.eq(after_account).and(memberships::role.gt(after_role)),
+            .filter(memberships::account_id.gt(after.account).or(
+                memberships::account_id.eq(after.account).and(memberships::role.gt(after.role)),
             ))
             .order((memberships::account_id, memberships::role))
             .limit(limit)

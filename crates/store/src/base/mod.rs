@@ -4,6 +4,7 @@ pub mod budget_limit;
 pub mod clock;
 pub(super) mod connection;
 pub(super) mod copy;
+pub mod cursor;
 pub mod disk;
 pub(super) mod error;
 pub mod file;

@@ -120,7 +120,8 @@ pub fn page(
     conn: &mut Connection,
     community: &str,
     kind: Option<EntryKind>,
-    (at, number): (Millis, i64),
+    at: Millis,
+    number: i64,
     limit: i64,
 ) -> Result<Vec<BoardEntryRow>> {
     let rows = board_entries::table

@@ -55,7 +55,8 @@ pub fn find(conn: &mut Connection, community: &str, id: &str) -> Result<Option<M
 pub fn page(
     conn: &mut Connection,
     community: &str,
-    (day, id): (&str, &str),
+    day: &str,
+    id: &str,
     limit: i64,
 ) -> Result<Vec<MeetingRow>> {
     let is_earlier = meetings::day.lt(day).or(meetings::day.eq(day).and(meetings::id.lt(id)));

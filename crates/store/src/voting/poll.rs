@@ -3,6 +3,7 @@
 use yepiao_assembly::course::Phase;
 
 use crate::accounts::community;
+use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{communities, polls};
 use crate::base::search::{Pattern, matches_pattern};
@@ -94,12 +95,16 @@ pub fn page(
     conn: &mut Connection,
     community: &str,
     only_public: bool,
-    (at, id): (Millis, &str),
+    after: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<Poll>> {
     let rows = polls::table
         .filter(polls::community_id.eq(community))
-        .filter(polls::created_at.gt(at).or(polls::created_at.eq(at).and(polls::id.gt(id))))
+        .filter(
+            polls::created_at
+                .gt(after.at)
+                .or(polls::created_at.eq(after.at).and(polls::id.gt(after.id))),
+        )
         .order((polls::created_at, polls::id))
         .limit(limit)
         .select(Poll::as_select());
@@ -120,20 +125,20 @@ pub struct PublicPoll {
     pub community: String,
 }
 
-/// Returns a page of public polls that are older than the cursor `(at, id)`, newest first.
+/// Returns a page of public polls that are older than the cursor, newest first.
 /// Rehearsals are excluded. `search` limits it to those whose title or community's name matches.
 pub fn public_page(
     conn: &mut Connection,
     search: Option<&Pattern>,
-    (at, id): (Millis, &str),
+    before: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<PublicPoll>> {
     let rows = polls::table
         .inner_join(communities::table.on(communities::id.eq(polls::community_id)))
         .filter(polls::public_since.is_not_null())
         .filter(communities::rehearsal_of.is_null())
-        .filter(polls::created_at.le(at))
-        .filter(polls::created_at.lt(at).or(polls::id.lt(id)))
+        .filter(polls::created_at.le(before.at))
+        .filter(polls::created_at.lt(before.at).or(polls::id.lt(before.id)))
         .order((polls::created_at.desc(), polls::id.desc()))
         .limit(limit)
         .select((polls::id, polls::title, polls::state, polls::created_at, communities::name));

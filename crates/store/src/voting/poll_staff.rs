@@ -1,6 +1,7 @@
 //! Tellers and canvassers of polls.
 
 use crate::accounts::membership::Role;
+use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, poll_offices, poll_staff, polls};
 use crate::{Connection, Millis, Result};
@@ -66,7 +67,7 @@ pub fn list(conn: &mut Connection, poll: &str, account: &str) -> Result<Vec<Appo
 pub fn page(
     conn: &mut Connection,
     poll: &str,
-    (after_account, after_role): (&str, &str),
+    after: StaffCursor<'_>,
     limit: i64,
 ) -> Result<Vec<(Appointment, String)>> {
     let rows = poll_staff::table
@@ -74,8 +75,8 @@ pub fn page(
         .filter(poll_staff::poll_id.eq(poll))
         .filter(
             poll_staff::account_id
-                .gt(after_account)
-                .or(poll_staff::account_id.eq(after_account).and(poll_staff::role.gt(after_role))),
+                .gt(after.account)
+                .or(poll_staff::account_id.eq(after.account).and(poll_staff::role.gt(after.role))),
         )
         .order((poll_staff::account_id, poll_staff::role))
         .limit(limit)

@@ -1,5 +1,6 @@
 //! Timers that move polls to their next state.
 
+use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
 use crate::base::schema::poll_timers::{self, dsl};
 use crate::{Connection, Millis, Result, column_enum};
@@ -52,12 +53,13 @@ pub fn postpone(
 pub fn list_due_timers(
     conn: &mut Connection,
     now: Millis,
-    (at, poll): (Millis, &str),
+    after: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<Timer>> {
-    let rows = dsl::poll_timers.filter(dsl::done_at.is_null()).filter(dsl::try_at.between(at, now));
+    let rows =
+        dsl::poll_timers.filter(dsl::done_at.is_null()).filter(dsl::try_at.between(after.at, now));
     let rows = rows
-        .filter(dsl::try_at.gt(at).or(dsl::poll_id.gt(poll)))
+        .filter(dsl::try_at.gt(after.at).or(dsl::poll_id.gt(after.id)))
         .order((dsl::try_at, dsl::poll_id));
     Ok(rows.limit(limit).select(Timer::as_select()).load(conn)?)
 }

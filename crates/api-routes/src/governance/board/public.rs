@@ -18,8 +18,8 @@ use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::{board, lost_periods};
 use yepiao_flows::owners::{claims, rolls};
 use yepiao_flows::voting::polls;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community::Community;
+use yepiao_store::base::cursor::TimeCursor;
 
 use crate::governance::board::views::{
     BoardEntry, BoardFeedItem, BoardQuery, EntryPath, LastAccounts,
@@ -201,7 +201,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
             expected_start: poll.find_expected_start(now).map(|day| day.to_string()),
             decided_nothing: poll.has_decided_nothing(),
         };
-        let polls = polls::public_page(ctx, &id, (Millis::MIN, ""), i64::MAX)?
+        let polls = polls::public_page(ctx, &id, TimeCursor::START, i64::MAX)?
             .iter()
             .rev()
             .map(to_view)

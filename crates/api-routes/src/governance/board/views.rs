@@ -14,6 +14,7 @@ use yepiao_flows::governance::board::feed::{self, FeedItem, FeedSource};
 use yepiao_flows::governance::board::{self, PostedEntry};
 use yepiao_flows::{Context, Error};
 use yepiao_store::Millis;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::EntryState;
 
 /// Path parameters of an entry.
@@ -56,13 +57,13 @@ impl BoardQuery {
             .map(|word| fields::parse_enum("kind", word))
             .transpose()
             .map_err(Error::from)?;
-        let before = (parse_cursor_key(&at, Millis::MAX)?, tie_breaker);
+        let before = TimeCursor { at: parse_cursor_key(&at, Millis::MAX)?, id: &tie_breaker };
 
         let items = feed::list_feed_page(
             ctx,
             community,
             kind,
-            &before,
+            before,
             usize::try_from(limit).unwrap_or(0),
         )?;
         Ok(Page::new(

@@ -37,6 +37,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::access::{Caller, CommunityAccess};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Context, Right};
+use yepiao_store::base::cursor::TimeCursor;
 
 /// A poll's texts and questions.
 #[derive(Deserialize, ToSchema)]
@@ -334,7 +335,11 @@ fn list_polls(
         let (at, id) = parse_cursor(&page)?;
         reply::json(
             200,
-            &to_poll_page(polls::page(ctx, &access, (at, &id), limit)?, limit, ctx.now),
+            &to_poll_page(
+                polls::page(ctx, &access, TimeCursor { at, id: &id }, limit)?,
+                limit,
+                ctx.now,
+            ),
         )
     })
 }

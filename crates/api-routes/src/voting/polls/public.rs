@@ -16,6 +16,7 @@ use yepiao_flows::voting::casting::requests;
 use yepiao_flows::voting::late_owners;
 use yepiao_flows::voting::opening::voters;
 use yepiao_flows::voting::{log, polls, repeat};
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::voting::poll;
 
 use crate::voting::polls::{PollListItem, parse_cursor, steps, to_poll_page};
@@ -67,7 +68,12 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
         let [at, id] = page.after_key()?;
         let at = parse_cursor_key(&at, i64::MAX)?;
 
-        let rows = polls::list_all_public_polls(ctx, query.q.as_deref(), (at, &id), limit)?;
+        let rows = polls::list_all_public_polls(
+            ctx,
+            query.q.as_deref(),
+            TimeCursor { at, id: &id },
+            limit,
+        )?;
         let to_item = |row: poll::PublicPoll| PublicPollListItem {
             id: row.id,
             title: row.title,
@@ -102,7 +108,8 @@ fn list_polls(
     call.query_anonymous(move |ctx| {
         let limit = page.fetch_limit()?;
         let (at, id) = parse_cursor(&page)?;
-        let public_polls = polls::public_page(ctx, &path.community, (at, &id), limit)?;
+        let public_polls =
+            polls::public_page(ctx, &path.community, TimeCursor { at, id: &id }, limit)?;
         Ok(reply::with_one_minute_cache(reply::json(
             200,
             &to_poll_page(public_polls, limit, ctx.now),

@@ -11,6 +11,7 @@ use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::polls;
 use yepiao_store::accounts::membership::Role;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_staff::Appointment;
 
 /// Path parameters of an account's role in a poll.
@@ -70,7 +71,8 @@ fn list_staff(
 
         let limit = page.fetch_limit()?;
         let [account, role] = page.after_key()?;
-        let records = polls::list_staff(ctx, &poll, (&account, &role), limit)?;
+        let records =
+            polls::list_staff(ctx, &poll, StaffCursor { account: &account, role: &role }, limit)?;
 
         let key = |(row, _): &(Appointment, String)| {
             [row.account_id.clone(), row.role.as_str().to_owned()]

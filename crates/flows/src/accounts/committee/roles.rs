@@ -9,6 +9,7 @@ use yepiao_assembly::term::proposal::Side;
 use yepiao_assembly::term::{Caretaker, HandOver, Member, Office, Standing, Term};
 use yepiao_store::accounts::invitation::{self, Grant, Invitation};
 use yepiao_store::accounts::membership::{self, Membership, StaffRow};
+use yepiao_store::base::cursor::StaffCursor;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::sides::{self, Footing};
@@ -454,7 +455,8 @@ pub fn list_leaving_staff(
     stored_term: &StoredTerm,
 ) -> Result<Option<Vec<StaffRow>>> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
-    let mut staff = membership::page(ctx.conn, &stored_term.community, ("", ""), i64::MAX)?;
+    let mut staff =
+        membership::page(ctx.conn, &stored_term.community, StaffCursor::START, i64::MAX)?;
     let mut chairs =
         staff.iter().map(|row| &row.membership).filter(|held| held.role == Role::Chair);
     if !chairs.any(|held| is_successor(&stored_term.term, today, &held.account_id)) {

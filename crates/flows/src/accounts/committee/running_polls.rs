@@ -4,8 +4,9 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, Scope};
+use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
-use yepiao_store::{Millis, text_enum};
 
 use crate::accounts::committee::recalls::{RecallItem, list_recalls};
 use crate::accounts::committee::{StoredTerm, load_law_and_day, load_law_and_today, lock_current};
@@ -90,7 +91,7 @@ pub fn list_running_polls(
     stored_term: &StoredTerm,
 ) -> Result<Vec<RunningPoll>> {
     let mut running_polls = Vec::new();
-    for row in poll::page(ctx.conn, &stored_term.community, false, (Millis::MIN, ""), i64::MAX)? {
+    for row in poll::page(ctx.conn, &stored_term.community, false, TimeCursor::START, i64::MAX)? {
         if matches!(row.state, Phase::Final | Phase::Filed | Phase::Cancelled) {
             continue;
         }

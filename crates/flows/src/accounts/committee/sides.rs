@@ -4,6 +4,7 @@
 use jiff::ToSpan as _;
 use yepiao_assembly::term::proposal::{Proposal, Side};
 use yepiao_store::accounts::{account, membership};
+use yepiao_store::base::cursor::StaffCursor;
 
 use crate::accounts::committee::{StoredTerm, load_law_and_day, load_law_and_today, roles};
 use crate::accounts::roles::Role;
@@ -30,7 +31,7 @@ pub(super) fn list_accounts(
     community: &str,
     role: Role,
 ) -> Result<Vec<String>> {
-    let staff = membership::page(ctx.conn, community, ("", ""), i64::MAX)?
+    let staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?
         .into_iter()
         .map(|row| row.membership);
     Ok(staff

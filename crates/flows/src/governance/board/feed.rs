@@ -9,6 +9,7 @@ use yepiao_assembly::notice::{Kind, Part};
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::package;
 use yepiao_store::Millis;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::{self, BoardEntryRow};
 use yepiao_store::voting::notice::{self, FrozenNotice};
 use yepiao_store::voting::poll_agenda;
@@ -100,19 +101,22 @@ pub fn list_feed_page(
     ctx: &mut Context<'_>,
     community: &str,
     kind: Option<EntryKind>,
-    before: &(Millis, String),
+    before: TimeCursor<'_>,
     limit: usize,
 ) -> Result<Vec<FeedItem>> {
     // A notice's id sorts after every entry's number.
-    let before_number = before.1.parse().unwrap_or(if before.1.is_empty() { 0 } else { i64::MAX });
+    let before_number =
+        before.id.parse().unwrap_or(if before.id.is_empty() { 0 } else { i64::MAX });
     let rows =
-        board::page(ctx.conn, community, kind, (before.0, before_number), i64::try_from(limit)?)?;
+        board::page(ctx.conn, community, kind, before.at, before_number, i64::try_from(limit)?)?;
     let mut items: Vec<FeedItem> = rows.into_iter().map(FeedItem::from_entry).collect();
     if matches!(kind, None | Some(EntryKind::Notice | EntryKind::Decision)) {
         items.extend(list_notices(ctx, community)?);
     }
 
-    items.retain(|item| item.key < *before && kind.is_none_or(|kind| item.is_listed_under(kind)));
+    let before_key = (before.at, before.id.to_owned());
+    items
+        .retain(|item| item.key < before_key && kind.is_none_or(|kind| item.is_listed_under(kind)));
     items.sort_by(|one, other| other.key.cmp(&one.key));
     items.truncate(limit);
 

@@ -18,7 +18,7 @@ use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::relay::Enterer;
-use yepiao_store::Millis;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::board::{self, BoardEntryRow, EntryState};
 use yepiao_store::voting::{poll, poll_origin};
@@ -267,7 +267,7 @@ pub fn suggest_signer(ctx: &mut Context<'_>, community: &str) -> Result<Convener
         return Ok(Convener::OwnersCommittee);
     }
 
-    let newest = poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)?.pop();
+    let newest = poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)?.pop();
     let unfinished_poll = newest.filter(|poll| !matches!(poll.state, Phase::Final | Phase::Filed));
     let convener = unfinished_poll
         .map(|poll| poll_origin::get(ctx.conn, &poll.id))

@@ -98,7 +98,7 @@ pub fn list_meetings(
     limit: i64,
 ) -> Result<Vec<Meeting>> {
     let day = if day.is_empty() { "9999-12-31" } else { day };
-    let rows = meeting::page(ctx.conn, access.community(), (day, id), limit)?;
+    let rows = meeting::page(ctx.conn, access.community(), day, id, limit)?;
     rows.into_iter().map(|row| decode_meeting(ctx, row)).collect()
 }
 

@@ -5,7 +5,7 @@
 use std::collections::HashSet;
 
 use yepiao_election::package::Annex;
-use yepiao_store::Millis;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::take_down;
 use yepiao_store::voting::poll;
@@ -23,7 +23,7 @@ pub(crate) fn list_named(
     erased_ids: &HashSet<String>,
 ) -> Result<HashSet<String>> {
     let mut digests = board::list_annex_digests(ctx, community)?;
-    for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
+    for row in poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)? {
         if !erased_ids.contains(&row.id) {
             digests.extend(
                 annexes::list(&Poll::read(ctx, row)?)

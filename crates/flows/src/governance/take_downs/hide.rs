@@ -88,7 +88,7 @@ fn copy_entry(ctx: &mut Context<'_>, id: &str, content: &Content) -> Result<Orig
 /// Summarizes the attendance and votes of the meeting behind this entry, without names or free
 /// text.
 fn describe_votes(ctx: &mut Context<'_>, moderator: &Moderator<'_>, entry: &str) -> Result<String> {
-    let rows = meeting::page(ctx.conn, moderator.access.community(), ("9999-12-31", ""), i64::MAX)?;
+    let rows = meeting::page(ctx.conn, moderator.access.community(), "9999-12-31", "", i64::MAX)?;
     let Some(row) = rows.into_iter().find(|row| row.notice_entry.as_deref() == Some(entry)) else {
         return Ok(String::new());
     };

@@ -9,8 +9,8 @@ use yepiao_assembly::term::Office;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaMatter, Annex, Scope};
 use yepiao_election::rules::RuleSet;
-use yepiao_store::Millis;
 use yepiao_store::accounts::community::Community;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::governance::petition;
 use yepiao_store::voting::poll;
@@ -155,7 +155,7 @@ fn find_recall_petition(ctx: &mut Context<'_>, community: &Community) -> Result<
 
 /// The newest poll that was public and not cancelled.
 fn find_last_poll(ctx: &mut Context<'_>, community: &str) -> Result<Option<Poll>> {
-    let rows = poll::page(ctx.conn, community, true, (Millis::MIN, ""), i64::MAX)?;
+    let rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
     rows.into_iter()
         .rfind(|row| row.state != Phase::Cancelled)
         .map(|row| Poll::read(ctx, row))

@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::spelling::name;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::poll;
 use zeroize::Zeroizing;
@@ -27,7 +28,7 @@ pub(super) fn lock_frozen_polls(ctx: &mut Context<'_>, community: &str) -> Resul
     rolls::lock_latest_version(ctx, community)?;
 
     let mut ids = Vec::new();
-    for row in poll::page(ctx.conn, community, true, (0, ""), i64::MAX)? {
+    for row in poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)? {
         if (Phase::Announced..Phase::Final).contains(&row.state) {
             poll::lock(ctx.conn, &row.id)?;
             ids.push(row.id);

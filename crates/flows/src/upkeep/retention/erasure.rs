@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use yepiao_assembly::list::Purpose;
 use yepiao_store::accounts::community;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::{issue, named_list};
 use yepiao_store::owners::{claim, roll, roll_import};
 pub use yepiao_store::upkeep::erasure::Kind;
@@ -67,7 +68,7 @@ fn list_expiries(
 ) -> Result<BTreeMap<String, Expiry>> {
     let mut expiry_by_id = BTreeMap::new();
     let mut polls_by_version: HashMap<String, Vec<(String, Millis)>> = HashMap::new();
-    for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
+    for row in poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)? {
         let poll = polls::load_as_system(ctx, &row.id)?;
         let at =
             polls::retention_deadlines(ctx, &poll)?.map_or(Millis::MAX, |limits| limits.erase_at);

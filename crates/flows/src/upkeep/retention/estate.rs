@@ -4,13 +4,14 @@
 use std::collections::BTreeSet;
 
 use yepiao_assembly::course::Phase;
+use yepiao_store as store;
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{
     account, community, invitation, membership, office, program_token, session,
 };
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::upkeep::{erasure, wipe};
 use yepiao_store::voting::poll;
-use yepiao_store::{self as store, Millis};
 
 use crate::accounts::audit::{self, Action};
 use crate::{Context, Result};
@@ -45,7 +46,7 @@ pub fn erase(
     if erasure::find_hold(ctx.conn, id)?.is_some() {
         return Ok(EraseOutcome::OnHold);
     }
-    let polls = poll::page(ctx.conn, id, false, (Millis::MIN, ""), i64::MAX)?;
+    let polls = poll::page(ctx.conn, id, false, TimeCursor::START, i64::MAX)?;
     if let Some(open_poll) = polls.iter().find(|poll| poll.state == Phase::Open) {
         return Ok(EraseOutcome::VotingInProgress { title: open_poll.title.clone() });
     }

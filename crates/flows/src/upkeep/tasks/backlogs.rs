@@ -9,6 +9,7 @@ use yepiao_assembly::plan::Stage;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::named_list;
 use yepiao_store::upkeep::{erasure, task};
 use yepiao_store::voting::{paper, poll, restoration, slip_delivery};
@@ -168,7 +169,8 @@ pub struct EstateBacklogs {
 struct Collector(Vec<Backlog>);
 
 impl Collector {
-    fn add(&mut self, kind: BacklogKind, (count, oldest): task::Backlog) {
+    fn add(&mut self, kind: BacklogKind, backlog: task::Backlog) {
+        let (count, oldest) = backlog;
         if count > 0 {
             self.0.push(Backlog { kind, count, oldest_at: oldest, due: None });
         }
@@ -214,7 +216,8 @@ pub(super) fn load_estate(
 ) -> Result<EstateBacklogs> {
     let roles = access.roles().to_vec();
     let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_POLLS_PER_COMMUNITY)?;
-    let all_polls = poll::page(ctx.conn, &community.id, false, (0, ""), MAX_POLLS_PER_COMMUNITY)?;
+    let all_polls =
+        poll::page(ctx.conn, &community.id, false, TimeCursor::START, MAX_POLLS_PER_COMMUNITY)?;
 
     // After a community has filed a poll, starting another one is optional.
     let has_filed = all_polls.iter().any(|row| row.state == Phase::Filed);

@@ -11,6 +11,7 @@ use yepiao_election::language::Text;
 use yepiao_election::package::Scope;
 use yepiao_store::Millis;
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_staff;
 use yepiao_store::voting::poll_step::StepAction;
 
@@ -359,7 +360,7 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
 }
 
 fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let staff = poll_staff::page(ctx.conn, &facts.poll.row.id, ("", ""), i64::MAX)?;
+    let staff = poll_staff::page(ctx.conn, &facts.poll.row.id, StaffCursor::START, i64::MAX)?;
     if staff.iter().filter(|(appointment, _)| appointment.role == Role::Teller).count()
         >= MIN_TELLERS
     {

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 use yepiao_store::voting::{paper, poll_staff, slip_delivery, voter};
@@ -161,14 +162,14 @@ fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Opt
 
     let needs_appointment =
         poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
-    let appointments = poll_staff::page(ctx.conn, id, ("", ""), i64::MAX)?;
+    let appointments = poll_staff::page(ctx.conn, id, StaffCursor::START, i64::MAX)?;
     let is_appointed = |account: &str| {
         appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == account)
     };
 
     let mut names = Vec::new();
     let mut buildings = Vec::new();
-    for person in membership::page(ctx.conn, community, ("", ""), i64::MAX)? {
+    for person in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
         if person.membership.role == Role::Canvasser
             && (!needs_appointment || is_appointed(&person.membership.account_id))
         {

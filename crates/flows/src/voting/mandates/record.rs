@@ -8,6 +8,7 @@ use yepiao_assembly::spelling::name;
 use yepiao_election::roll::{Identity, IdentityKind};
 use yepiao_election::rules::ProxyBan;
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::mandate::MandateKind;
 use yepiao_store::voting::{log, mandate, voter};
 
@@ -211,7 +212,7 @@ fn includes_property_staff(
     names: &[String],
 ) -> Result<bool> {
     let names: Vec<String> = names.iter().map(|name| typed::name(name)).collect();
-    let staff = membership::page(ctx.conn, access.community(), ("", ""), i64::MAX)?;
+    let staff = membership::page(ctx.conn, access.community(), StaffCursor::START, i64::MAX)?;
     let is_named = |member: &str| names.iter().any(|own| name::is_same(own, &typed::name(member)));
     Ok(staff.iter().any(|member| member.membership.property_staff && is_named(&member.name)))
 }

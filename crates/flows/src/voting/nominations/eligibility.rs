@@ -14,6 +14,7 @@ use yepiao_assembly::term::ownership::{Holder, Holding, OwnedUnit, Ownership};
 use yepiao_election::language::Text;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::community;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::owners::roll;
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, NominationStatus};
@@ -195,7 +196,7 @@ pub(crate) fn follow_roll(ctx: &mut Context<'_>, community: &str) -> Result<()> 
     // Every other change to a nomination holds this lock too.
     community::lock(ctx.conn, community)?;
 
-    for poll in poll::page(ctx.conn, community, false, (0, ""), i64::MAX)? {
+    for poll in poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)? {
         if matches!(poll.state, Phase::Final | Phase::Filed | Phase::Cancelled) {
             continue;
         }

@@ -8,6 +8,7 @@ use yepiao_assembly::spelling::name;
 use yepiao_assembly::term::{EventKind, Member, Standing};
 use yepiao_election::package::Scope;
 use yepiao_store::accounts::{account, membership};
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::NominationStatus;
 use zeroize::Zeroizing;
@@ -106,7 +107,7 @@ pub(super) fn find_staff(
     let seat_accounts = list_seat_accounts(ctx, community, people)?;
 
     let mut matching_staff: Vec<StaffMember> = Vec::new();
-    for member in membership::page(ctx.conn, community, ("", ""), MAX_STAFF)? {
+    for member in membership::page(ctx.conn, community, StaffCursor::START, MAX_STAFF)? {
         let account = member.membership.account_id;
         let offices = roles_barring_candidacy(&[member.membership.role]);
         let offices = offices.into_iter().map(Role::office);

@@ -10,6 +10,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::membership::Role;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus};
 use zeroize::Zeroizing;
@@ -110,7 +111,7 @@ pub fn get_details(
     let offices = matching_staff.into_iter().flat_map(|member| member.offices).collect();
 
     let name = stored.content.as_ref().map(|content| content.nomination.form().name.clone());
-    let staff = membership::page(ctx.conn, access.community(), ("", ""), 1000)?;
+    let staff = membership::page(ctx.conn, access.community(), StaffCursor::START, 1000)?;
     let same_name = staff.into_iter().filter(|member| Some(&member.name) == name.as_ref());
     let same_name = same_name.map(|member| member.membership.role).collect();
 

@@ -3,6 +3,7 @@
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Known, OwnerAccess, Part};
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll_step::StepAction;
 use yepiao_store::voting::{poll, poll_staff, poll_step};
 
@@ -53,7 +54,8 @@ pub(super) fn collect_prefill(
         Kind::GroupFormed => {
             prefill.formed =
                 communities::get(ctx, access)?.group_formed_on.and_then(|day| day.parse().ok());
-            let staff = membership::page(ctx.conn, access.community(), ("", ""), MAX_ROWS)?;
+            let staff =
+                membership::page(ctx.conn, access.community(), StaffCursor::START, MAX_ROWS)?;
             prefill.group = [Role::Chair, Role::Member].map(|role| {
                 let members = staff.iter().filter(|member| member.membership.role == role);
                 members.map(|member| member.name.clone()).collect()
@@ -70,7 +72,8 @@ pub(super) fn collect_prefill(
             }
         }
         Kind::Counting => {
-            let appointed_staff = poll_staff::page(ctx.conn, id, ("", ""), MAX_ROWS)?.into_iter();
+            let appointed_staff =
+                poll_staff::page(ctx.conn, id, StaffCursor::START, MAX_ROWS)?.into_iter();
             prefill.tellers = appointed_staff
                 .filter(|(member, _)| member.role == Role::Teller)
                 .map(|(_, name)| name)
@@ -80,7 +83,8 @@ pub(super) fn collect_prefill(
             // requests a paper ballot.
             if prefill.tellers.is_empty() {
                 let staff =
-                    membership::page(ctx.conn, access.community(), ("", ""), MAX_ROWS)?.into_iter();
+                    membership::page(ctx.conn, access.community(), StaffCursor::START, MAX_ROWS)?
+                        .into_iter();
                 prefill.tellers = staff
                     .filter(|member| member.membership.role == Role::Teller)
                     .map(|member| member.name)

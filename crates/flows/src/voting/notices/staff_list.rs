@@ -3,6 +3,7 @@
 
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::team::Side;
 use yepiao_store::voting::{poll_staff, trustee};
 
@@ -71,7 +72,7 @@ fn load_staff(ctx: &mut Context<'_>, poll: &Poll) -> Result<Staff> {
     }
 
     let is_listed = |account: String, role: Role| team_accounts.contains(&(Some(account), role));
-    for row in membership::page(ctx.conn, &poll.row.community_id, ("", ""), i64::MAX)? {
+    for row in membership::page(ctx.conn, &poll.row.community_id, StaffCursor::START, i64::MAX)? {
         let names = match row.membership.role {
             Role::Chair => &mut staff.chairs,
             Role::Member => &mut staff.members,
@@ -81,7 +82,9 @@ fn load_staff(ctx: &mut Context<'_>, poll: &Poll) -> Result<Staff> {
             names.push(row.name);
         }
     }
-    for (appointment, name) in poll_staff::page(ctx.conn, &poll.row.id, ("", ""), i64::MAX)? {
+    for (appointment, name) in
+        poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?
+    {
         if appointment.role == Role::Canvasser {
             staff.canvassers.push(name);
         } else if !is_listed(appointment.account_id, appointment.role) {

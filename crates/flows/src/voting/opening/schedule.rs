@@ -10,6 +10,7 @@ use yepiao_election::log::opening::Opening;
 use yepiao_election::log::rules::Rules;
 use yepiao_election::time::HOUR_MS;
 use yepiao_store::Millis;
+use yepiao_store::base::cursor::TimeCursor;
 pub use yepiao_store::voting::timer::Timer;
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{opening, timer};
@@ -33,7 +34,8 @@ pub fn list_timers(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Timer>> {
 /// Returns a batch of due timers, starting after the given one so that failing timers cannot block
 /// later ones.
 pub fn list_due(ctx: &mut Context<'_>, after: Option<&Timer>) -> Result<Vec<Timer>> {
-    let cursor = after.map_or((Millis::MIN, ""), |timer| (timer.try_at, timer.poll_id.as_str()));
+    let cursor = after
+        .map_or(TimeCursor::START, |timer| TimeCursor { at: timer.try_at, id: &timer.poll_id });
     Ok(timer::list_due_timers(ctx.conn, ctx.now, cursor, i64::try_from(BATCH_SIZE)?)?)
 }
 

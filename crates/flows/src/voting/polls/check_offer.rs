@@ -5,6 +5,7 @@ use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::rules::Identification;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
+use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::{poll_staff, slip};
 
@@ -61,7 +62,7 @@ pub fn count_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<i64>> {
 
 /// Describes the poll that is closest to voting, or else the newest one.
 pub fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>> {
-    let public_polls = polls::public_page(ctx, community, (Millis::MIN, ""), i64::MAX)?;
+    let public_polls = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
     let progress = |poll: &Poll| (poll.phase() <= Phase::Open).then(|| poll.phase());
     let Some(poll) = public_polls.into_iter().filter(staff_may_check).max_by_key(progress) else {
         return Ok(None);
@@ -76,7 +77,9 @@ pub fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>
 /// their own buildings.
 fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     let mut names = Vec::new();
-    for (appointment, name) in poll_staff::page(ctx.conn, &poll.row.id, ("", ""), i64::MAX)? {
+    for (appointment, name) in
+        poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?
+    {
         if names.len() < MAX_NAMED_WITNESSES
             && appointment.role == Role::Teller
             && !slip::has_exported_credentials(ctx.conn, &poll.row.id, &appointment.account_id)?

@@ -104,6 +104,7 @@ use yepiao_election::package::{
 use yepiao_election::rules::RuleSet;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::voting::poll::{self, Poll as Row};
 use yepiao_store::voting::poll_origin::{self, Origin};
 use yepiao_store::voting::poll_step::{self, Step, StepAction};
@@ -419,11 +420,11 @@ pub fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Agenda> {
     Ok(poll.draft_package(&community.ok_or(Fault::Impossible("a poll of no community"))?))
 }
 
-/// Returns a page of a community's polls, oldest first. `after` is the cursor: a time and an id.
+/// Returns a page of a community's polls, oldest first.
 pub fn page(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    after: (Millis, &str),
+    after: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<Poll>> {
     let rows = poll::page(ctx.conn, access.community(), false, after, limit)?;
@@ -435,7 +436,7 @@ pub fn page(
 pub fn public_page(
     ctx: &mut Context<'_>,
     community: &str,
-    after: (Millis, &str),
+    after: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<Poll>> {
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
@@ -449,12 +450,11 @@ pub fn public_page(
     Ok(polls)
 }
 
-/// Returns a page of the public polls of all communities, newest first. The cursor consists of a
-/// time and an id.
+/// Returns a page of the public polls of all communities, newest first.
 pub fn list_all_public_polls(
     ctx: &mut Context<'_>,
     words: Option<&str>,
-    cursor: (Millis, &str),
+    cursor: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<poll::PublicPoll>> {
     let pattern = estate_search::build_public_filter(ctx, words)?.search;

@@ -4,6 +4,7 @@
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::membership;
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_staff::{self, Appointment};
 
@@ -17,7 +18,7 @@ use crate::{FieldFault, Result};
 pub fn list_staff(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    after: (&str, &str),
+    after: StaffCursor<'_>,
     limit: i64,
 ) -> Result<Vec<(Appointment, String)>> {
     Ok(poll_staff::page(ctx.conn, &poll.row.id, after, limit)?)

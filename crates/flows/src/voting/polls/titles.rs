@@ -2,7 +2,7 @@
 //! title.
 
 use yepiao_assembly::course::Phase;
-use yepiao_store::Millis;
+use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::voting::poll;
 
 use crate::voting::polls::add_title_suffix;
@@ -16,7 +16,7 @@ pub(crate) fn find_free_title(
     title: &str,
     own_number: Option<u32>,
 ) -> Result<(String, Option<u32>)> {
-    let mut rows = poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)?;
+    let mut rows = poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)?;
     // Owners have never seen a draft that was cancelled.
     rows.retain(|row| row.public_since.is_some() || row.state != Phase::Cancelled);
 
