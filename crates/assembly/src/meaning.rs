@@ -13,7 +13,7 @@ use crate::fund::{ShareBasis, is_shared};
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct PollMeaning {
-    /// Whether the poll is the estate's first meeting, to which some local articles are limited.
+    /// Whether the poll is the community's first meeting, to which some local articles are limited.
     pub is_first_meeting: Option<bool>,
     /// The number that was appended to make the title unique, as in `（第2次）`. 1 if there is none.
     pub title_number: Option<u32>,
@@ -84,7 +84,7 @@ impl ItemMeaning {
     }
 }
 
-/// An item's own annexes, without those of its offers.
+/// An item's own attachments, without those of its offers.
 pub fn list_annexes(item: &AgendaItem) -> &[Annex] {
     match item {
         AgendaItem::Matter(matter) => &matter.annexes,

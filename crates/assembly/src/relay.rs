@@ -13,7 +13,7 @@ pub enum Enterer {
     Member,
     Supervisor,
     Operator,
-    /// One of the estate's staff, whose role was not recorded.
+    /// One of the community's staff, whose role was not recorded.
     Staff,
     /// The chair or a member, who is the committee's 主任.
     Director,

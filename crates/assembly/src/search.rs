@@ -27,9 +27,9 @@ fn normalise(text: &str) -> String {
 }
 
 /// Whether two parts of an address differ at most in leading zeros and script.
-fn is_same_part(query: &str, own: &str) -> bool {
-    query.trim_start_matches('0') == own.trim_start_matches('0')
-        || (!query.is_ascii() && !own.is_ascii() && fold(query) == fold(own))
+fn is_same_part(query: &str, actual: &str) -> bool {
+    query.trim_start_matches('0') == actual.trim_start_matches('0')
+        || (!query.is_ascii() && !actual.is_ascii() && fold(query) == fold(actual))
 }
 
 impl Search {
@@ -58,8 +58,8 @@ impl Search {
 
     /// Whether the query matches this unit.
     pub fn is_unit(&self, unit: &UnitAddress) -> bool {
-        let fits = |query: &str, own: &str| {
-            query.is_empty() || (!own.is_empty() && is_same_part(query, own))
+        let fits = |query: &str, actual: &str| {
+            query.is_empty() || (!actual.is_empty() && is_same_part(query, actual))
         };
         let meant = |query: &UnitAddress| {
             fits(&query.room, &unit.room)

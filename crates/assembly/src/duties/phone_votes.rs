@@ -1,4 +1,4 @@
-//! Whether owners may vote by phone in this service. Polls and signed votes get the same answer,
+//! Whether owners may vote by phone in this service. Polls and recorded votes get the same answer,
 //! whatever their subject, because both are meetings of the assembly.
 
 use serde::{Deserialize, Serialize};

@@ -1,6 +1,7 @@
 //! Thresholds for owners and committee members, computed with integers.
 
 use serde::{Deserialize, Serialize};
+use yepiao_election::weight::Weight;
 
 /// A share of a number of members or meetings, as numerator and denominator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -50,8 +51,8 @@ pub enum Threshold {
 }
 
 impl Threshold {
-    /// The least number of people, and the least area if area counts. `total` is people and area.
-    pub fn needed(self, total: (u64, u64)) -> (u64, Option<u64>) {
+    /// The minimum number of signers, and their minimum area if area counts.
+    pub fn needed(self, total: Weight) -> (u64, Option<u64>) {
         match self {
             Self::Owners { owners } => (u64::from(owners), None),
             Self::Share { percent, of } => {
@@ -59,19 +60,19 @@ impl Threshold {
                     let least = u128::from(whole).saturating_mul(u128::from(percent)).div_ceil(100);
                     u64::try_from(least).unwrap_or(u64::MAX).max(1)
                 };
-                (share(total.0), (of != Measure::People).then(|| share(total.1)))
+                (share(total.people), (of != Measure::People).then(|| share(total.area)))
             }
         }
     }
 
-    /// Whether enough have signed. Both pairs are people and area.
-    pub fn is_reached(self, signed: (u64, u64), total: (u64, u64)) -> bool {
+    /// Whether the signatures meet the threshold.
+    pub fn is_reached(self, signed: Weight, total: Weight) -> bool {
         let (people, area) = self.needed(total);
-        let by_people = signed.0 >= people;
-        let by_area = area.is_none_or(|area| signed.1 >= area);
+        let by_people = signed.people >= people;
+        let by_area = area.is_none_or(|area| signed.area >= area);
         // A total area of zero means "unknown", so it cannot satisfy the threshold.
         if matches!(self, Self::Share { of: Measure::Either, .. }) {
-            by_people || (by_area && total.1 > 0)
+            by_people || (by_area && total.area > 0)
         } else {
             by_people && by_area
         }

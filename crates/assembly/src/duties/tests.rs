@@ -1,5 +1,6 @@
 use jiff::civil::date;
 use yepiao_election::rules::{Basis, RuleSet, list_places};
+use yepiao_election::weight::Weight;
 
 use super::*;
 
@@ -95,7 +96,8 @@ fn an_accounting_period_is_complete_only_after_its_last_day() {
 
 #[test]
 fn petition_thresholds_are_inclusive() {
-    let total = (780, 6_240_000);
+    let weight = |people, area| Weight { people, area };
+    let total = weight(780, 6_240_000);
     let either = Threshold::Share { percent: 20, of: Measure::Either };
     let thresholds = [
         law("national").meeting_petition.value,
@@ -104,20 +106,23 @@ fn petition_thresholds_are_inclusive() {
     ];
     let reached = |signed| thresholds.map(|threshold| threshold.is_reached(signed, total));
 
-    assert_eq!(reached((155, 1_300_000)), [false, false, true]);
-    assert_eq!(reached((156, 1_247_999)), [true, false, true]);
-    assert_eq!(reached((156, 1_248_000)), [true, true, true]);
-    assert_eq!(reached((155, 1_247_999)), [false, false, false]);
+    assert_eq!(reached(weight(155, 1_300_000)), [false, false, true]);
+    assert_eq!(reached(weight(156, 1_247_999)), [true, false, true]);
+    assert_eq!(reached(weight(156, 1_248_000)), [true, true, true]);
+    assert_eq!(reached(weight(155, 1_247_999)), [false, false, false]);
 
-    assert_eq!(thresholds[0].needed((781, 6_240_000)), (157, None));
+    assert_eq!(thresholds[0].needed(weight(781, 6_240_000)), (157, None));
     assert_eq!(
         law("jilin-changchun").first_meeting_petition.value.needed(total),
         (39, Some(312_000))
     );
 
     let ten_owners = law("henan-zhengzhou").first_meeting_petition.value;
-    assert_eq!([9, 10].map(|people| ten_owners.is_reached((people, 0), total)), [false, true]);
-    assert!(!either.is_reached((1, 5_810), (780, 0)));
+    assert_eq!(
+        [9, 10].map(|people| ten_owners.is_reached(weight(people, 0), total)),
+        [false, true]
+    );
+    assert!(!either.is_reached(weight(1, 5_810), weight(780, 0)));
 }
 
 #[test]

@@ -7,14 +7,14 @@ use yepiao_election::package::{Agenda, AgendaItem};
 use yepiao_election::rules::Rules;
 
 use super::known::or_gap;
-use super::words::order_words;
+use super::words::describe_ranking_order;
 
 pub(super) fn has_choice(package: &Agenda) -> bool {
     package.items.iter().any(|item| matches!(item, AgendaItem::Choice(_)))
 }
 
 /// Describes the majority that a bid needs, without a full stop.
-pub(super) const fn choice_words(majority: Majority) -> &'static str {
+pub(super) const fn describe_winning_majority(majority: Majority) -> &'static str {
     match majority {
         Majority::Ordinary => {
             "一个方案须经参与表决面积过半数且人数过半数同意才算选定，得票最多不等于选定"
@@ -37,7 +37,7 @@ pub(super) fn describe_run_off(package: &Agenda, rules: &Rules) -> String {
             "{REJECTION}参与表决达到三分之二、既没有选定也没有否决的，\
              可以就前两名的方案进行第二轮表决，另行公告，只限一次。名次{}；与第二名并列的，\
              以及得票人数或面积最多的，也进入第二轮。",
-            order_words(rules)
+            describe_ranking_order(rules)
         )
     }
 }

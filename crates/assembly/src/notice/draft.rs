@@ -18,7 +18,7 @@ use super::choice::{describe_run_off, has_choice, introduce_run_off};
 use super::known::{OwnerAccess, listed, or_gap};
 use super::period::{describe_late_posting, provisional_last_day};
 use super::words::{
-    counting_words_by_number, describe_counting, describe_least_number, ranking_words,
+    describe_counting, describe_counting_by_number, describe_minimum_size, describe_ranking,
 };
 use super::{Kind, Known, Notice, Part, PartText, Window, silence_words};
 use crate::course::Course;
@@ -180,19 +180,20 @@ fn draft_part(
         Part::TimeWindow => time(kind, facts, window),
         Part::PlaceAndWay => place(kind, facts, known),
         Part::CountingRules if kind == Kind::Meeting => {
-            let ranking = election(facts.package)
-                .map(|item| ranking_words(facts.rules) + &describe_least_number(item, facts.rules));
+            let ranking = election(facts.package).map(|item| {
+                describe_ranking(facts.rules) + &describe_minimum_size(item, facts.rules)
+            });
             let ranking = ranking.unwrap_or_default();
             format!(
                 "{}{ranking}{}",
-                counting_words_by_number(facts.package),
+                describe_counting_by_number(facts.package),
                 describe_run_off(facts.package, facts.rules)
             )
         }
         Part::CountingRules if kind == Kind::Result => {
             let least =
-                election(facts.package).map(|item| describe_least_number(item, facts.rules));
-            counting_words_by_number(facts.package) + &least.unwrap_or_default()
+                election(facts.package).map(|item| describe_minimum_size(item, facts.rules));
+            describe_counting_by_number(facts.package) + &least.unwrap_or_default()
         }
         Part::CountingRules => describe_counting(Language::Chinese, facts.package),
         Part::EffectOfSilence => {

@@ -197,7 +197,7 @@ impl Kind {
 
     /// The parts that this kind needs, in order.
     pub fn parts(self) -> Vec<Part> {
-        let own: &[Part] = match self {
+        let specific: &[Part] = match self {
             Self::GroupFormed | Self::Filing => &[Part::Objections],
             Self::Roll | Self::DraftRules | Self::Candidates => {
                 &[Part::TimeWindow, Part::PlaceAndWay, Part::Objections, Part::Annexes]
@@ -236,7 +236,7 @@ impl Kind {
                     | Part::Date
             )
         };
-        Part::ALL.into_iter().filter(|part| common(part) || own.contains(part)).collect()
+        Part::ALL.into_iter().filter(|part| common(part) || specific.contains(part)).collect()
     }
 
     /// Whether it publishes a document by its digest: the masked roll, the candidates, the package

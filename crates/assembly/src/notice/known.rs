@@ -24,7 +24,7 @@ pub struct Known {
     pub access: OwnerAccess,
     /// Whether owners vote only on paper.
     pub is_paper_only: bool,
-    /// Whether the poll is the estate's first meeting. If `None`, this is guessed from its title.
+    /// Whether the poll is the community's first meeting. If `None`, the title decides.
     pub is_first_meeting: Option<bool>,
     /// The day on which the preparatory group was formed.
     pub formed: Option<jiff::civil::Date>,
@@ -71,7 +71,7 @@ impl Known {
         format!("下列{items}在“{last}”上没有形成决定，现在重新表决；上次投过票的，也请再投一次。")
     }
 
-    /// Whether the poll with this title is the estate's first meeting (首次业主大会会议).
+    /// Whether the poll with this title is the community's first meeting (首次业主大会会议).
     pub(super) fn concerns_first_meeting(&self, title: &str) -> bool {
         let has_committee =
             matches!(self.convener, Convener::OwnersCommittee | Convener::RenewalGroup);

@@ -4,7 +4,7 @@ use yepiao_election::outcome::{Language, Majority};
 use yepiao_election::package::{Agenda, AgendaItem, CommitteeItem, Package};
 use yepiao_election::rules::{NonResponse, Ranking, Rules, TieRule};
 
-use super::choice::choice_words;
+use super::choice::describe_winning_majority;
 
 const QUORUM: &str = "须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。";
 
@@ -39,7 +39,7 @@ pub(super) fn describe_counting(language: Language, package: &Agenda) -> String 
                 )
             }
             (Language::Chinese, AgendaItem::Choice(_), _) => {
-                format!("\n{title}：{}。", choice_words(majority))
+                format!("\n{title}：{}。", describe_winning_majority(majority))
             }
             (Language::Chinese, _, Majority::Ordinary) => {
                 format!("\n{title}：须经参与表决面积过半数且人数过半数同意。")
@@ -59,10 +59,10 @@ pub(super) fn describe_counting(language: Language, package: &Agenda) -> String 
 }
 
 /// Describes the counting rules by item number, grouping items that share a rule.
-pub(super) fn counting_words_by_number(package: &Agenda) -> String {
+pub(super) fn describe_counting_by_number(package: &Agenda) -> String {
     let rule = |item: &AgendaItem| match item {
         AgendaItem::Committee(_) => "候选人得到参与表决面积过半数且人数过半数同意的，按名次当选",
-        AgendaItem::Choice(choice) => choice_words(choice.subject.majority()),
+        AgendaItem::Choice(choice) => describe_winning_majority(choice.subject.majority()),
         AgendaItem::Matter(_) => match item.subject().majority() {
             Majority::Ordinary => "须经参与表决面积过半数且人数过半数同意",
             Majority::Special => "须经参与表决面积四分之三以上且人数四分之三以上同意",
@@ -83,7 +83,7 @@ pub(super) fn counting_words_by_number(package: &Agenda) -> String {
 }
 
 /// How candidates and offers are ranked.
-pub(super) const fn order_words(rules: &Rules) -> &'static str {
+pub(super) const fn describe_ranking_order(rules: &Rules) -> &'static str {
     match rules.ranking.value {
         Ranking::PeopleThenArea => "先比得票人数，再比面积",
         Ranking::AreaThenPeople => "先比得票面积，再比人数",
@@ -92,8 +92,8 @@ pub(super) const fn order_words(rules: &Rules) -> &'static str {
 }
 
 /// How candidates are ranked, and what decides a tie.
-pub(super) fn ranking_words(rules: &Rules) -> String {
-    let order = order_words(rules);
+pub(super) fn describe_ranking(rules: &Rules) -> String {
+    let order = describe_ranking_order(rules);
     let tie = match rules.tie.value {
         TieRule::Revote => "再次投票",
         TieRule::Lot => "抽签",
@@ -102,7 +102,7 @@ pub(super) fn ranking_words(rules: &Rules) -> String {
 }
 
 /// States the minimum number of members needed to form a committee. Empty for a by-election.
-pub(super) fn describe_least_number(item: &CommitteeItem, rules: &Rules) -> String {
+pub(super) fn describe_minimum_size(item: &CommitteeItem, rules: &Rules) -> String {
     match item.committee(rules).least {
         0 | 1 => String::new(),
         least => format!("得票过半的不足 {least} 人，业主委员会不能产生。"),

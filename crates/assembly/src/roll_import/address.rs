@@ -5,7 +5,10 @@ use super::value::{part, place, word};
 
 /// The length of the longest run of ASCII letters and digits.
 pub(super) fn longest_run(text: &str) -> usize {
-    text.split(|sign: char| !sign.is_ascii_alphanumeric()).map(str::len).max().unwrap_or(0)
+    text.split(|character: char| !character.is_ascii_alphanumeric())
+        .map(str::len)
+        .max()
+        .unwrap_or(0)
 }
 
 /// Whether the text is a record code, such as the registry's 不动产单元号, and too long for a flat
@@ -34,7 +37,7 @@ pub(super) fn is_room_number(text: &str) -> bool {
 /// which also contain dashes.
 pub(super) fn read_flat(text: &str) -> Option<[String; 3]> {
     let divided = place::address(text).or_else(|| place::address(&part::split(text)?.1));
-    let flat = divided.or_else(|| Some(split_behind_name(text)?.1))?;
+    let flat = divided.or_else(|| Some(split_street_address(text)?.1))?;
     let [building, stair, room] = &flat;
     let has_short_parts =
         longest_run(building) <= 3 && longest_run(stair) <= 2 && longest_run(room) <= 5;
@@ -43,9 +46,10 @@ pub(super) fn read_flat(text: &str) -> Option<[String; 3]> {
 
 /// Splits an address with no building suffix into the street or community name and the flat, as in
 /// `湖光路88弄12号501室` or `翠湖天地3-2-501`.
-pub(super) fn split_behind_name(text: &str) -> Option<(String, [String; 3])> {
+pub(super) fn split_street_address(text: &str) -> Option<(String, [String; 3])> {
     let text = place::room(text);
-    let front = text.trim_end_matches(|sign: char| sign.is_ascii_alphanumeric() || sign == '-');
+    let front = text
+        .trim_end_matches(|character: char| character.is_ascii_alphanumeric() || character == '-');
     let rest = text.strip_prefix(front)?.trim_start_matches('-');
     let (name, flat) = if rest.contains('-') {
         (front, place::address(rest)?)

@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use yepiao_election::roll::{UnitAddress, UnitUse};
 
-use super::address::{is_code, is_record_heading, is_room_number, longest_run, split_behind_name};
+use super::address::{
+    is_code, is_record_heading, is_room_number, longest_run, split_street_address,
+};
 use super::code::{Repair, RowCode};
 use super::draft::Draft;
 use super::field::Field;
@@ -28,7 +30,7 @@ fn is_home(draft: &Draft) -> bool {
 
 /// Splits addresses such as `湖光路88弄12号501` if no home has a building yet. If there are several
 /// streets, each building name includes its street.
-pub(super) fn divide_behind_names(reading: &mut Reading) {
+pub(super) fn split_street_addresses(reading: &mut Reading) {
     // A building that somebody typed into one row must not change how the others are read.
     if reading
         .drafts
@@ -42,8 +44,9 @@ pub(super) fn divide_behind_names(reading: &mut Reading) {
         .drafts
         .iter_mut()
         .filter(|draft| draft.address.building.is_empty() && draft.address.stair.is_empty());
-    let divided: Vec<_> =
-        whole.filter_map(|draft| Some((split_behind_name(&draft.address.room)?, draft))).collect();
+    let divided: Vec<_> = whole
+        .filter_map(|draft| Some((split_street_address(&draft.address.room)?, draft)))
+        .collect();
     let has_one_name =
         divided.iter().map(|((name, _), _)| name).collect::<BTreeSet<_>>().len() == 1;
 
@@ -66,7 +69,7 @@ pub(super) fn divide_behind_names(reading: &mut Reading) {
 /// Flags rows whose address looks like a code, an area or a description. The test is stricter if
 /// the file has no buildings, because owners then find their flat by its room alone. A single tower
 /// with rooms such as `501` is valid.
-pub(super) fn doubt_odd_places(reading: &mut Reading, layouts: &[Layout]) {
+pub(super) fn flag_unusual_addresses(reading: &mut Reading, layouts: &[Layout]) {
     let is_unusual = |draft: &Draft| {
         let room = &draft.address.room;
         let is_record = layouts
@@ -110,14 +113,14 @@ pub(super) fn doubt_odd_places(reading: &mut Reading, layouts: &[Layout]) {
             || room.chars().count() >= LONG_ROOM;
         if is_odd || (are_most_unusual && is_home(draft) && is_unusual(draft)) {
             let found = draft.address.to_string();
-            draft.doubts.has_odd_place = true;
-            draft.wait(RowCode::UnitMissing, Some(Field::Room), &found, Vec::new());
+            draft.doubts.has_unusual_address = true;
+            draft.flag_for_review(RowCode::UnitMissing, Some(Field::Room), &found, Vec::new());
         }
     }
 }
 
 /// Prefixes each building with its phase or zone, if the community has more than one.
-pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
+pub(super) fn add_zone_prefixes(reading: &mut Reading, has_parts: bool) {
     let parts: BTreeSet<&String> =
         reading.drafts.iter().map(|draft| &draft.part).filter(|part| !part.is_empty()).collect();
     let parts: Vec<String> = parts.into_iter().cloned().collect();
@@ -167,7 +170,7 @@ pub(super) fn name_by_parts(reading: &mut Reading, has_parts: bool) {
 
 /// Splits four-part addresses such as `1-1-2-201` if the third part is always the floor. Otherwise
 /// the first number could be a zone.
-pub(super) fn divide_rooms_with_floors(reading: &mut Reading) {
+pub(super) fn split_rooms_with_floors(reading: &mut Reading) {
     let is_whole =
         |draft: &&mut Draft| draft.address.building.is_empty() && draft.address.stair.is_empty();
     let rows = reading
@@ -231,7 +234,7 @@ pub(super) fn find_villas(reading: &mut Reading) {
             for draft in rows {
                 draft.address.room = place::WHOLE_BUILDING.into();
                 draft.villa = true;
-                draft.waits.retain(|wait| wait.code != RowCode::UnitMissing);
+                draft.problems.retain(|wait| wait.code != RowCode::UnitMissing);
             }
         }
     }

@@ -3,7 +3,7 @@
 use yepiao_election::roll::masked_name;
 
 use super::field::Field;
-use super::habits::Habits;
+use super::habits::Conventions;
 use super::layout::{Layout, Mark, Role};
 use super::sheet::{Cell, Line};
 use super::value::{identity, owner, phone, width};
@@ -11,7 +11,7 @@ use super::value::{identity, owner, phone, width};
 /// The cells of a row by field.
 pub(super) struct Cells<'a> {
     pub(super) layout: &'a Layout,
-    pub(super) habits: &'a Habits,
+    pub(super) habits: &'a Conventions,
     line: &'a Line,
     /// Manual corrections that override the cells.
     fixes: Vec<(Field, &'a str)>,
@@ -20,7 +20,7 @@ pub(super) struct Cells<'a> {
 impl<'a> Cells<'a> {
     pub(super) const fn new(
         layout: &'a Layout,
-        habits: &'a Habits,
+        habits: &'a Conventions,
         line: &'a Line,
         fixes: Vec<(Field, &'a str)>,
     ) -> Self {
@@ -49,8 +49,8 @@ impl<'a> Cells<'a> {
     /// The co-owners listed in separate columns. Empty if the owners were entered manually.
     pub(super) fn co_owners(&self) -> Vec<Role> {
         let is_named = |role: &Role| {
-            let name = width::tight(&self.own_cell(Field::Name, *role).text);
-            let is_first = name == width::tight(&self.own_cell(Field::Name, Role::Whole).text);
+            let name = width::tight(&self.first_cell(Field::Name, *role).text);
+            let is_first = name == width::tight(&self.first_cell(Field::Name, Role::Whole).text);
             name.contains(char::is_alphabetic)
                 && !owner::is_word(&name)
                 && !name.contains("单独")
@@ -65,7 +65,7 @@ impl<'a> Cells<'a> {
             return Cell::text(*text);
         }
 
-        let mut cell = self.own_cell(field, Role::Whole);
+        let mut cell = self.first_cell(field, Role::Whole);
         if matches!(field, Field::Name | Field::IdNumber | Field::Share) {
             // Use a placeholder for a missing number, so that the rest still line up with their
             // owners.
@@ -77,7 +77,7 @@ impl<'a> Cells<'a> {
                 }
             };
             for role in self.co_owners() {
-                let further = text(self.own_cell(field, role));
+                let further = text(self.first_cell(field, role));
                 if !further.is_empty() {
                     cell = Cell::text(format!("{}、{further}", text(cell)));
                 }
@@ -87,7 +87,7 @@ impl<'a> Cells<'a> {
     }
 
     /// The first non-empty cell among a field's columns.
-    pub(super) fn own_cell(&self, field: Field, role: Role) -> Cell {
+    pub(super) fn first_cell(&self, field: Field, role: Role) -> Cell {
         let mut cells = self.with_role(field, role).map(|(_, cell)| cell);
         let first = cells.next().cloned().unwrap_or_default();
         // Personal and company IDs may have separate columns. A row with both needs review.

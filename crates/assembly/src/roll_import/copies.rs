@@ -200,7 +200,7 @@ fn adds_nothing(
 ) -> bool {
     let [first_number, number] = [first_owner, owner].map(|owner| owner?.identity.as_ref());
     let has_died =
-        |draft: &Draft| draft.waits.iter().any(|wait| wait.code == RowCode::OwnerDeceased);
+        |draft: &Draft| draft.problems.iter().any(|wait| wait.code == RowCode::OwnerDeceased);
     number.or(first_number) == first_number
         && (other_areas || later.area.or(first.area) == first.area)
         && later.developer.or(first.developer) == first.developer

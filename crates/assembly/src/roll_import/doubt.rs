@@ -29,7 +29,7 @@ pub enum Topic {
 #[cfg_attr(not(feature = "service"), allow(dead_code, reason = "only the service asks questions"))]
 pub(super) struct Doubts {
     /// Codes that can be confirmed in other rows, but not in this one.
-    pub(super) firm: Vec<RowCode>,
+    pub(super) unconfirmable: Vec<RowCode>,
     /// The ID number, if the row has only one for several owners.
     pub(super) lone_number: Option<String>,
     /// An ID number that also appears under another name.
@@ -38,7 +38,7 @@ pub(super) struct Doubts {
     pub(super) other_names: Vec<String>,
     /// Whether the unit's rows would count as co-owners if their areas matched.
     pub(super) only_areas_differ: bool,
-    pub(super) has_odd_place: bool,
+    pub(super) has_unusual_address: bool,
     /// The name and ID cells, masked as in [`Waiting::found`], if the row itself needs review.
     pub(super) written: Option<[String; 2]>,
 }
@@ -77,7 +77,7 @@ impl Preview {
         let doubts = &self.open_row(wait.at)?.doubts;
         match wait.code {
             _ if wait.is_outdated() => Some(Topic::Outdated),
-            RowCode::UnitMissing if doubts.has_odd_place => Some(Topic::OddPlace),
+            RowCode::UnitMissing if doubts.has_unusual_address => Some(Topic::OddPlace),
             RowCode::TwoOwnersUnclear if doubts.lone_number.is_some() => Some(Topic::OneNumber),
             RowCode::TwoOwnersUnclear if doubts.disputed_number.is_some() => {
                 Some(Topic::NumberTwice)

@@ -7,7 +7,7 @@ use super::sheet::Line;
 use super::value::{area, identity};
 
 /// The formatting conventions of a table.
-pub(super) struct Habits {
+pub(super) struct Conventions {
     pub(super) hides_numbers: bool,
     /// Whether areas use a decimal comma, as in `89,56`.
     pub(super) decimal_comma: bool,
@@ -19,7 +19,7 @@ pub(super) struct Habits {
     pub(super) part_once: bool,
 }
 
-impl Habits {
+impl Conventions {
     pub(super) fn of(layout: &Layout, rows: &[&Line]) -> Self {
         let texts = |index: usize| {
             rows.iter().map(move |line| line.cell(index).map_or("", |cell| cell.text.trim()))

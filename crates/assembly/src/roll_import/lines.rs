@@ -66,14 +66,14 @@ pub(super) enum LineKind {
 }
 
 pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
-    let own = |field| {
+    let filled_cells = |field| {
         layout
             .of(field)
             .filter_map(|column| line.cell(column))
             .filter(|cell| !cell.merged && !cell.is_blank())
     };
-    let has_facts = own(Field::Area).any(|cell| area(&cell.text) != Area::Missing)
-        || own(Field::IdNumber).any(is_id_number);
+    let has_facts = filled_cells(Field::Area).any(|cell| area(&cell.text) != Area::Missing)
+        || filled_cells(Field::IdNumber).any(is_id_number);
 
     // Skip columns without a heading, because side notes can also contain examples.
     let headed = layout
@@ -97,16 +97,17 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
             !is_prose(cell) && (is_short || place::address(&cell.text).is_some())
         };
         // `1 | 车库` and `2 | 五楼东` are rows that nobody filled in; `1号楼 | 共4户` is a title.
-        let is_placed = own(Field::Building)
+        let is_placed = filled_cells(Field::Building)
             .any(|cell| place::building(&cell.text).is_ascii() && !is_prose(cell))
-            && own(Field::Room).any(|cell| {
+            && filled_cells(Field::Room).any(|cell| {
                 !is_prose(cell)
                     && !cell.text.contains(['共', '计', '元', '长', '册'])
                     && !is_count(&cell.text)
             });
-        let has_unit = is_placed || own(Field::Room).chain(own(Field::Address)).any(is_unit);
+        let has_unit =
+            is_placed || filled_cells(Field::Room).chain(filled_cells(Field::Address)).any(is_unit);
 
-        let has_name = own(Field::Name)
+        let has_name = filled_cells(Field::Name)
             .any(|cell| surname::is_full_name(&tight(&cell.text)) || owner::is_word(&cell.text));
         let is_total = line.cells.iter().any(|cell| is_sum(&tight(&cell.text)));
         if !has_unit
@@ -127,7 +128,7 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
             line.cells.iter().any(is_prose)
         };
         let is_alone = line.cells.iter().filter(|cell| !cell.is_blank()).count() == 1
-            && own(Field::Name).next().is_none();
+            && filled_cells(Field::Name).next().is_none();
         if !has_unit && (is_note || is_alone) {
             return LineKind::Other;
         }
@@ -143,7 +144,7 @@ fn marks_example(text: &str, is_remark: bool) -> bool {
         return text.eq_ignore_ascii_case("example");
     }
     let text = tight(text).to_lowercase();
-    let mut words = text.split(|sign: char| !sign.is_alphabetic());
+    let mut words = text.split(|character: char| !character.is_alphabetic());
     let is_mark = |word| EXAMPLES.contains(&word);
     (if is_remark {
         (!text.contains(':') || text.contains(['填', '删'])) && words.next().is_some_and(is_mark)
@@ -163,12 +164,13 @@ fn is_prose(cell: &Cell) -> bool {
 }
 
 fn is_id_number(cell: &Cell) -> bool {
-    let digits = cell.text.chars().filter(|sign| sign.is_numeric() || *sign == '*').count();
+    let digits =
+        cell.text.chars().filter(|character| character.is_numeric() || *character == '*').count();
     digits >= 15 || (digits >= 5 && !is_prose(cell) && cell.text.matches(['.', '/']).count() < 2)
 }
 
 fn is_row(layout: &Layout, line: &Line) -> bool {
-    let own = |field| {
+    let has_value = |field| {
         layout
             .of(field)
             .filter_map(|column| line.cell(column))
@@ -176,7 +178,7 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
     };
     if ![Field::Room, Field::Address, Field::Name, Field::IdNumber, Field::Area]
         .into_iter()
-        .any(own)
+        .any(has_value)
     {
         return false;
     }
@@ -215,7 +217,7 @@ fn is_row(layout: &Layout, line: &Line) -> bool {
 
     // A row with only an area, and no merged cells, is a total.
     let bare = cells.len() == 1
-        && own(Field::Area)
+        && has_value(Field::Area)
         && !line.cells.iter().any(|cell| cell.merged && !cell.is_blank());
     let is_sum = !identified && cells.iter().any(|text| is_sum(text));
     let stamped = |text: &String| ["盖章", "签章", "(章)"].iter().any(|word| text.contains(word));
@@ -246,9 +248,9 @@ fn is_heading(layout: &Layout, line: &Line) -> bool {
         return false;
     }
 
-    let own =
+    let filled =
         layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.merged && !cell.is_blank());
     let (same, other): (Vec<_>, Vec<_>) =
-        own.partition(|(column, cell)| column.is_headed(&cell.text));
+        filled.partition(|(column, cell)| column.is_headed(&cell.text));
     same.len() >= 3 || (same.len() == 2 && other.is_empty())
 }

@@ -45,7 +45,7 @@ pub(super) fn compare(drafts: &mut [Draft]) {
             .take(OTHERS)
             .collect();
         // This cannot be confirmed, because the roll allows only one name per ID number.
-        draft.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &number, others);
+        draft.flag_for_correction(RowCode::TwoOwnersUnclear, Field::IdNumber, &number, others);
         draft.doubts.disputed_number = Some(number);
     }
 }

@@ -14,7 +14,7 @@ use super::decision::{Action, Decision};
 use super::doubt::{OpenRow, Topic};
 use super::draft::Owner;
 use super::field::Field;
-use super::layout::{tells_change, tells_newcomer};
+use super::layout::{identifies_new_owner, mentions_transfer};
 use super::preview::{Preview, Row};
 
 /// The maximum number of rows shown in one question.
@@ -190,7 +190,7 @@ impl Preview {
     #[doc(hidden)]
     pub fn may_confirm(&self, at: RowPosition, code: RowCode) -> bool {
         code.may_be_confirmed()
-            && self.open_row(at).is_none_or(|row| !row.doubts.firm.contains(&code))
+            && self.open_row(at).is_none_or(|row| !row.doubts.unconfirmable.contains(&code))
     }
 
     /// The reason for which a row belongs to a cause.
@@ -395,7 +395,8 @@ impl Preview {
         let rows: Vec<(RowPosition, &OpenRow)> =
             all.iter().filter_map(|at| Some((*at, self.open_row(*at)?))).collect();
         let (at, first) = *rows.first()?;
-        let is_newcomer = |row: &OpenRow| tells_newcomer(&row.remarks, &list_names(row).concat());
+        let is_newcomer =
+            |row: &OpenRow| identifies_new_owner(&row.remarks, &list_names(row).concat());
         let has_one_newcomer = rows.iter().filter(|(_, row)| is_newcomer(row)).count() == 1;
         let has_one_owner = rows.iter().all(|(_, row)| list_names(row) == list_names(first));
 
@@ -431,7 +432,7 @@ impl Preview {
         }
 
         let repeats = rows.len() <= MAX_SHOWN
-            && !rows.iter().any(|(_, row)| tells_change(&row.remarks) || is_newcomer(row));
+            && !rows.iter().any(|(_, row)| mentions_transfer(&row.remarks) || is_newcomer(row));
         let confirmed = || all.iter().map(|at| confirm(*at, RowCode::UnitTwice));
         if self.may_confirm(at, RowCode::UnitTwice) {
             offers.push(Offer {

@@ -19,7 +19,7 @@ use super::doubt::OpenRow;
 use super::draft::Draft;
 use super::estate::Estate;
 use super::field::Field;
-use super::layout::{Layout, Mapping, recognise, settle_marks};
+use super::layout::{Layout, Mapping, recognise, resolve_expiry_marks};
 use super::notes::Note;
 use super::reading::Reading;
 use super::sheet::{Book, ImportRefusal};
@@ -97,16 +97,16 @@ pub fn preview_for_estate(
     estate: &Estate,
 ) -> Result<Preview, ImportRefusal> {
     let mut layouts = recognise(book, mapping)?;
-    settle_marks(&mut layouts, today);
+    resolve_expiry_marks(&mut layouts, today);
     let decided = DecisionsByRow::new(decisions);
     let mut reading = Reading::of(book, &layouts, &decided, estate, today);
 
-    buildings::divide_rooms_with_floors(&mut reading);
-    buildings::divide_behind_names(&mut reading);
-    buildings::name_by_parts(&mut reading, estate.has_parts);
+    buildings::split_rooms_with_floors(&mut reading);
+    buildings::split_street_addresses(&mut reading);
+    buildings::add_zone_prefixes(&mut reading, estate.has_parts);
     buildings::add_levels(&mut reading);
     buildings::find_villas(&mut reading);
-    buildings::doubt_odd_places(&mut reading, &layouts);
+    buildings::flag_unusual_addresses(&mut reading, &layouts);
     units::compare(&mut reading);
 
     // A decision may turn a row into one that is dropped below: a parking space without an area, or
@@ -120,7 +120,8 @@ pub fn preview_for_estate(
     }
 
     let is_assumed = |draft: &&Draft| {
-        draft.purpose.is_none() && !draft.waits.iter().any(|wait| wait.column == Some(Field::Use))
+        draft.purpose.is_none()
+            && !draft.problems.iter().any(|wait| wait.column == Some(Field::Use))
     };
     reading.note(reading.drafts.iter().filter(is_assumed).count(), Note::use_assumed);
     reading.notes.extend(
@@ -145,7 +146,7 @@ pub fn preview_for_estate(
     let mut rows = Vec::new();
     for mut draft in drafts {
         fill_defaults(&mut draft, &layouts);
-        let is_accepted = draft.waits.is_empty() && !held.contains(&draft.at);
+        let is_accepted = draft.problems.is_empty() && !held.contains(&draft.at);
         if is_accepted {
             taken.extend(holders(&draft));
         } else {
@@ -161,7 +162,7 @@ pub fn preview_for_estate(
                 layout.open_rows.insert(draft.at.line, row);
             }
         }
-        waiting.append(&mut draft.waits);
+        waiting.append(&mut draft.problems);
         corrected.append(&mut draft.corrections);
     }
 
@@ -250,8 +251,8 @@ fn fill_defaults(draft: &mut Draft, layouts: &[Layout]) {
     if draft.purpose.is_none() {
         let purpose = draft.likely_use();
         draft.purpose = Some(purpose);
-        if use_column && !draft.waits.iter().any(|wait| wait.column == Some(Field::Use)) {
-            draft.correct(Field::Use, "", word::purpose_word(purpose), Repair::UseAssumed);
+        if use_column && !draft.problems.iter().any(|wait| wait.column == Some(Field::Use)) {
+            draft.correct(Field::Use, "", word::purpose_label(purpose), Repair::UseAssumed);
         }
     }
 
@@ -261,7 +262,7 @@ fn fill_defaults(draft: &mut Draft, layouts: &[Layout]) {
         draft.basis = Some(basis);
         if basis_column {
             let from = std::mem::take(&mut draft.basis_text);
-            draft.correct(Field::AreaBasis, &from, word::basis_word(basis), Repair::BasisAssumed);
+            draft.correct(Field::AreaBasis, &from, word::basis_label(basis), Repair::BasisAssumed);
         }
     }
 }

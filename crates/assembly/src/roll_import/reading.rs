@@ -11,7 +11,7 @@ use super::decision::DecisionsByRow;
 use super::draft::{Draft, RowAbove, draft};
 use super::estate::{Estate, HIDDEN_NUMBER};
 use super::field::Field;
-use super::habits::Habits;
+use super::habits::Conventions;
 use super::layout::{Layout, Mark};
 use super::lines::{LineKind, classify};
 use super::notes::Note;
@@ -110,7 +110,7 @@ impl Reading {
 
         let of_kind =
             |wanted| lines.iter().filter(move |(_, kind)| *kind == wanted).map(|(line, _)| *line);
-        let habits = Habits::of(layout, &of_kind(LineKind::Row).collect::<Vec<_>>());
+        let habits = Conventions::of(layout, &of_kind(LineKind::Row).collect::<Vec<_>>());
         let accepts_hidden =
             habits.hides_numbers && estate.explain(Field::IdNumber, HIDDEN_NUMBER).is_some();
         self.note(of_kind(LineKind::Example).count(), Note::examples);
@@ -136,7 +136,7 @@ impl Reading {
                         && title.purpose.is_none()
                         && !title.building.is_empty()
                         && title.building != before.building;
-                    section.follow(title);
+                    section.apply_title(title);
                     if ends_use {
                         // A table of shops or garages keeps its use only if it is grouped by
                         // building from the start.

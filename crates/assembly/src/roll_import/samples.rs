@@ -41,7 +41,7 @@ impl Preview {
 /// A cell that lists several names may have a person's among them.
 fn names_only_an_organisation(text: &str) -> bool {
     is_organisation(text)
-        && text.chars().all(|sign| sign.is_alphanumeric() || "（）()".contains(sign))
+        && text.chars().all(|character| character.is_alphanumeric() || "（）()".contains(character))
 }
 
 fn of_column(rows: &[&Line], index: usize, column: &Column) -> Vec<String> {

@@ -22,7 +22,7 @@ impl Section {
 
     /// Parses a title line. Returns `None` unless it is a title that gives a location or use.
     pub(super) fn of_line(line: &Line) -> Option<Self> {
-        let own: Vec<&str> = line
+        let texts: Vec<&str> = line
             .cells
             .iter()
             .filter(|cell| !cell.merged && !cell.is_blank())
@@ -33,14 +33,14 @@ impl Section {
                 || text.split(['（', '(']).take(1).any(|front| front.contains(['，', ',', '。']))
                 || text.starts_with(['注', '备', '说'])
         };
-        if own.len() > 3 || own.iter().any(is_sentence) {
+        if texts.len() > 3 || texts.iter().any(is_sentence) {
             return None;
         }
 
-        let mut titles = own.into_iter().filter_map(Self::of_title);
+        let mut titles = texts.into_iter().filter_map(Self::of_title);
         let mut first = titles.next()?;
         for next in titles {
-            first.follow(next);
+            first.apply_title(next);
         }
         Some(first)
     }
@@ -89,7 +89,7 @@ impl Section {
 
     /// Updates the section from the next title. A new zone resets the building, and a new building
     /// resets the stairwell and use.
-    pub(super) fn follow(&mut self, title: Self) {
+    pub(super) fn apply_title(&mut self, title: Self) {
         if !title.part.is_empty() && title.part != self.part {
             *self = Self {
                 part: title.part,

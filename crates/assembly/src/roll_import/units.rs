@@ -8,7 +8,7 @@ use yepiao_election::weight::SquareMetres;
 use super::code::{Correction, OTHERS, Repair, RowCode, RowPosition};
 use super::draft::Draft;
 use super::field::Field;
-use super::layout::tells_change;
+use super::layout::mentions_transfer;
 use super::notes::Note;
 use super::reading::Reading;
 use super::value::area::{Area, area};
@@ -74,7 +74,12 @@ fn skip_non_owners(reading: &mut Reading) {
         .collect();
     reading.skip(|draft| is_other(draft) && owned.contains(&draft.address), Note::non_owners);
     for draft in reading.drafts.iter_mut().filter(|draft| is_other(draft)) {
-        draft.wait(RowCode::OwnerPlaceholder, Some(Field::Name), "家属或租户", Vec::new());
+        draft.flag_for_review(
+            RowCode::OwnerPlaceholder,
+            Some(Field::Name),
+            "家属或租户",
+            Vec::new(),
+        );
     }
 }
 
@@ -102,7 +107,7 @@ fn flag_area_outliers(drafts: &mut [Draft]) {
         if area > median.saturating_mul(OUTLIER_FACTOR)
             || area.saturating_mul(OUTLIER_FACTOR) < median
         {
-            draft.wait(
+            draft.flag_for_review(
                 RowCode::AreaImplausible,
                 Some(Field::Area),
                 &SquareMetres(area).to_string(),
@@ -124,7 +129,7 @@ fn flag_date_serials(drafts: &mut [Draft]) {
 
     for draft in days.into_iter().filter(|draft| !draft.room_typed) {
         let room = std::mem::take(&mut draft.address.room);
-        draft.wait(RowCode::UnitMissing, Some(Field::Room), &room, Vec::new());
+        draft.flag_for_review(RowCode::UnitMissing, Some(Field::Room), &room, Vec::new());
     }
 }
 
@@ -157,10 +162,9 @@ fn restore_leading_zeros(drafts: &mut [Draft]) {
 /// Replaces `开发商` on unsold units with the developer's name, if the roll has exactly one developer.
 fn resolve_developer(drafts: &mut [Draft]) {
     let mut known: BTreeMap<Identity, String> = BTreeMap::new();
-    for draft in drafts
-        .iter()
-        .filter(|draft| draft.developer == Some(DeveloperHolding::Unsold) && draft.waits.is_empty())
-    {
+    for draft in drafts.iter().filter(|draft| {
+        draft.developer == Some(DeveloperHolding::Unsold) && draft.problems.is_empty()
+    }) {
         if let [owner] = draft.owners.as_slice()
             && let Some(identity) = &owner.identity
         {
@@ -169,7 +173,7 @@ fn resolve_developer(drafts: &mut [Draft]) {
     }
 
     let only = known.iter().next().filter(|_| known.len() == 1);
-    for draft in drafts.iter_mut().filter(|draft| draft.nicknamed) {
+    for draft in drafts.iter_mut().filter(|draft| draft.has_developer_alias) {
         match only {
             Some((identity, name)) => {
                 let owner = super::draft::Owner {
@@ -181,7 +185,12 @@ fn resolve_developer(drafts: &mut [Draft]) {
                 draft.owners = vec![owner];
                 draft.correct(Field::Name, "开发商", name, Repair::OwnerPlaceholder);
             }
-            None => draft.wait(RowCode::OwnerPlaceholder, Some(Field::Name), "开发商", Vec::new()),
+            None => draft.flag_for_review(
+                RowCode::OwnerPlaceholder,
+                Some(Field::Name),
+                "开发商",
+                Vec::new(),
+            ),
         }
     }
 }
@@ -237,13 +246,13 @@ fn fill_from_same_unit(drafts: &mut [Draft]) {
             let Some(draft) = drafts.get_mut(row) else { continue };
             let empty = |draft: &Draft| {
                 draft
-                    .waits
+                    .problems
                     .iter()
                     .any(|wait| wait.code == RowCode::AreaMissing && wait.found.trim().is_empty())
             };
             if let Some(centi) = area.filter(|_| draft.area.is_none() && empty(draft)) {
                 draft.area = Some(centi);
-                draft.waits.retain(|wait| wait.code != RowCode::AreaMissing);
+                draft.problems.retain(|wait| wait.code != RowCode::AreaMissing);
                 let to = SquareMetres(centi).to_string();
                 draft.correct(Field::Area, "", &to, Repair::FromSameUnit);
             }
@@ -301,9 +310,10 @@ pub(super) fn settle(drafts: &mut Vec<Draft>) -> (Vec<Correction>, BTreeSet<RowP
 
     let mut held = BTreeSet::new();
     for rows in group_multi_row_units(drafts) {
-        let waits = |row: &usize| drafts.get(*row).is_some_and(|draft| !draft.waits.is_empty());
-        if rows.iter().any(waits) {
-            let free = rows.iter().filter(|row| !waits(row)).filter_map(|row| drafts.get(*row));
+        let problems =
+            |row: &usize| drafts.get(*row).is_some_and(|draft| !draft.problems.is_empty());
+        if rows.iter().any(problems) {
+            let free = rows.iter().filter(|row| !problems(row)).filter_map(|row| drafts.get(*row));
             held.extend(free.map(|draft| draft.at));
         }
     }
@@ -333,7 +343,12 @@ fn flag_incomplete_shares(drafts: &mut [Draft]) {
                 .filter_map(|owner| owner.share.clone())
                 .collect::<Vec<_>>()
                 .join("、");
-            draft.wait(RowCode::TwoOwnersUnclear, Some(Field::Share), &found, Vec::new());
+            draft.flag_for_review(
+                RowCode::TwoOwnersUnclear,
+                Some(Field::Share),
+                &found,
+                Vec::new(),
+            );
         }
     }
 }
@@ -352,7 +367,7 @@ fn is_duplicate(first: &Draft, later: &Draft) -> bool {
         && first.developer == later.developer;
     let known =
         !later.owners.is_empty() && later.owners.iter().all(|owner| owner.identity.is_some());
-    let are_unflagged = first.waits.is_empty() && later.waits.is_empty();
+    let are_unflagged = first.problems.is_empty() && later.problems.is_empty();
     are_unflagged
         && known
         && same_facts
@@ -386,7 +401,7 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
     if !agree || twice || !has_one_area {
         for row in rows {
             if let Some(draft) = drafts.get_mut(*row) {
-                draft.doubts.firm.push(RowCode::UnitTwice);
+                draft.doubts.unconfirmable.push(RowCode::UnitTwice);
                 draft.doubts.only_areas_differ = agree && !twice;
             }
         }
@@ -413,9 +428,12 @@ fn are_co_owners(drafts: &mut [Draft], rows: &[usize]) -> bool {
     let later = units.iter().skip(1).all(|draft| draft.co_owned);
     let is_declared = units.iter().any(|draft| draft.co_owned && !draft.owners.is_empty());
     // 共有 in the buyers' row does not make the seller a co-owner.
-    let has_one_history =
-        units.iter().map(|draft| tells_change(&draft.remarks)).collect::<BTreeSet<bool>>().len()
-            == 1;
+    let has_one_history = units
+        .iter()
+        .map(|draft| mentions_transfer(&draft.remarks))
+        .collect::<BTreeSet<bool>>()
+        .len()
+        == 1;
     represented
         || (has_one_history && (later || (is_declared && shares_are_consistent(&units))))
         || shares_are_complete(&units)
@@ -467,10 +485,10 @@ fn flag_duplicate_unit(drafts: &mut [Draft], rows: &[usize]) {
         if let Some(draft) = drafts.get_mut(*row) {
             let others = all.iter().copied().filter(|at| *at != draft.at).take(OTHERS).collect();
             let address = draft.address.to_string();
-            // Bypass `wait`, because confirmations have already been checked.
-            if !draft.waits.iter().any(|wait| wait.code == RowCode::UnitTwice) {
+            // Bypass `flag_for_review`, because confirmations have already been checked.
+            if !draft.problems.iter().any(|wait| wait.code == RowCode::UnitTwice) {
                 let at = draft.at;
-                draft.waits.push(super::code::Waiting {
+                draft.problems.push(super::code::Waiting {
                     at,
                     code: RowCode::UnitTwice,
                     column: Some(Field::Room),

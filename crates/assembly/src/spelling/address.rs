@@ -9,7 +9,7 @@ use super::{part, pieces, place, width};
 fn in_named_building(typed: &str) -> Option<[String; 3]> {
     let text = width::tight(typed);
     let (name, room) =
-        text.split_at_checked(text.find(|sign: char| sign.is_ascii_alphanumeric())?)?;
+        text.split_at_checked(text.find(|character: char| character.is_ascii_alphanumeric())?)?;
     let name = name.trim_end_matches('-');
     let room =
         ["号商铺", "号铺", "铺"].iter().find_map(|end| room.strip_suffix(end)).unwrap_or(room);
@@ -38,22 +38,22 @@ pub fn address(typed: &UnitAddress) -> UnitAddress {
 /// Like [`address`], but keeps the zone (`2期3号楼` → `二期3栋`) and allows villas without a room.
 /// [`building_on_roll`] then matches the roll's naming.
 pub fn full_address(typed: &UnitAddress) -> UnitAddress {
-    let mut own = typed.clone();
-    let is_whole = own.building.trim().is_empty() && own.stair.trim().is_empty();
-    let text = if is_whole { &mut own.room } else { &mut own.building };
+    let mut entered = typed.clone();
+    let is_whole = entered.building.trim().is_empty() && entered.stair.trim().is_empty();
+    let text = if is_whole { &mut entered.room } else { &mut entered.building };
     let part = part::split(text).map(|(part, rest)| {
         *text = rest;
         part
     });
 
-    if is_whole && let Some(villa) = own.room.trim().strip_suffix(place::WHOLE_BUILDING) {
-        own.building = villa.trim_end_matches('-').to_owned();
-        own.room = place::WHOLE_BUILDING.into();
-    } else if place::is_villa(&own.building) && !own.room.contains(char::is_alphanumeric) {
-        own.room = place::WHOLE_BUILDING.into();
+    if is_whole && let Some(villa) = entered.room.trim().strip_suffix(place::WHOLE_BUILDING) {
+        entered.building = villa.trim_end_matches('-').to_owned();
+        entered.room = place::WHOLE_BUILDING.into();
+    } else if place::is_villa(&entered.building) && !entered.room.contains(char::is_alphanumeric) {
+        entered.room = place::WHOLE_BUILDING.into();
     }
 
-    let mut unit = address(&own);
+    let mut unit = address(&entered);
     unit.building = part::building_name(&part.unwrap_or_default(), &unit.building);
     unit
 }
@@ -65,15 +65,15 @@ pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
     let [building, stair, room] =
         [&typed.building, &typed.stair, &typed.room].map(|text| fold(text).to_uppercase());
     // Respelling would drop a basement room's minus sign.
-    let plainest = (!room.trim_start().starts_with('-')).then(|| respell(typed));
-    let written = if is_divided_by_blank(typed) {
+    let simplified = (!room.trim_start().starts_with('-')).then(|| respell(typed));
+    let written = if is_space_separated(typed) {
         Vec::new()
     } else {
         vec![typed.clone(), UnitAddress { building, stair, room }]
     };
 
     let mut all = vec![typed.clone()];
-    for address in written.iter().chain(&plainest).flat_map(list_written_addresses) {
+    for address in written.iter().chain(&simplified).flat_map(list_written_addresses) {
         if !all.contains(&address) {
             all.push(address);
         }
@@ -81,10 +81,10 @@ pub fn exact_addresses(typed: &UnitAddress) -> Vec<UnitAddress> {
     all
 }
 
-fn is_divided_by_blank(typed: &UnitAddress) -> bool {
+fn is_space_separated(typed: &UnitAddress) -> bool {
     [&typed.building, &typed.stair, &typed.room]
         .into_iter()
-        .any(|text| pieces::is_divided_by_blank(text))
+        .any(|text| pieces::is_space_separated(text))
 }
 
 pub(super) fn respell(typed: &UnitAddress) -> UnitAddress {
@@ -134,7 +134,7 @@ fn other_addresses(typed: &UnitAddress, full: &UnitAddress) -> Vec<UnitAddress> 
             .map(|[stair, room]| unit(&undivided.building, &stair, &room)),
     );
     for text in [undivided.to_string(), full.to_string()] {
-        all.extend(divisions(&text));
+        all.extend(list_splits(&text));
         all.extend(place::address_with_floor(&text).map(|[building, stair, room]| UnitAddress {
             building,
             stair,
@@ -149,7 +149,7 @@ fn other_addresses(typed: &UnitAddress, full: &UnitAddress) -> Vec<UnitAddress> 
 }
 
 /// Every way to split the text into building, stairwell and room.
-fn divisions(text: &str) -> Vec<UnitAddress> {
+fn list_splits(text: &str) -> Vec<UnitAddress> {
     let pieces: Vec<&str> = text.splitn(5, '-').collect();
     let join = |from: usize, to: usize| pieces.get(from..to).unwrap_or_default().join("-");
     let cuts = (0..pieces.len()).flat_map(|room| (0..=room).rev().map(move |stair| (stair, room)));
@@ -189,7 +189,7 @@ pub fn part_of(building: &str) -> Option<String> {
 /// A single-zone roll stores `香樟苑5栋` as `5`. In a multi-zone roll, `5` matches if only one zone has
 /// that building.
 pub fn building_on_roll(typed: &str, known: &[String]) -> String {
-    if known.iter().any(|own| own == typed) {
+    if known.iter().any(|candidate| candidate == typed) {
         return typed.to_owned();
     }
 
@@ -202,44 +202,47 @@ pub fn building_on_roll(typed: &str, known: &[String]) -> String {
     let (part, number) = divided(typed);
     let known: Vec<_> = known.iter().map(|name| (name, divided(name))).collect();
 
-    let is_meant = |own: &str| !own.is_empty() && (own.ends_with(&part) || part.ends_with(own));
-    let mut same =
-        known.iter().filter(|(_, (own, own_number))| *own_number == number && is_meant(own));
+    let is_match = |candidate: &str| {
+        !candidate.is_empty() && (candidate.ends_with(&part) || part.ends_with(candidate))
+    };
+    let mut same = known
+        .iter()
+        .filter(|(_, (candidate, own_number))| *own_number == number && is_match(candidate));
     match (same.next(), same.next()) {
         (Some((name, _)), None) => (*name).clone(),
-        _ if known.iter().any(|(_, (own, _))| is_meant(own)) => typed.to_owned(),
+        _ if known.iter().any(|(_, (candidate, _))| is_match(candidate)) => typed.to_owned(),
         _ => number,
     }
 }
 
 /// Whether a [`full_building`] query matches this building. The zone is ignored if only one of them
 /// has it.
-pub fn may_mean_building(asked: &str, own: &str) -> bool {
-    asked == own
-        || (!(asked.is_ascii() && own.is_ascii())
-            && (part_of(own).is_some_and(|part| part == asked)
-                || building_on_roll(asked, &[own.to_owned()]) == own))
+pub fn may_mean_building(asked: &str, candidate: &str) -> bool {
+    asked == candidate
+        || (!(asked.is_ascii() && candidate.is_ascii())
+            && (part_of(candidate).is_some_and(|part| part == asked)
+                || building_on_roll(asked, &[candidate.to_owned()]) == candidate))
 }
 
 /// Lists the interpretations of a partial address, leaving omitted parts empty. `501` can be a room
 /// or a building, and `3-2` a stairwell or a room in building 3.
 pub fn partial_addresses(typed: &str) -> Vec<UnitAddress> {
     let mut all =
-        if pieces::is_divided_by_blank(typed) { Vec::new() } else { list_written_parts(typed) };
+        if pieces::is_space_separated(typed) { Vec::new() } else { list_written_parts(typed) };
     if width::plain(typed).starts_with('-') {
         return all;
     }
 
-    let plainest = pieces::write(&pieces::read(typed));
+    let simplified = pieces::write(&pieces::read(typed));
     // `2-501` may omit either the building or the stairwell.
-    let in_stair = plainest
+    let in_stair = simplified
         .split_once('-')
         .and_then(|(stair, room)| place::stair_and_room(&format!("{stair}单元{room}")));
     let in_stair = in_stair.filter(|[_, room]| place::is_flat_number(room));
     let in_stair =
         in_stair.map(|[stair, room]| UnitAddress { building: String::new(), stair, room });
 
-    for address in list_written_parts(&plainest).into_iter().chain(in_stair) {
+    for address in list_written_parts(&simplified).into_iter().chain(in_stair) {
         if !all.contains(&address) {
             all.push(address);
         }

@@ -25,8 +25,9 @@ fn strip_number(text: &str) -> Option<(&str, bool)> {
 }
 
 fn strip_sign<'t>(text: &'t str, signs: &str) -> Option<&'t str> {
-    text.trim_start()
-        .strip_prefix(|sign| fold_character(sign).is_some_and(|sign| signs.contains(sign)))
+    text.trim_start().strip_prefix(|character| {
+        fold_character(character).is_some_and(|character| signs.contains(character))
+    })
 }
 
 fn starts_with_measure_word(text: &str) -> bool {
@@ -42,8 +43,8 @@ fn continues_number(rest: &str, is_digits: bool) -> bool {
         return rest.starts_with(is_digit) && !is_year;
     }
 
-    let behind = rest.trim_start_matches(|next| is_numeral(next) || next == '、');
-    rest.starts_with(is_numeral) && starts_with_measure_word(behind)
+    let following = rest.trim_start_matches(|next| is_numeral(next) || next == '、');
+    rest.starts_with(is_numeral) && starts_with_measure_word(following)
 }
 
 fn strip_one(item: &str) -> Option<&str> {

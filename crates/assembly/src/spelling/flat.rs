@@ -18,7 +18,7 @@ fn strip_remark(room: &str) -> String {
         pieces::split(text).iter().any(|piece| piece.kind == Kind::Word)
             && !OTHER_UNITS.iter().any(|word| text.contains(word))
     };
-    let has_digit = |text: &str| text.contains(|sign: char| sign.is_ascii_digit());
+    let has_digit = |text: &str| text.contains(|character: char| character.is_ascii_digit());
 
     let bracketed = room
         .trim_end()

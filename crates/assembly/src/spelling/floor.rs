@@ -18,9 +18,9 @@ const MIN_ROOMS_FOR_PATTERN: usize = 6;
 enum Numbering {
     /// An unambiguous floor, as in `501`, `5A`, `5楼东`, `1-501` or `10501`.
     Plain(u16),
-    /// `1203`, which in some stairs is room 203 of stair 1.
+    /// `1203`, which in some stairwells is room 203 of stairwell 1.
     FourDigits(u16),
-    /// `5-1`, which in some buildings is the first flat of stair 5.
+    /// `5-1`, which in some buildings is the first flat of stairwell 5.
     Pair { first: u16, second: u16 },
 }
 

@@ -82,7 +82,7 @@ impl Person {
     pub fn add_name(&mut self, typed: &str) {
         for part in fold(typed).split(['、', ',', ';', '/', '&', '(', ')']) {
             let words: Vec<&str> = part
-                .split(|sign: char| !sign.is_alphanumeric())
+                .split(|character: char| !character.is_alphanumeric())
                 .filter(|word| !word.is_empty())
                 .collect();
             let whole =
@@ -107,7 +107,8 @@ impl Person {
             names.retain(|name| {
                 name.chars().count() > 1
                     && !is_place(name)
-                    && !name.contains(|sign: char| sign.is_ascii_digit() || sign == '*')
+                    && !name
+                        .contains(|character: char| character.is_ascii_digit() || character == '*')
             });
             self.names.extend(names);
         }
@@ -137,7 +138,7 @@ impl Person {
         self.numbers.push(typed.chars().filter(char::is_ascii_digit).collect());
 
         let words = typed
-            .split(|sign: char| !sign.is_ascii_graphic() || ":,;/()".contains(sign))
+            .split(|character: char| !character.is_ascii_graphic() || ":,;/()".contains(character))
             .chain([typed.as_str()]);
         let is_handle = |key: &String| {
             key.chars().count() >= MIN_HANDLE_LEN && key.contains(char::is_alphabetic)
@@ -229,10 +230,13 @@ fn list_inner_names<'t>(whole: &'t str, words: &[&'t str]) -> Vec<&'t str> {
         names.extend([first, second]);
     }
 
-    if whole.contains(|sign: char| sign.is_ascii_digit()) {
-        let beside_numbers = whole.split(|sign: char| sign.is_ascii_digit() || sign == ' ');
+    if whole.contains(|character: char| character.is_ascii_digit()) {
+        let beside_numbers =
+            whole.split(|character: char| character.is_ascii_digit() || character == ' ');
         names.extend(beside_numbers.map(|rest| {
-            rest.trim_start_matches(|sign: char| "栋幢座号楼单元门层室房户".contains(sign))
+            rest.trim_start_matches(|character: char| {
+                "栋幢座号楼单元门层室房户".contains(character)
+            })
         }));
     }
     names
@@ -240,8 +244,8 @@ fn list_inner_names<'t>(whole: &'t str, words: &[&'t str]) -> Vec<&'t str> {
 
 /// Finds occurrences of `key`, allowing spaces and dots between its characters.
 fn find_word(text: &str, key: &str) -> Vec<Range<usize>> {
-    let is_between = |sign: char| !sign.is_alphanumeric() && !",。;:!?、\"“”".contains(sign);
-    let is_letter = |sign: char| sign.is_ascii_alphabetic();
+    let is_between = |symbol: char| !symbol.is_alphanumeric() && !",。;:!?、\"“”".contains(symbol);
+    let is_letter = |symbol: char| symbol.is_ascii_alphabetic();
     let find_at = |start: usize| {
         let (front, mut rest) = text.split_at_checked(start)?;
         for character in key.chars() {
@@ -294,7 +298,7 @@ fn is_unrelated_number(
     after: Option<&Piece>,
     is_alone: bool,
 ) -> bool {
-    let behind = text.get(room.span.end..).unwrap_or_default().trim_start();
+    let following = text.get(room.span.end..).unwrap_or_default().trim_start();
     let is_listed = |left: &Piece, right: &Piece, other: &Piece| {
         is_room_number(&other.text)
             && matches!(gap(text, left, right).trim(), "" | "、" | "," | "/" | "-" | "~")
@@ -305,8 +309,8 @@ fn is_unrelated_number(
             && !is_room_number(&next.text)
     });
 
-    let has_unit = UNITS.iter().any(|unit| behind.starts_with(unit))
-        && !UNIT_LOOKALIKES.iter().any(|word| behind.starts_with(word));
+    let has_unit = UNITS.iter().any(|unit| following.starts_with(unit))
+        && !UNIT_LOOKALIKES.iter().any(|word| following.starts_with(word));
     // A full address counts even if a unit of measure follows it.
     let is_quantity = (is_alone || room.value().len() < 3) && has_unit;
     let is_in_list = before.is_some_and(|other| is_listed(other, room, other))
@@ -350,7 +354,7 @@ fn find_flat(text: &str, all: &[Piece], flat: &[Piece]) -> Vec<Range<usize>> {
         }
 
         loop {
-            let named = pieces::tidy(chain.clone());
+            let named = pieces::normalise_pieces(chain.clone());
             let (named_room, named_front) = named.split_last()?;
             if named_room.value() != room.value() || !matches!(last.role, None | Some(Role::Room)) {
                 return None;

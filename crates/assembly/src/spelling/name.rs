@@ -40,11 +40,11 @@ pub fn is_same(one: &str, other: &str) -> bool {
 /// Returns the index of the only matching name. Exact matches take precedence over normalised ones.
 #[cfg(feature = "service")]
 pub fn find(typed: &str, names: &[String]) -> Option<usize> {
-    let list = |is_meant: &dyn Fn(&str) -> bool| -> Vec<usize> {
+    let list = |is_match: &dyn Fn(&str) -> bool| -> Vec<usize> {
         names
             .iter()
             .enumerate()
-            .filter(|(_, name)| is_meant(name))
+            .filter(|(_, name)| is_match(name))
             .map(|(position, _)| position)
             .collect()
     };
@@ -70,10 +70,10 @@ pub fn find_several(typed: &str, names: &[String]) -> Vec<usize> {
     };
 
     let readings = [
-        divide(&|sign| SEPARATORS.contains(&sign)),
+        divide(&|character| SEPARATORS.contains(&character)),
         split_joined(&to_key(&typed), names).unwrap_or_default(),
-        divide(&|sign| SEPARATORS.contains(&sign) || sign == ' '),
-        divide(&|sign| CONJUNCTIONS.contains(&sign)),
+        divide(&|character| SEPARATORS.contains(&character) || character == ' '),
+        divide(&|character| CONJUNCTIONS.contains(&character)),
     ];
     readings.into_iter().find(|found| !found.is_empty()).unwrap_or_default()
 }
@@ -89,11 +89,11 @@ fn split_joined(key: &str, names: &[String]) -> Option<Vec<usize>> {
         let rests = names.iter().filter_map(|name| {
             Some((name, starts.iter().find_map(|start| start.strip_prefix(&to_key(name)))?))
         });
-        let (name, behind) = rests
-            .min_by_key(|(_, behind)| behind.len())
-            .filter(|(_, behind)| behind.len() < rest.len())?;
+        let (name, following) = rests
+            .min_by_key(|(_, following)| following.len())
+            .filter(|(_, following)| following.len() < rest.len())?;
         found.push(find(name, names)?);
-        rest = behind;
+        rest = following;
     }
     Some(found)
 }

@@ -24,7 +24,7 @@ pub(crate) fn at_end(text: &str) -> String {
     let text = tight(text).to_uppercase().replace(['第', '(', ')', '·', '-'], "");
     let rests =
         LOCATION_SUFFIXES.iter().filter_map(|end| text.rsplit_once(end)).map(|(_, rest)| rest);
-    let own = rests
+    let zone = rests
         .chain([text.as_str()])
         .filter(|rest| is_part(rest) && !ZONE_SUFFIXES.contains(rest))
         .min_by_key(|rest| rest.len());
@@ -34,9 +34,9 @@ pub(crate) fn at_end(text: &str) -> String {
         let word = "零一二三四五六七八九十".chars().nth(number.parse().ok()?)?;
         Some(format!("{front}{word}{}", piece.chars().last()?))
     };
-    own.unwrap_or_default()
+    zone.unwrap_or_default()
         .split_inclusive(['期', '区'])
-        .map(|own| piece(own).unwrap_or_else(|| own.to_owned()))
+        .map(|zone| piece(zone).unwrap_or_else(|| zone.to_owned()))
         .collect()
 }
 

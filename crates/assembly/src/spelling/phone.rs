@@ -54,8 +54,8 @@ pub(crate) fn is_phone(text: &str) -> bool {
 pub(super) fn regional(digits: &str) -> Option<String> {
     let digits = digits.strip_prefix("00").unwrap_or(digits);
     [("852", 8), ("853", 8), ("886", 9)].into_iter().find_map(|(region, length)| {
-        let own = digits.strip_prefix(region)?.trim_start_matches('0');
-        (own.len() == length).then(|| format!("00{region}{own}"))
+        let local = digits.strip_prefix(region)?.trim_start_matches('0');
+        (local.len() == length).then(|| format!("00{region}{local}"))
     })
 }
 

@@ -116,7 +116,7 @@ pub(super) fn is_room_number(digits: &str) -> bool {
 }
 
 /// Whether the groups look like a list of rooms, floors or amounts rather than one number.
-fn is_list(groups: &[Group], behind: &str) -> bool {
+fn is_list(groups: &[Group], following: &str) -> bool {
     let values: Option<Vec<u64>> = groups
         .iter()
         .map(|group| group.digits.parse().ok().filter(|_| !group.digits.starts_with('0')))
@@ -126,11 +126,12 @@ fn is_list(groups: &[Group], behind: &str) -> bool {
             || (values.len() > 3 && values.is_sorted_by(|lower, higher| lower < higher))
     });
     let is_rooms = groups.iter().all(|group| is_room_number(&group.digits));
-    (groups.len() > 1 && (is_series || is_rooms)) || behind.trim_start().starts_with(['元', '㎡'])
+    (groups.len() > 1 && (is_series || is_rooms))
+        || following.trim_start().starts_with(['元', '㎡'])
 }
 
-/// Whether these groups are one number. `front` and `behind` are the text around them.
-fn is_number(groups: &[Group], digits: &str, front: &str, behind: &str) -> bool {
+/// Whether these groups are one number. `front` and `following` are the text around them.
+fn is_number(groups: &[Group], digits: &str, front: &str, following: &str) -> bool {
     if groups.len() == 1 && digits.len() >= MOBILE_DIGITS {
         return true;
     }
@@ -183,7 +184,7 @@ fn is_number(groups: &[Group], digits: &str, front: &str, behind: &str) -> bool 
         matches!(lens.as_slice(), [4, 4, 4, 4] | [4, 4, 4, 4, 3]) && digits.starts_with("62");
 
     (takes_sms(national) || is_fixed || is_local || is_regional || is_id || is_card)
-        && !is_list(groups, behind)
+        && !is_list(groups, following)
 }
 
 /// Whether two numbers match, ignoring country and area codes.
@@ -204,17 +205,20 @@ fn take_number(text: &str, groups: &[Group], known: &[String]) -> Option<(usize,
         let taken = groups.get(..count)?;
         let span = span_of(taken);
         let front = text.get(..span.start)?;
-        let behind = text.get(span.end..)?;
+        let following = text.get(span.end..)?;
         let is_known =
             digits.len() >= LOCAL_DIGITS && known.iter().any(|number| number.ends_with(&digits));
-        if is_known || is_number(taken, &digits, front, behind) {
+        if is_known || is_number(taken, &digits, front, following) {
             let has_open_bracket =
                 text.get(span.clone())?.split('(').next().is_some_and(|first| first.contains(')'));
             let start = front
-                .trim_end_matches(|sign| sign == '+' || (sign == '(' && has_open_bracket))
+                .trim_end_matches(|character| {
+                    character == '+' || (character == '(' && has_open_bracket)
+                })
                 .len();
-            let end =
-                span.end.saturating_add(usize::from(digits.len() == 17 && behind.starts_with('x')));
+            let end = span
+                .end
+                .saturating_add(usize::from(digits.len() == 17 && following.starts_with('x')));
             longest = Some((count, FoundNumber { digits: digits.clone(), span: start..end }));
         }
     }
@@ -227,7 +231,9 @@ pub(super) fn find_numbers(text: &str, known: &[String]) -> Vec<FoundNumber> {
     let is_linked = |left: &Group, right: &Group| {
         let signs = gap(text, left, right).replace(' ', "");
         signs.chars().count() <= 3
-            && !signs.contains(|sign: char| sign.is_alphanumeric() || sign == ':' || sign == '%')
+            && !signs.contains(|character: char| {
+                character.is_alphanumeric() || character == ':' || character == '%'
+            })
     };
 
     let groups = list_groups(text);

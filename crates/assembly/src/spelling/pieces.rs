@@ -85,7 +85,7 @@ fn is_numeral(character: char) -> bool {
 /// Returns the kind of the first piece and the remaining text.
 fn take_piece(text: &str) -> Option<(Kind, &str)> {
     let first = text.chars().next()?;
-    let behind = text.strip_prefix(first)?;
+    let following = text.strip_prefix(first)?;
     Some(match first {
         '0'..='9' => (Kind::Digits, text.trim_start_matches(|next: char| next.is_ascii_digit())),
         'a'..='z' => {
@@ -93,11 +93,11 @@ fn take_piece(text: &str) -> Option<(Kind, &str)> {
         }
         _ if is_numeral(first) => (Kind::Digits, text.trim_start_matches(is_numeral)),
         _ if STEMS.contains(first)
-            && (strip_mark(behind).is_some() || !behind.starts_with(is_in_word)) =>
+            && (strip_mark(following).is_some() || !following.starts_with(is_in_word)) =>
         {
-            (Kind::Letters, behind)
+            (Kind::Letters, following)
         }
-        _ => (Kind::Word, behind.trim_start_matches(is_in_word)),
+        _ => (Kind::Word, following.trim_start_matches(is_in_word)),
     })
 }
 
@@ -112,19 +112,19 @@ pub(super) fn split(folded: &str) -> Vec<Piece> {
     let mut rest = folded;
     loop {
         let start = rest.trim_start_matches(|character: char| !character.is_alphanumeric());
-        let Some((kind, behind)) = take_piece(start) else { return pieces };
-        let written = start.strip_suffix(behind).unwrap_or(start);
-        let mark = strip_mark(behind).filter(|_| kind != Kind::Word);
+        let Some((kind, following)) = take_piece(start) else { return pieces };
+        let written = start.strip_suffix(following).unwrap_or(start);
+        let mark = strip_mark(following).filter(|_| kind != Kind::Word);
         let mut text = numeral::read_number(written).unwrap_or_else(|| written.to_owned());
         if let Some((Role::Part, end)) = mark {
-            text.extend(behind.strip_suffix(end).and_then(|mark| mark.chars().next_back()));
+            text.extend(following.strip_suffix(end).and_then(|mark| mark.chars().next_back()));
         }
 
         let continues =
             |last: &Piece| last.role.is_none() && last.kind != Kind::Word && last.kind != kind;
         let is_joined =
             start.len() == rest.len() && kind != Kind::Word && pieces.last().is_some_and(continues);
-        rest = mark.map_or(behind, |(_, end)| end);
+        rest = mark.map_or(following, |(_, end)| end);
         pieces.push(Piece {
             text,
             kind,
@@ -136,7 +136,7 @@ pub(super) fn split(folded: &str) -> Vec<Piece> {
 }
 
 /// Removes fillers, merges the floor into the room and infers roles from position.
-pub(super) fn tidy(mut pieces: Vec<Piece>) -> Vec<Piece> {
+pub(super) fn normalise_pieces(mut pieces: Vec<Piece>) -> Vec<Piece> {
     pieces.retain(|piece| {
         piece.is_joined || !(piece.value().is_empty() || FILLERS.contains(&piece.value()))
     });
@@ -209,7 +209,7 @@ fn split_without_community(text: &str) -> Vec<Piece> {
 
 /// The pieces of an address in one text.
 pub(super) fn read(text: &str) -> Vec<Piece> {
-    tidy(split_without_community(text))
+    normalise_pieces(split_without_community(text))
 }
 
 /// The pieces of an address, however it is spread over the three fields.
@@ -245,7 +245,7 @@ pub(super) fn read_address(UnitAddress { building, stair, room }: &UnitAddress) 
         stair.clear();
     }
 
-    tidy([building, stair, room].concat())
+    normalise_pieces([building, stair, room].concat())
 }
 
 /// Formats an address in the form that roll import parses most reliably: `3栋2单元501`.
@@ -271,7 +271,7 @@ pub(super) fn write(pieces: &[Piece]) -> String {
 
 /// Whether a space separates two numbers, as in `1 101`, so that removing it would change the room.
 /// `5 0 1` counts as one number.
-pub(super) fn is_divided_by_blank(text: &str) -> bool {
+pub(super) fn is_space_separated(text: &str) -> bool {
     let text = fold(text);
     let is_digit = |character: char| character.is_ascii_digit() || is_numeral(character);
     let words = text.trim_end().trim_end_matches(['室', '号', '房']).split_whitespace();

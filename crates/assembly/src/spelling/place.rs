@@ -72,19 +72,19 @@ pub(crate) fn building(text: &str) -> String {
         return String::new();
     }
 
-    let own = ESTATE
+    let tail = ESTATE
         .iter()
         .filter_map(|end| text.rsplit_once(end))
         .map(|(_, rest)| rest)
         .min_by_key(|rest| rest.len());
     // Strip the community from `湖光小区3栋`, but leave a name such as 3苑 intact.
-    match own.map(|own| (own, normalise(own, &BUILDING))) {
-        Some((own, number)) if own != number && is_number(&number) => number,
+    match tail.map(|tail| (tail, normalise(tail, &BUILDING))) {
+        Some((tail, number)) if tail != number && is_number(&number) => number,
         _ => normalise(&text, &BUILDING),
     }
 }
 
-/// Building and stair written into one cell: `3栋2单元`.
+/// Building and stairwell written into one cell: `3栋2单元`.
 pub(crate) fn building_and_stair(text: &str) -> Option<[String; 2]> {
     let text = tight(text).to_uppercase();
     let (front, rest) =
@@ -97,7 +97,7 @@ pub(crate) fn building_and_stair(text: &str) -> Option<[String; 2]> {
         .then_some([building, stair])
 }
 
-/// Stair and room written into one cell: `2单元501`.
+/// Stairwell and room written into one cell: `2单元501`.
 pub(crate) fn stair_and_room(text: &str) -> Option<[String; 2]> {
     let text = tight(text).to_uppercase();
     let (stair_text, room_text) = text.split_once("单元")?;
@@ -167,9 +167,9 @@ pub(crate) fn building_in(text: &str) -> Option<(&str, String, &str)> {
         Some((front, number, text.get(at..)?.strip_prefix(mark)?.trim_start_matches('楼')))
     });
     let labelled = ["楼栋:", "楼号:", "栋号:", "幢号:"].into_iter().filter_map(|label| {
-        let (front, behind) = text.split_once(label)?;
-        let rest = behind.trim_start_matches(is_numeral);
-        Some((front, behind.strip_suffix(rest)?, rest))
+        let (front, following) = text.split_once(label)?;
+        let rest = following.trim_start_matches(is_numeral);
+        Some((front, following.strip_suffix(rest)?, rest))
     });
 
     let (front, number, rest) = marked.chain(labelled).find(|(_, number, _)| !number.is_empty())?;
@@ -279,19 +279,19 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
 
     // The floor is redundant in `5楼506`, but needed in `5楼6号`.
     let floor = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let behind = ['楼', '层']
+    let following = ['楼', '层']
         .into_iter()
         .find_map(|mark| room_text.split_once(mark))
         .filter(|(number, _)| floor(number));
-    let room_text = room(behind.map_or(room_text, |(_, room)| room).trim_start_matches('-'));
+    let room_text = room(following.map_or(room_text, |(_, room)| room).trim_start_matches('-'));
     let certain = !room_text.is_empty()
         && room_text.chars().all(|character| character.is_ascii_alphanumeric());
-    let room_text = behind
+    let room_text = following
         .filter(|_| is_door_number(&room_text))
         .map(|(floor, _)| room_on_floor(floor, &room_text))
         .unwrap_or(room_text);
 
-    // Beijing names the floor before the stair: `5层2单元501`.
+    // Beijing names the floor before the stairwell: `5层2单元501`.
     let stair_text = stair_text
         .split_once('层')
         .filter(|(number, _)| floor(number) && room_text.starts_with(number))
@@ -318,7 +318,7 @@ fn is_shop(text: &str) -> bool {
     numbers.any(|number| is_number(number.trim_end_matches(['号', '室'])))
 }
 
-/// Building, stair, floor and room, where the room repeats the floor: `1-1-2-201`.
+/// Building, stairwell, floor and room, where the room repeats the floor: `1-1-2-201`.
 pub(crate) fn address_with_floor(text: &str) -> Option<[String; 3]> {
     let [building_text, stair_text, floor, room_text] =
         <[&str; 4]>::try_from(text.split('-').collect::<Vec<_>>()).ok()?;

@@ -67,13 +67,14 @@ fn list_sums(clause: &str) -> Vec<Option<u64>> {
     let mut sums = Vec::new();
     let mut rest = clause;
     while let Some((front, start)) = rest.find(is_figure).and_then(|at| rest.split_at_checked(at)) {
-        let behind = start.trim_start_matches(|next| is_figure(next) || ".,w多余几".contains(next));
-        let figure = start.strip_suffix(behind).unwrap_or(start).trim_end_matches(['.', ',']);
+        let following =
+            start.trim_start_matches(|next| is_figure(next) || ".,w多余几".contains(next));
+        let figure = start.strip_suffix(following).unwrap_or(start).trim_end_matches(['.', ',']);
 
         let has_digit = figure.contains(|digit: char| digit.is_ascii_digit());
-        let has_currency = behind.starts_with(['元', '圆'])
-            || behind.starts_with("块钱")
-            || (has_digit && behind.starts_with('块'))
+        let has_currency = following.starts_with(['元', '圆'])
+            || following.starts_with("块钱")
+            || (has_digit && following.starts_with('块'))
             || front.ends_with(['¥', '￥']);
         // 万一 and 千万 are ordinary words, not amounts.
         let has_unit =
@@ -83,17 +84,17 @@ fn list_sums(clause: &str) -> Vec<Option<u64>> {
             && !front.ends_with('-')
             && figure.split('.').count() < 3;
 
-        if has_currency || ((has_unit || is_large) && !behind.starts_with(NON_MONEY_UNITS)) {
+        if has_currency || ((has_unit || is_large) && !following.starts_with(NON_MONEY_UNITS)) {
             let is_in_doubt = !(has_currency || has_unit)
                 || front.ends_with(LINKS)
-                || behind.starts_with(LINKS)
-                || behind
+                || following.starts_with(LINKS)
+                || following
                     .trim_start_matches(['元', '圆', '块'])
                     .starts_with(|next: char| next.is_ascii_digit())
                 || PARTIAL.iter().any(|word| clause.contains(word));
             sums.push(read_figure(figure).filter(|_| !is_in_doubt));
         }
-        rest = behind;
+        rest = following;
     }
     sums
 }

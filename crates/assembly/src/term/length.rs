@@ -1,4 +1,4 @@
-//! Reads the length of a term out of an estate's rules of procedure.
+//! Reads the length of a term out of a community's rules of procedure.
 
 const NUMERALS: [(&str, u8); 5] =
     [("一1１", 1), ("二两2２", 2), ("三3３", 3), ("四4４", 4), ("五5５", 5)];

@@ -155,7 +155,7 @@ pub struct Event {
     pub day: Date,
     /// The poll that decided it.
     pub poll: Option<String>,
-    /// The id of its notice on the estate's board.
+    /// The id of its notice on the community's board.
     pub notice: Option<String>,
     /// The day on which that notice was posted. Older versions did not store it.
     #[serde(default, with = "day::optional")]
@@ -445,8 +445,8 @@ impl Term {
             .find(|event| event.id == id)
             .cloned()
             .ok_or(TermFault::EventStands)?;
-        let members_newest = self.events.iter().rfind(|other| other.member == event.member);
-        if event.poll.is_some() || members_newest.is_some_and(|newest| newest.id != id) {
+        let latest_for_member = self.events.iter().rfind(|other| other.member == event.member);
+        if event.poll.is_some() || latest_for_member.is_some_and(|newest| newest.id != id) {
             return Err(TermFault::EventStands);
         }
 

@@ -47,13 +47,13 @@ impl Holder {
         self.name == name || typed::name(&self.name) == typed::name(name)
     }
 
-    fn has_identity_of(&self, other: &Self) -> bool {
+    fn has_same_identity(&self, other: &Self) -> bool {
         self.identity.is_some() && self.identity == other.identity
     }
 
     /// Whether two entries on different flats could be the same person.
     pub fn resembles(&self, other: &Self) -> bool {
-        self.has_identity_of(other)
+        self.has_same_identity(other)
             || (self.name == other.name && (self.identity.is_none() || other.identity.is_none()))
     }
 
@@ -109,14 +109,14 @@ pub fn find_only_holding(units: &[OwnedUnit], name: &str) -> Option<Holding> {
     let ((_, first), others) = found.split_first()?;
     others
         .iter()
-        .all(|(_, other)| other.holder.has_identity_of(&first.holder))
+        .all(|(_, other)| other.holder.has_same_identity(&first.holder))
         .then(|| first.clone())
 }
 
 impl Holding {
     /// Refreshes the holding from `unit`, if it still lists the member's ID number or name.
     pub fn renew(&self, unit: &OwnedUnit) -> Option<Self> {
-        let by_identity = unit.holders.iter().find(|holder| holder.has_identity_of(&self.holder));
+        let by_identity = unit.holders.iter().find(|holder| holder.has_same_identity(&self.holder));
         let mut holding = by_identity
             .map(|holder| unit.to_holding(holder))
             .or_else(|| unit.find_holding(&self.holder.name))?;
@@ -130,7 +130,7 @@ impl Holding {
     /// `others` are units with an owner who [resembles](Holder::resembles) the member.
     pub fn compare(&self, own: Option<&OwnedUnit>, others: &[OwnedUnit]) -> Ownership {
         let has_identity = |unit: &&OwnedUnit| {
-            unit.is_flat && unit.holders.iter().any(|holder| holder.has_identity_of(&self.holder))
+            unit.is_flat && unit.holders.iter().any(|holder| holder.has_same_identity(&self.holder))
         };
         if let Some(holding) = own
             .into_iter()

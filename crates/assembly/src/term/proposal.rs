@@ -61,7 +61,7 @@ pub enum Change {
 
 impl Change {
     /// Whether both are about the same thing, so that the later one replaces the earlier.
-    fn has_subject_of(&self, other: &Self) -> bool {
+    fn has_same_subject(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::NewTerm(_), Self::NewTerm(_))
             | (Self::Settings(_), Self::Settings(_))
@@ -126,7 +126,7 @@ impl Term {
     /// size.
     pub fn propose(&mut self, proposal: Proposal) {
         let is_replaced = |old: &Proposal| {
-            old.change.has_subject_of(&proposal.change)
+            old.change.has_same_subject(&proposal.change)
                 && (old.by == proposal.by || old.is_in_force())
         };
         self.proposals.retain(|old| old.is_open(proposal.on) && !is_replaced(old));

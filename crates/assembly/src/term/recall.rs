@@ -57,7 +57,8 @@ impl Term {
     /// poll's creation date.
     pub fn is_bound_by_draft(
         &self,
-        (poll, created_on): (&str, Date),
+        poll: &str,
+        created_on: Date,
         member: &str,
         today: Date,
     ) -> bool {

@@ -81,9 +81,8 @@ impl PetitionThreshold {
                 citation,
             },
             Threshold::Share { percent, of } => {
-                let (people, area) = entitled_weight
-                    .map(|totals| rule.value.needed((totals.people, totals.area)))
-                    .unzip();
+                let (people, area) =
+                    entitled_weight.map(|totals| rule.value.needed(totals)).unzip();
                 Self { percent: Some(percent), of, people, area: area.flatten(), citation }
             }
         }

@@ -31,7 +31,7 @@ fn describe_weight(weight: Weight) -> String {
 fn describe_threshold(petition: &Petition) -> String {
     let rule = &petition.rules.threshold;
     let all = petition.entitled();
-    let (people, area) = rule.value.needed((all.people, all.area));
+    let (people, area) = rule.value.needed(all);
     let needed = match (area, rule.value) {
         (None, _) => format!("{people} 人"),
         (Some(area), Threshold::Share { of: Measure::Either, .. }) => {

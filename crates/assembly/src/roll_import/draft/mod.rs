@@ -11,7 +11,7 @@ use super::cells::{Cells, shown};
 use super::code::{Correction, Repair, RowCode, RowPosition, Waiting};
 use super::doubt::Doubts;
 use super::field::Field;
-use super::layout::{Mark, Role, tells_change};
+use super::layout::{Mark, Role, mentions_transfer};
 use super::section::Section;
 use super::value::area::{Area, area, has_decimal_comma};
 use super::value::owner::{self, Owners};
@@ -45,7 +45,7 @@ pub(super) struct Draft {
     /// The use inferred from the section title or address.
     presumed: UnitUse,
     /// Whether the section title mentions parking.
-    titled_parking: bool,
+    has_parking_title: bool,
     /// The person's relation to the flat, if the file also lists non-owners.
     pub(super) relation: Option<Relation>,
     pub(super) area: Option<u64>,
@@ -56,7 +56,7 @@ pub(super) struct Draft {
     pub(super) owners: Vec<Owner>,
     pub(super) developer: Option<DeveloperHolding>,
     /// Whether the name is a placeholder for the developer.
-    pub(super) nicknamed: bool,
+    pub(super) has_developer_alias: bool,
     pub(super) representative: Option<String>,
     pub(super) guardian: Option<String>,
     /// Whether the room was entered manually.
@@ -68,7 +68,7 @@ pub(super) struct Draft {
     /// All remarks, to be shown beside a question.
     pub(super) remarks: String,
     pub(super) doubts: Doubts,
-    pub(super) waits: Vec<Waiting>,
+    pub(super) problems: Vec<Waiting>,
     pub(super) corrections: Vec<Correction>,
     /// The warnings that a reviewer has accepted.
     pub(super) confirmed: Vec<RowCode>,
@@ -98,7 +98,7 @@ pub(super) fn draft(
             .any(|field| word::is_villa(&cells.text(field))),
         purpose: None,
         presumed: UnitUse::Residential,
-        titled_parking: false,
+        has_parking_title: false,
         relation: relation_of(cells),
         area: None,
         basis: None,
@@ -106,15 +106,15 @@ pub(super) fn draft(
         certificate: width::tight(&cells.text(Field::Certificate)),
         owners: Vec::new(),
         developer: None,
-        nicknamed: false,
+        has_developer_alias: false,
         representative: name_of(&cells.text(Field::Representative)),
         guardian: name_of(&cells.text(Field::Guardian)),
         room_typed: cells.is_typed(Field::Room),
         co_owned: false,
-        resold: owner::tells_sale(&cells.all(Field::Remark)) || tells_change(&remarks),
+        resold: owner::mentions_sale(&cells.all(Field::Remark)) || mentions_transfer(&remarks),
         remarks,
         doubts: Doubts::default(),
-        waits: Vec::new(),
+        problems: Vec::new(),
         corrections: Vec::new(),
         confirmed,
         used: Vec::new(),
@@ -125,7 +125,7 @@ pub(super) fn draft(
     draft.read_holding(cells);
     draft.read_owners(cells, today);
 
-    if !draft.waits.is_empty() {
+    if !draft.problems.is_empty() {
         draft.doubts.written = Some(
             [Field::Name, Field::IdNumber].map(|field| shown(Some(field), &cells.text(field))),
         );
@@ -140,8 +140,8 @@ fn relation_of(cells: &Cells<'_>) -> Option<Relation> {
         .filter(|_| !cells.is_typed(Field::Name))?;
     // A relative who is marked as a co-owner counts as an owner.
     let shares = cells.all(Field::Remark).contains("共有")
-        || cells.text(Field::Share).contains(|sign| matches!(sign, '1'..='9' | '共'));
-    relation(heading, &cell.text).map(|said| if shares { Relation::Owner } else { said })
+        || cells.text(Field::Share).contains(|character| matches!(character, '1'..='9' | '共'));
+    relation(heading, &cell.text).map(|stated| if shares { Relation::Owner } else { stated })
 }
 
 fn name_of(text: &str) -> Option<String> {
@@ -158,7 +158,7 @@ impl Draft {
     }
 
     /// Flags the row for review, unless a person has already confirmed it.
-    pub(super) fn wait(
+    pub(super) fn flag_for_review(
         &mut self,
         code: RowCode,
         column: Option<Field>,
@@ -167,14 +167,14 @@ impl Draft {
     ) {
         if self.confirmed.contains(&code) {
             self.used.push(code);
-        } else if !self.waits.iter().any(|wait| wait.code == code) {
+        } else if !self.problems.iter().any(|wait| wait.code == code) {
             let found = shown(column, found);
-            self.waits.push(Waiting { at: self.at, code, column, found, others });
+            self.problems.push(Waiting { at: self.at, code, column, found, others });
         }
     }
 
     /// Flags a problem that must be corrected and cannot simply be confirmed.
-    pub(super) fn wait_firmly(
+    pub(super) fn flag_for_correction(
         &mut self,
         code: RowCode,
         column: Field,
@@ -182,12 +182,12 @@ impl Draft {
         others: Vec<RowPosition>,
     ) {
         self.confirmed.retain(|own| *own != code);
-        self.doubts.firm.push(code);
-        self.wait(code, Some(column), found, others);
+        self.doubts.unconfirmable.push(code);
+        self.flag_for_review(code, Some(column), found, others);
     }
 
     pub(super) fn is_outdated(&self) -> bool {
-        self.waits.iter().any(Waiting::is_outdated)
+        self.problems.iter().any(Waiting::is_outdated)
     }
 
     pub(super) fn correct(&mut self, column: Field, from: &str, to: &str, code: Repair) {
@@ -218,20 +218,40 @@ impl Draft {
 
                 // Parking spaces have no vote, so review a flat-sized unit that only a title marks
                 // as parking.
-                let is_doubtful = self.titled_parking && self.purpose.is_none() && centi > 6_000;
+                let is_doubtful = self.has_parking_title && self.purpose.is_none() && centi > 6_000;
                 if is_doubtful || !plausible_areas(self.likely_use()).contains(&centi) {
-                    self.wait(RowCode::AreaImplausible, Some(Field::Area), &cell.text, Vec::new());
+                    self.flag_for_review(
+                        RowCode::AreaImplausible,
+                        Some(Field::Area),
+                        &cell.text,
+                        Vec::new(),
+                    );
                 }
             }
             Area::NotPositive => {
-                self.wait(RowCode::AreaNotPositive, Some(Field::Area), &cell.text, Vec::new());
+                self.flag_for_review(
+                    RowCode::AreaNotPositive,
+                    Some(Field::Area),
+                    &cell.text,
+                    Vec::new(),
+                );
             }
             // This cannot be confirmed, because it would overflow the total.
             Area::TooLarge => {
-                self.wait_firmly(RowCode::AreaImplausible, Field::Area, &cell.text, Vec::new());
+                self.flag_for_correction(
+                    RowCode::AreaImplausible,
+                    Field::Area,
+                    &cell.text,
+                    Vec::new(),
+                );
             }
             Area::Missing => {
-                self.wait(RowCode::AreaMissing, Some(Field::Area), &cell.text, Vec::new());
+                self.flag_for_review(
+                    RowCode::AreaMissing,
+                    Some(Field::Area),
+                    &cell.text,
+                    Vec::new(),
+                );
             }
         }
 
@@ -249,7 +269,12 @@ impl Draft {
                     cells.mark(),
                     Some(Mark::Outdated(word)) if text.contains(word)
                 ) => {}
-            Err(()) => self.wait(RowCode::ColumnUnknown, Some(Field::Developer), &text, Vec::new()),
+            Err(()) => self.flag_for_review(
+                RowCode::ColumnUnknown,
+                Some(Field::Developer),
+                &text,
+                Vec::new(),
+            ),
         }
     }
 }

@@ -26,20 +26,27 @@ impl Draft {
         let remark = cells.all(Field::Remark);
         self.co_owned |= [&share.text, &remark, &cell.text]
             .into_iter()
-            .any(|text| owner::tells_co_ownership(text));
+            .any(|text| owner::mentions_co_ownership(text));
         self.co_owned |= self.relation == Some(Relation::Owner) && !self.resold;
 
         // The file's remarks do not apply to a manually entered owner.
-        let is_files_owner = !cells.is_typed(Field::Name);
-        if is_files_owner && (owner::tells_death(&remark) || cells.mark() == Some(Mark::Deceased)) {
+        let is_original_owner = !cells.is_typed(Field::Name);
+        if is_original_owner
+            && (owner::mentions_death(&remark) || cells.mark() == Some(Mark::Deceased))
+        {
             let remarks = self.remarks.clone();
-            self.wait(RowCode::OwnerDeceased, Some(Field::Remark), &remarks, Vec::new());
+            self.flag_for_review(RowCode::OwnerDeceased, Some(Field::Remark), &remarks, Vec::new());
         }
 
         let numbers = numbers(&cells.cell(Field::IdNumber));
         let names = match owner::owners(&cell.text) {
             Owners::Missing => {
-                self.wait(RowCode::OwnerMissing, Some(Field::Name), &cell.text, Vec::new());
+                self.flag_for_review(
+                    RowCode::OwnerMissing,
+                    Some(Field::Name),
+                    &cell.text,
+                    Vec::new(),
+                );
                 return;
             }
             // 万家 means "the Wan family", but is a personal name if it comes with an ID number.
@@ -51,9 +58,14 @@ impl Draft {
                 vec![width::tight(&cell.text)]
             }
             Owners::Placeholder { developer } => {
-                self.nicknamed = developer && self.developer.is_some();
-                if !self.nicknamed {
-                    self.wait(RowCode::OwnerPlaceholder, Some(Field::Name), &cell.text, Vec::new());
+                self.has_developer_alias = developer && self.developer.is_some();
+                if !self.has_developer_alias {
+                    self.flag_for_review(
+                        RowCode::OwnerPlaceholder,
+                        Some(Field::Name),
+                        &cell.text,
+                        Vec::new(),
+                    );
                 }
                 if !self.confirmed.contains(&RowCode::OwnerPlaceholder) {
                     return;
@@ -61,9 +73,19 @@ impl Draft {
                 vec![width::plain(&cell.text)]
             }
             Owners::Deceased(names) => {
-                self.wait(RowCode::OwnerDeceased, Some(Field::Name), &cell.text, Vec::new());
+                self.flag_for_review(
+                    RowCode::OwnerDeceased,
+                    Some(Field::Name),
+                    &cell.text,
+                    Vec::new(),
+                );
                 if names.is_empty() && self.confirmed.contains(&RowCode::OwnerDeceased) {
-                    self.wait(RowCode::OwnerMissing, Some(Field::Name), &cell.text, Vec::new());
+                    self.flag_for_review(
+                        RowCode::OwnerMissing,
+                        Some(Field::Name),
+                        &cell.text,
+                        Vec::new(),
+                    );
                     return;
                 }
                 names
@@ -76,15 +98,20 @@ impl Draft {
             }
             Owners::Unclear { one, several } => {
                 self.doubts.other_names = several;
-                self.wait(RowCode::TwoOwnersUnclear, Some(Field::Name), &cell.text, Vec::new());
+                self.flag_for_review(
+                    RowCode::TwoOwnersUnclear,
+                    Some(Field::Name),
+                    &cell.text,
+                    Vec::new(),
+                );
                 vec![one]
             }
         };
 
         if let Some(Mark::Outdated(word)) =
-            cells.mark().filter(|_| is_files_owner && self.relation != Some(Relation::Other))
+            cells.mark().filter(|_| is_original_owner && self.relation != Some(Relation::Other))
         {
-            self.wait(RowCode::OwnerPlaceholder, Some(Field::Remark), word, Vec::new());
+            self.flag_for_review(RowCode::OwnerPlaceholder, Some(Field::Remark), word, Vec::new());
         }
 
         if let [name] = names.as_slice()
@@ -105,7 +132,7 @@ impl Draft {
         self.read_phones(&cells.all(Field::Phone));
 
         for (owner, role) in self.owners.iter_mut().rev().zip(cells.co_owners().into_iter().rev()) {
-            owner.phones.splice(..0, phone::phones(&cells.own_cell(Field::Phone, role).text).0);
+            owner.phones.splice(..0, phone::phones(&cells.first_cell(Field::Phone, role).text).0);
         }
     }
 
@@ -142,11 +169,11 @@ impl Draft {
         }
         if parsed.is_empty() || parsed.contains(&Number::Missing) {
             let found = if numbers.iter().any(is_hidden) { HIDDEN_NUMBER } else { &cell.text };
-            self.wait(RowCode::IdMissing, Some(Field::IdNumber), found, Vec::new());
+            self.flag_for_review(RowCode::IdMissing, Some(Field::IdNumber), found, Vec::new());
         }
         if parsed.is_empty() {
             if self.owners.len() > 1 && !self.confirmed.contains(&RowCode::IdMissing) {
-                self.wait(
+                self.flag_for_review(
                     RowCode::TwoOwnersUnclear,
                     Some(Field::Name),
                     &cells.text(Field::Name),
@@ -157,12 +184,22 @@ impl Draft {
         }
 
         if parsed.contains(&Number::LostDigits) {
-            self.wait(RowCode::IdLostDigits, Some(Field::IdNumber), &cell.text, Vec::new());
+            self.flag_for_review(
+                RowCode::IdLostDigits,
+                Some(Field::IdNumber),
+                &cell.text,
+                Vec::new(),
+            );
             return;
         }
         if let Some(number) = lone_number.filter(|_| is_shared) {
             self.doubts.lone_number = Some(number.clone());
-            self.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &cell.text, Vec::new());
+            self.flag_for_correction(
+                RowCode::TwoOwnersUnclear,
+                Field::IdNumber,
+                &cell.text,
+                Vec::new(),
+            );
             return;
         }
 
@@ -172,7 +209,12 @@ impl Draft {
         }
         if parsed.len() != self.owners.len() {
             // This cannot be confirmed, because the numbers cannot be matched to the owners.
-            self.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &cell.text, Vec::new());
+            self.flag_for_correction(
+                RowCode::TwoOwnersUnclear,
+                Field::IdNumber,
+                &cell.text,
+                Vec::new(),
+            );
             return;
         }
 
@@ -210,10 +252,20 @@ impl Draft {
         }
 
         if has_invalid_id {
-            self.wait(RowCode::IdCheckDigit, Some(Field::IdNumber), &cell.text, Vec::new());
+            self.flag_for_review(
+                RowCode::IdCheckDigit,
+                Some(Field::IdNumber),
+                &cell.text,
+                Vec::new(),
+            );
         }
         if has_minor && self.guardian.is_none() {
-            self.wait(RowCode::MinorWithoutGuardian, Some(Field::Guardian), "", Vec::new());
+            self.flag_for_review(
+                RowCode::MinorWithoutGuardian,
+                Some(Field::Guardian),
+                "",
+                Vec::new(),
+            );
         }
         if numbers.len() == 1 && accepted.first().is_some_and(|number| *number != cell.text) {
             let to = accepted.concat();
@@ -230,7 +282,7 @@ impl Draft {
         let different: BTreeSet<String> = self.owners.iter().map(key).collect();
         if different.len() < self.owners.len() {
             // This cannot be confirmed, because the roll does not allow duplicates.
-            self.wait_firmly(
+            self.flag_for_correction(
                 RowCode::TwoOwnersUnclear,
                 Field::Name,
                 &cells.text(Field::Name),
@@ -255,7 +307,12 @@ impl Draft {
         if date.is_some_and(|(part, whole)| part >= whole)
             || (date.is_none() && cell.kind == Kind::Date)
         {
-            self.wait(RowCode::TwoOwnersUnclear, Some(Field::Share), &cell.text, Vec::new());
+            self.flag_for_review(
+                RowCode::TwoOwnersUnclear,
+                Some(Field::Share),
+                &cell.text,
+                Vec::new(),
+            );
             return;
         }
 
@@ -281,7 +338,7 @@ impl Draft {
             text.split(['、', ',', ';']).filter(|part| !part.is_empty()).collect();
         let each = text
             .strip_prefix('各')
-            .or_else(|| owner::tells_co_ownership(&text).then_some(text.as_str()));
+            .or_else(|| owner::mentions_co_ownership(&text).then_some(text.as_str()));
         let count = self.owners.len();
         for (index, owner) in self.owners.iter_mut().enumerate() {
             owner.share = if count == 1 {

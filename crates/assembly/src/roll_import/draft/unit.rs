@@ -25,7 +25,7 @@ pub(in crate::roll_import) struct RowAbove {
     building: String,
     stair: String,
     /// The building's most recent stairwell, carried past rows that have none.
-    open_stair: String,
+    last_stair: String,
     likely_use: Option<UnitUse>,
     room: String,
     purpose: Option<UnitUse>,
@@ -50,10 +50,10 @@ impl Draft {
         // identified.
         for (field, cell) in [(Field::Building, &building), (Field::Stair, &stair)] {
             if cell.kind == Kind::Date || date::month_and_day(&cell.text).is_some() {
-                self.wait(RowCode::UnitMissing, Some(field), &cell.text, Vec::new());
+                self.flag_for_review(RowCode::UnitMissing, Some(field), &cell.text, Vec::new());
             }
         }
-        let lost = !self.waits.is_empty();
+        let lost = !self.problems.is_empty();
         if lost {
             self.address =
                 UnitAddress { building: String::new(), stair: String::new(), room: String::new() };
@@ -90,7 +90,7 @@ impl Draft {
             self.address.stair = stair_part;
         }
         if !lost {
-            self.divide_address(cells);
+            self.split_address(cells);
             self.add_floor(cells, above);
         }
 
@@ -98,12 +98,14 @@ impl Draft {
         match word::purpose(&text) {
             Ok(Some(purpose)) => self.purpose = Some(purpose),
             Ok(None) => {}
-            Err(()) => self.wait(RowCode::ColumnUnknown, Some(Field::Use), &text, Vec::new()),
+            Err(()) => {
+                self.flag_for_review(RowCode::ColumnUnknown, Some(Field::Use), &text, Vec::new())
+            }
         }
 
         self.fill_down(cells, above);
         self.read_part(cells, above, section);
-        self.follow_title(section);
+        self.apply_section_defaults(section);
 
         let UnitAddress { building, stair, room: number } = &self.address;
         if [&format!("{}{building}", self.part), stair, number]
@@ -118,7 +120,7 @@ impl Draft {
                 && !room.text.replace('无', "").contains(char::is_alphanumeric);
         }
         if self.address.room.is_empty() {
-            self.wait(RowCode::UnitMissing, Some(Field::Room), &room.text, Vec::new());
+            self.flag_for_review(RowCode::UnitMissing, Some(Field::Room), &room.text, Vec::new());
         }
 
         // Rows that share a merged room cell belong to the same unit.
@@ -188,7 +190,7 @@ impl Draft {
         above.part.clone_from(&self.part);
     }
 
-    fn follow_title(&mut self, section: &Section) {
+    fn apply_section_defaults(&mut self, section: &Section) {
         let UnitAddress { building, stair, room } = &mut self.address;
         let titled = section.purpose.filter(|purpose| *purpose != UnitUse::Residential);
         if building.is_empty() {
@@ -196,8 +198,8 @@ impl Draft {
             *building = titled.map_or_else(
                 || section.building.clone(),
                 |purpose| match section.building.as_str() {
-                    "" => word::purpose_word(purpose).to_owned(),
-                    own => format!("{own}栋{}", word::purpose_word(purpose)),
+                    "" => word::purpose_label(purpose).to_owned(),
+                    own => format!("{own}栋{}", word::purpose_label(purpose)),
                 },
             );
             self.titled = !building.is_empty();
@@ -214,12 +216,12 @@ impl Draft {
             stair.clone_from(&section.stair);
         }
 
-        self.titled_parking = titled == Some(UnitUse::Parking);
+        self.has_parking_title = titled == Some(UnitUse::Parking);
         self.presumed = titled.unwrap_or_else(|| word::purpose_of_place(building, room));
     }
 
     /// Splits a full address found in the address or room cell.
-    fn divide_address(&mut self, cells: &Cells<'_>) {
+    fn split_address(&mut self, cells: &Cells<'_>) {
         let whole = cells.text(Field::Address);
         // The room column might just repeat the end of the address.
         let is_own = |[.., room]: [String; 3]| {
@@ -273,7 +275,7 @@ impl Draft {
             return;
         };
 
-        let fits = |own: &str, found: &str| own.is_empty() || own == found;
+        let fits = |current: &str, found: &str| current.is_empty() || current == found;
         // In building 3, the room `2-501` means stairwell 2, not building 2.
         let whole = field == Field::Address
             || !stair.is_empty()
@@ -285,7 +287,7 @@ impl Draft {
         }
     }
 
-    /// Fills in an empty building or stair from the row above, as in a file that lost its merged
+    /// Fills an empty building or stairwell from the row above, as in a file that lost its merged
     /// cells. A row that names an owner but no unit belongs to the unit of the line above.
     fn fill_down(&mut self, cells: &Cells<'_>, above: &mut RowAbove) {
         let ditto = |field| place::is_ditto(&cells.text(field));
@@ -349,15 +351,15 @@ impl Draft {
         if ((alike && is_in_stair) || (has_room && ditto(Field::Stair)))
             && same_building
             && self.address.stair.is_empty()
-            && !above.open_stair.is_empty()
+            && !above.last_stair.is_empty()
             && blank(Field::Stair)
             && cells.layout.has(Field::Stair)
         {
-            self.address.stair.clone_from(&above.open_stair);
+            self.address.stair.clone_from(&above.last_stair);
             self.correct(
                 Field::Stair,
                 cells.text(Field::Stair).trim(),
-                &above.open_stair,
+                &above.last_stair,
                 Repair::FilledDown,
             );
         }
@@ -373,7 +375,7 @@ impl Draft {
         let UnitAddress { building, stair, room } = self.address.clone();
         above.level.clone_from(&self.level);
         if is_in_stair || !same_building || !stair.is_empty() {
-            above.open_stair.clone_from(&stair);
+            above.last_stair.clone_from(&stair);
         }
         above.likely_use = Some(likely_use);
         *above = RowAbove {

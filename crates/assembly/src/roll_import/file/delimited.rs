@@ -36,8 +36,11 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
         }
         number = number.saturating_add(u32::try_from(empty).unwrap_or(u32::MAX)).saturating_add(1);
 
-        let cells: Vec<Cell> =
-            record.iter().take(MAX_COLUMNS).map(|cell| Cell::text(unwrapped(cell))).collect();
+        let cells: Vec<Cell> = record
+            .iter()
+            .take(MAX_COLUMNS)
+            .map(|cell| Cell::text(strip_text_marker(cell)))
+            .collect();
         if cells.iter().all(Cell::is_empty) {
             continue;
         }
@@ -78,7 +81,7 @@ fn is_mostly_utf8(bytes: &[u8]) -> bool {
         bytes
             .utf8_chunks()
             .flat_map(|chunk| chunk.valid().chars())
-            .filter(|sign| sign.len_utf8() == 3)
+            .filter(|character| character.len_utf8() == 3)
             .count()
     };
     faults == 0 || faults.saturating_mul(2) < wide()
@@ -127,7 +130,7 @@ fn are_tabs_padding(lines: &[&str]) -> bool {
 
 /// Removes what an exporter added to keep a text from becoming a number: `="0101"`, `'0101` or a
 /// tab.
-pub(super) fn unwrapped(cell: &str) -> &str {
+pub(super) fn strip_text_marker(cell: &str) -> &str {
     let cell = cell.trim_matches('\t');
     let quoted = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
     quoted.or_else(|| cell.strip_prefix('\'')).unwrap_or(cell)

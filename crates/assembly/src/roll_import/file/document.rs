@@ -221,7 +221,7 @@ impl Document {
     }
 
     fn take_text(&mut self) -> Cell {
-        let cell = Cell::text(super::delimited::unwrapped(self.text.trim()));
+        let cell = Cell::text(super::delimited::strip_text_marker(self.text.trim()));
         self.text.clear();
         cell
     }

@@ -49,14 +49,14 @@ struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    fn take(&mut self, sign: char) -> bool {
-        self.rest.trim_start().strip_prefix(sign).map(|rest| self.rest = rest).is_some()
+    fn take(&mut self, character: char) -> bool {
+        self.rest.trim_start().strip_prefix(character).map(|rest| self.rest = rest).is_some()
     }
 
     fn word(&mut self) -> &'a str {
         let text = self.rest.trim_start();
-        self.rest = text.trim_start_matches(|sign: char| {
-            sign.is_ascii_alphanumeric() || matches!(sign, '$' | '.')
+        self.rest = text.trim_start_matches(|character: char| {
+            character.is_ascii_alphanumeric() || matches!(character, '$' | '.')
         });
         text.strip_suffix(self.rest).unwrap_or_default()
     }
@@ -71,10 +71,10 @@ impl<'a> Parser<'a> {
 
     fn sum(&mut self) -> Option<Cell> {
         let mut value = self.operand()?;
-        while let Some(sign) = ['+', '-'].into_iter().find(|sign| self.take(*sign)) {
+        while let Some(character) = ['+', '-'].into_iter().find(|character| self.take(*character)) {
             let left = millionths(&value)?;
             let right = millionths(&self.operand()?)?;
-            value = from_millionths(if sign == '+' {
+            value = from_millionths(if character == '+' {
                 left.checked_add(right)?
             } else {
                 left.checked_sub(right)?

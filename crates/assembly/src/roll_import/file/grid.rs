@@ -123,14 +123,14 @@ pub(super) fn number_cell(text: String) -> Cell {
     Cell { kind: Kind::Number, ..Cell::text(text) }
 }
 
-pub(super) fn truth_cell(value: bool) -> Cell {
+pub(super) fn boolean_cell(value: bool) -> Cell {
     Cell::text(if value { "是" } else { "否" })
 }
 
 /// Converts a date serial number. Values too large for a date, such as phone numbers, remain
 /// numbers.
 pub(super) fn date_cell(days: f64, from_1904: bool) -> Cell {
-    let text = decimal::of_float(days);
+    let text = decimal::format_float(days);
     let epoch = if from_1904 { date(1904, 1, 1) } else { date(1899, 12, 30) };
     let whole = text.split('.').next().and_then(|whole| whole.parse::<i64>().ok());
     match whole.and_then(|days| epoch.checked_add(jiff::Span::new().try_days(days).ok()?).ok()) {

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use super::biff::{Record, records};
 use super::compound;
-use super::grid::{Budget, Grid, Position, date_cell, number_cell, truth_cell};
+use super::grid::{Budget, Grid, Position, boolean_cell, date_cell, number_cell};
 use crate::roll_import::sheet::{Book, Bound, Cell, ImportRefusal, MAX_SHEETS, Sheet, Unread};
 use crate::roll_import::value::decimal;
 
@@ -152,11 +152,11 @@ impl Globals {
             LABEL | RICH_LABEL => Cell::text(record.text()?),
             RK => self.number(style, rk_number(record.bytes()?)?),
             BOOL_ERR => match record.bytes()? {
-                [value, 0] => truth_cell(value != 0),
+                [value, 0] => boolean_cell(value != 0),
                 _ => Cell::default(),
             },
             _ => match record.bytes::<8>()? {
-                [1, _, value, .., 0xff, 0xff] => truth_cell(value != 0),
+                [1, _, value, .., 0xff, 0xff] => boolean_cell(value != 0),
                 // A formula whose result is an error, or a text in the next record.
                 [.., 0xff, 0xff] => Cell::default(),
                 bytes => self.number(style, f64::from_le_bytes(bytes)),
@@ -175,7 +175,7 @@ impl Globals {
         if is_date {
             date_cell(value, self.from_1904)
         } else {
-            number_cell(decimal::of_float(value))
+            number_cell(decimal::format_float(value))
         }
     }
 }
@@ -203,10 +203,10 @@ fn rk_number(bytes: [u8; 4]) -> Result<f64, ImportRefusal> {
 /// parts.
 fn is_date_format(format: &str) -> bool {
     let mut signs = format.chars();
-    while let Some(sign) = signs.next() {
-        match sign.to_ascii_lowercase() {
-            '"' => signs.find(|sign| *sign == '"'),
-            '[' => signs.find(|sign| *sign == ']'),
+    while let Some(character) = signs.next() {
+        match character.to_ascii_lowercase() {
+            '"' => signs.find(|character| *character == '"'),
+            '[' => signs.find(|character| *character == ']'),
             '\\' | '_' | '*' | '!' => signs.next(),
             'y' | 'm' | 'd' => return true,
             _ => None,

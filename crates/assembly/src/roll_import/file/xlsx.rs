@@ -10,7 +10,7 @@ use calamine::{
 };
 
 use super::formula::{self, Formulas};
-use super::grid::{Budget, Grid, date_cell, number_cell, truth_cell};
+use super::grid::{Budget, Grid, boolean_cell, date_cell, number_cell};
 use crate::roll_import::sheet::{
     Book, Bound, Cell, ImportRefusal, Kind, MAX_CELL, MAX_SHEETS, Sheet, Unread,
 };
@@ -90,8 +90,8 @@ fn cell(value: &DataRef<'_>, from_1904: bool) -> Cell {
             Cell::text(text.get(..text.floor_char_boundary(MAX_CELL)).unwrap_or_default())
         }
         DataRef::Int(value) => number_cell(value.to_string()),
-        DataRef::Float(value) => number_cell(decimal::of_float(*value)),
-        DataRef::Bool(value) => truth_cell(*value),
+        DataRef::Float(value) => number_cell(decimal::format_float(*value)),
+        DataRef::Bool(value) => boolean_cell(*value),
         DataRef::DateTime(date) => date_cell(date.as_f64(), from_1904),
         DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => {
             Cell { kind: Kind::Date, ..Cell::text(text.clone()) }

@@ -23,7 +23,7 @@ pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
         first.field = Some(Field::Ignored);
     }
 
-    for (field, looks) in DETECTORS {
+    for (field, is_match) in DETECTORS {
         if columns.iter().any(|column| column.field == Some(field)) || has_address(columns, field) {
             continue;
         }
@@ -32,7 +32,7 @@ pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
                 && (field == Field::Use || Who::named(&column.heading) <= Some(Who::Unnamed))
         });
         let fits = free
-            .filter(|(index, _)| share(lines, *index, looks) >= 60)
+            .filter(|(index, _)| share(lines, *index, is_match) >= 60)
             .map(|(index, _)| index)
             .next();
         if let Some(column) = fits.and_then(|index| columns.get_mut(index)) {
@@ -43,10 +43,10 @@ pub(super) fn complete(columns: &mut [Column], lines: &[Line]) {
     guess_address_columns(columns, lines);
 }
 
-pub(super) type Look = fn(&str, Kind) -> bool;
+pub(super) type CellMatcher = fn(&str, Kind) -> bool;
 
 /// Content detectors, most reliable first.
-const DETECTORS: [(Field, Look); 9] = [
+const DETECTORS: [(Field, CellMatcher); 9] = [
     (Field::IdNumber, |text, kind| {
         let number = identity::identity(text, kind == Kind::Number, None, false);
         text.len() >= 15 && !matches!(number, identity::Number::Wrong | identity::Number::Missing)
@@ -101,7 +101,7 @@ fn guess_address_columns(columns: &mut [Column], lines: &[Line]) {
         return;
     }
 
-    let is_place: Look = |text, _| {
+    let is_place: CellMatcher = |text, _| {
         width::tight(text).chars().count() <= 8 && width::tight(text).contains(place::is_numeral)
     };
     let free = |columns: &[Column], index: usize| {
@@ -152,7 +152,7 @@ fn guess_address_columns(columns: &mut [Column], lines: &[Line]) {
 }
 
 /// The percentage of non-empty cells that match, or 0 if there are none.
-pub(super) fn share(lines: &[Line], index: usize, looks: Look) -> usize {
+pub(super) fn share(lines: &[Line], index: usize, is_match: CellMatcher) -> usize {
     let cells = lines
         .iter()
         .filter_map(|line| line.cell(index))
@@ -163,7 +163,7 @@ pub(super) fn share(lines: &[Line], index: usize, looks: Look) -> usize {
     let mut matching = 0_usize;
     for cell in cells {
         all = all.saturating_add(1);
-        matching = matching.saturating_add(usize::from(looks(cell.text.trim(), cell.kind)));
+        matching = matching.saturating_add(usize::from(is_match(cell.text.trim(), cell.kind)));
     }
     matching.saturating_mul(100).checked_div(all).unwrap_or(0)
 }
@@ -185,9 +185,9 @@ pub(super) fn fits(lines: &[Line], index: usize, field: Field) -> bool {
                 >= 60
         }
         Field::IdNumber if texts(lines, index).next().is_none() => true,
-        _ => {
-            DETECTORS.iter().any(|(own, looks)| *own == field && share(lines, index, *looks) >= 60)
-        }
+        _ => DETECTORS
+            .iter()
+            .any(|(own, is_match)| *own == field && share(lines, index, *is_match) >= 60),
     }
 }
 

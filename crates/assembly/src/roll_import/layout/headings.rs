@@ -389,7 +389,7 @@ const PARTS: [(&[&str], Option<Field>); 21] = [
 ];
 
 /// The rank of a heading that matches only a substring.
-pub(super) const BY_PART: usize = 100;
+pub(super) const SUBSTRING_RANK: usize = 100;
 
 /// A heading without spaces, stars, units and notes in brackets.
 pub(super) fn heading(text: &str) -> String {
@@ -425,7 +425,7 @@ pub(super) fn field_of(heading: &str) -> Option<(Field, usize)> {
         let (_, field) = PARTS
             .iter()
             .find(|(parts, _)| short && parts.iter().any(|part| heading.contains(part)))?;
-        field.map(|field| (field, BY_PART))
+        field.map(|field| (field, SUBSTRING_RANK))
     })
 }
 

@@ -1,6 +1,6 @@
 //! Interprets column headings, including whose phone number or which kind of area they refer to.
 
-use super::headings::{BY_PART, field_of, heading};
+use super::headings::{SUBSTRING_RANK, field_of, heading};
 use crate::roll_import::field::Field;
 use crate::roll_import::value::width::tight;
 
@@ -21,7 +21,7 @@ pub(super) enum Meaning {
     Relation,
     /// The owner's ID in a property management system.
     Key,
-    Needless,
+    Irrelevant,
     Unknown,
 }
 
@@ -77,7 +77,7 @@ const NEUTRAL: &str = "统一社会信用代码 联系方式 身份证件 身份
     手机 电话 联系 联络 备用 常用 固定 座机 移动 家庭 住宅 办公 本人 其他 姓名 名字 名称 份额 \
     产权 号 第 一 二 三 四 mobile phone number name";
 /// Substrings that mark a column as irrelevant to the roll.
-const NEEDLESS: &str = "日期 时间 费 价 金额 款 银行 车牌 微信 qq 邮 mail 人口 人数 性别 年龄 \
+const IRRELEVANT: &str = "日期 时间 费 价 金额 款 银行 车牌 微信 qq 邮 mail 人口 人数 性别 年龄 \
     民族 籍贯 户籍 户口 学历 职业 工作 政治 装修 入住 居住 电梯 户型 朝向 结构 土地 用地 签字 \
     签名 签收 通讯地址 通信地址 联系地址 家庭地址 家庭住址 现住 常住 送达 单位地址 证地址 证住址 \
     postal";
@@ -100,7 +100,7 @@ impl Meaning {
         }
 
         let known = field_of(&bare);
-        let exact = known.filter(|(_, rank)| *rank < BY_PART).map(|(field, _)| field);
+        let exact = known.filter(|(_, rank)| *rank < SUBSTRING_RANK).map(|(field, _)| field);
         let whole = with_note(&bare, text);
         // `业主（代理人）` may be the table's only owner column.
         let is_either = Who::named(&whole) == Some(Who::Other)
@@ -144,7 +144,8 @@ impl Meaning {
             Some((field @ (Field::Guardian | Field::Representative | Field::AreaBasis), rank)) => {
                 Self::Field(field, rank)
             }
-            _ => Self::of_structure(&bare).unwrap_or_else(|| Self::by_part(&bare, &whole, known)),
+            _ => Self::of_structure(&bare)
+                .unwrap_or_else(|| Self::from_substring(&bare, &whole, known)),
         }
     }
 
@@ -178,7 +179,7 @@ impl Meaning {
         }
     }
 
-    fn by_part(bare: &str, whole: &str, known: Option<(Field, usize)>) -> Self {
+    fn from_substring(bare: &str, whole: &str, known: Option<(Field, usize)>) -> Self {
         if contains_any(bare, "面积 建面 套内 公摊 分摊 平米 平方 area")
             && !contains_any(
                 &bare.replace("计价", ""),
@@ -189,7 +190,7 @@ impl Meaning {
             // registered.
             let is_extra =
                 contains_any(whole.split('含').next().unwrap_or(whole), "花园 院 露台 阳台 赠");
-            return if is_extra { Self::Needless } else { Self::Area(area_kind(whole)) };
+            return if is_extra { Self::Irrelevant } else { Self::Area(area_kind(whole)) };
         }
 
         if let Some(field) = person_field(bare) {
@@ -201,14 +202,14 @@ impl Meaning {
         }
 
         match known {
-            _ if contains_any(bare, NEEDLESS) => Self::Needless,
-            _ if bare.ends_with("坐落") => Self::Field(Field::Address, BY_PART),
+            _ if contains_any(bare, IRRELEVANT) => Self::Irrelevant,
+            _ if bare.ends_with("坐落") => Self::Field(Field::Address, SUBSTRING_RANK),
             _ if contains_any(bare, "栋 幢 座 楼号 楼- 楼/")
                 && contains_any(bare, "室 房号 房间 户 门牌") =>
             {
-                Self::Field(Field::Address, BY_PART)
+                Self::Field(Field::Address, SUBSTRING_RANK)
             }
-            Some((Field::Ignored | Field::Area, _)) => Self::Needless,
+            Some((Field::Ignored | Field::Area, _)) => Self::Irrelevant,
             Some((Field::Name | Field::IdNumber, _)) | None => Self::Unknown,
             Some((field, rank)) => Self::Field(field, rank),
         }
@@ -267,8 +268,9 @@ fn person_field(bare: &str) -> Option<Field> {
         ("姓名 名字", Field::Name),
     ];
 
-    let stem =
-        bare.trim_end_matches(|sign: char| sign.is_ascii_digit() || "一二三四名称".contains(sign));
+    let stem = bare.trim_end_matches(|character: char| {
+        character.is_ascii_digit() || "一二三四名称".contains(character)
+    });
     let people = [
         HOLDERS,
         OWNERS,
@@ -297,9 +299,9 @@ impl Who {
         // In `物业所有人` the word means the property, not its managers.
         let first = if contains_any(&first, HOLDERS) { first.replace("物业", "") } else { first };
 
-        let digit = |sign: char| {
-            sign.to_digit(10).or_else(|| {
-                (1..).zip("一二三四".chars()).find(|(_, own)| *own == sign).map(|(n, _)| n)
+        let digit = |character: char| {
+            character.to_digit(10).or_else(|| {
+                (1..).zip("一二三四".chars()).find(|(_, own)| *own == character).map(|(n, _)| n)
             })
         };
         let number = first.chars().find_map(digit).unwrap_or(1);

@@ -20,8 +20,8 @@ use self::headings::{field_of, heading};
 pub use self::missing::describe_missing_columns;
 pub use self::recognise::recognise;
 #[cfg(feature = "service")]
-pub(super) use self::standing::tells_newcomer;
-pub(super) use self::standing::{Mark, settle_marks, tells_change};
+pub(super) use self::standing::identifies_new_owner;
+pub(super) use self::standing::{Mark, mentions_transfer, resolve_expiry_marks};
 use super::doubt::OpenRow;
 use super::field::Field;
 use super::notes::Note;
@@ -78,11 +78,11 @@ impl Column {
 
     /// Whether a cell repeats the heading, one of its two lines, or another word for it.
     pub(super) fn is_headed(&self, text: &str) -> bool {
-        let own = heading(&self.heading);
+        let expected = heading(&self.heading);
         let text = heading(text);
         !text.is_empty()
-            && (own.starts_with(&text)
-                || own.ends_with(&text)
+            && (expected.starts_with(&text)
+                || expected.ends_with(&text)
                 || field_of(&text).is_some_and(|(field, _)| self.field == Some(field)))
     }
 }

@@ -13,7 +13,7 @@ use crate::roll_import::value::{owner, word};
 /// Parses a cell that contains only a use, such as `地下车位` but not `车位B12`.
 pub(super) fn bare_use(text: &str) -> Option<UnitUse> {
     let is_bare = text.chars().count() <= 10
-        && !text.contains(|sign: char| sign.is_ascii_digit())
+        && !text.contains(|character: char| character.is_ascii_digit())
         && !owner::is_organisation(text);
     named_use(text).filter(|_| is_bare)
 }

@@ -26,7 +26,7 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
         if all.len().saturating_add(tables.len()) > MAX_TABLES {
             return Err(ImportRefusal::TooLarge(Bound::Parts));
         }
-        all.extend(tables.into_iter().map(|table| lay_out(position, sheet, table, mapping)));
+        all.extend(tables.into_iter().map(|table| build_layout(position, sheet, table, mapping)));
     }
 
     let (headed, bare): (Vec<Layout>, Vec<Layout>) =
@@ -70,7 +70,7 @@ pub fn recognise(book: &Book, mapping: &Mapping) -> Result<Vec<Layout>, ImportRe
     Ok(layouts)
 }
 
-fn lay_out(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping) -> Layout {
+fn build_layout(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping) -> Layout {
     let Table { heading_line, mut columns, lines, section } = table;
     let (roles, notes) = assign_fields(&mut columns, lines.of(sheet), mapping);
     let mut by_field: BTreeMap<(Field, Role), Vec<usize>> = BTreeMap::new();
@@ -115,7 +115,7 @@ fn lists_non_owners(layout: &Layout) -> bool {
 }
 
 /// Rebuilds a layout with different columns and lines.
-fn lay_out_again(
+fn rebuild_layout(
     book: &Book,
     layout: &Layout,
     columns: Vec<Column>,
@@ -129,7 +129,7 @@ fn lay_out_again(
         lines,
         section: layout.section.clone(),
     };
-    Some(lay_out(layout.position, book.sheets.get(layout.position)?, table, mapping))
+    Some(build_layout(layout.position, book.sheets.get(layout.position)?, table, mapping))
         .filter(|new| is_roll(book, new))
 }
 
@@ -165,7 +165,7 @@ fn borrow_headings(
     for (column, model) in columns.iter_mut().zip(&model.columns) {
         column.heading.clone_from(&model.heading);
     }
-    let mut borrowed = lay_out_again(book, layout, columns, layout.lines.clone(), mapping)?;
+    let mut borrowed = rebuild_layout(book, layout, columns, layout.lines.clone(), mapping)?;
     borrowed.notes.push(Note::headings_borrowed(&layout.sheet, &model.sheet));
     Some(borrowed)
 }
@@ -232,8 +232,13 @@ fn link_tables(book: &Book, unread: &mut Vec<Layout>, mapping: &Mapping) -> Vec<
             ..(*own).clone()
         });
         let columns = units.columns.iter().cloned().chain(added).collect();
-        let mut joined =
-            lay_out_again(book, units, columns, Lines::Copied(Arc::new(lines.collect())), mapping)?;
+        let mut joined = rebuild_layout(
+            book,
+            units,
+            columns,
+            Lines::Copied(Arc::new(lines.collect())),
+            mapping,
+        )?;
         joined.notes.push(Note::sheets_linked(
             &units.sheet,
             &owners.sheet,

@@ -20,7 +20,7 @@ pub(in crate::roll_import) enum Mark {
     /// Holds a keyword from this module, never the cell's text, because it is shown unmasked.
     Outdated(&'static str),
     Deceased,
-    /// The row is valid until this day. [`settle_marks`] compares it with today.
+    /// The row is valid until this day. [`resolve_expiry_marks`] compares it with today.
     Until(Date),
 }
 
@@ -90,7 +90,9 @@ fn names_other_subject(text: &str) -> bool {
 /// The name at the start of a text, if nothing is attached to it.
 fn leading_name(text: &str) -> Option<&str> {
     let text = text.trim_start_matches([':', '为', '是', '了', ' ']);
-    text.split(|sign| !owner::is_han(sign)).next().filter(|name| surname::is_full_name(name))
+    text.split(|character| !owner::is_han(character))
+        .next()
+        .filter(|name| surname::is_full_name(name))
 }
 
 /// Finds the new owner mentioned in a remark. Returns `Some(None)` if the owner is unnamed.
@@ -102,7 +104,7 @@ fn find_new_owner(remark: &str) -> Option<Option<&str>> {
 }
 
 /// Whether a remark identifies this row's person as the new owner.
-pub(in crate::roll_import) fn tells_newcomer(remark: &str, names: &str) -> bool {
+pub(in crate::roll_import) fn identifies_new_owner(remark: &str, names: &str) -> bool {
     let remark = plain(remark);
     find_new_owner(&remark).map_or_else(
         || has_word(&remark, ACQUIRED),
@@ -111,7 +113,7 @@ pub(in crate::roll_import) fn tells_newcomer(remark: &str, names: &str) -> bool 
 }
 
 /// Whether a remark mentions a change of ownership, on either the buyer's or the seller's row.
-pub(in crate::roll_import) fn tells_change(remark: &str) -> bool {
+pub(in crate::roll_import) fn mentions_transfer(remark: &str) -> bool {
     !remark.is_ascii()
         && (remark.contains("过户") || remark.contains("转让") || has_word(remark, NEW_OWNERS))
 }
@@ -166,7 +168,7 @@ fn find_dated_sale(text: &str, names: &str) -> Option<&'static str> {
 fn read_day(text: &str) -> Option<Date> {
     let text = plain(text);
     let numbers: Vec<&str> = text
-        .split(|sign: char| !sign.is_ascii_digit())
+        .split(|character: char| !character.is_ascii_digit())
         .filter(|number| !number.is_empty())
         .collect();
     let (year, month, day) = match numbers.as_slice() {
@@ -210,7 +212,7 @@ fn is_nearly_all(count: usize, rows: usize) -> bool {
 }
 
 /// Marks the rows whose last day is past as outdated.
-pub(in crate::roll_import) fn settle_marks(layouts: &mut [Layout], today: Date) {
+pub(in crate::roll_import) fn resolve_expiry_marks(layouts: &mut [Layout], today: Date) {
     for layout in layouts {
         layout.marks.retain(|_, mark| !matches!(*mark, Mark::Until(day) if day >= today));
         for mark in layout.marks.values_mut().filter(|mark| matches!(**mark, Mark::Until(_))) {
@@ -315,10 +317,11 @@ struct Entry<'a> {
 fn may_have_word(text: &str) -> bool {
     if text.is_ascii() {
         return text.starts_with(|first: char| first.is_ascii_alphabetic())
-            && !text.contains(|sign: char| sign.is_ascii_digit());
+            && !text.contains(|character: char| character.is_ascii_digit());
     }
-    text.contains(|sign| {
-        "已给挞销銷废廢迁遷搬退灭拍易卖主史手势原效止用除拆征故世亡逝过转停消售重".contains(sign)
+    text.contains(|character| {
+        "已给挞销銷废廢迁遷搬退灭拍易卖主史手势原效止用除拆征故世亡逝过转停消售重"
+            .contains(character)
     })
 }
 
@@ -353,14 +356,15 @@ fn read_column(
         let bare = tight(text).to_lowercase();
         let text = plain(text);
         // Exporters may prefix a code, as in `2-历史`.
-        let alone =
-            bare.trim_matches(|sign: char| !sign.is_alphabetic()).trim_start_matches(['已', '经']);
+        let alone = bare
+            .trim_matches(|character: char| !character.is_alphabetic())
+            .trim_start_matches(['已', '经']);
 
         // Deaths mentioned in remarks are detected later, when the row is parsed.
         if is_spare
             && field != Some(Field::Remark)
             && bare.chars().count() <= 6
-            && owner::tells_death(&bare)
+            && owner::mentions_death(&bare)
         {
             let is_owners = (!is_about_others || title.starts_with('户'))
                 && !has_word(&bare, "配偶 父 母 夫 妻");
@@ -387,7 +391,7 @@ fn read_column(
                 find_statement(&text, "司法拍卖 法院拍卖", names).filter(|_| describes_events)
             })
         {
-            sold.extend((!tells_newcomer(&text, names)).then_some((*line, word)));
+            sold.extend((!identifies_new_owner(&text, names)).then_some((*line, word)));
         } else {
             marks.extend(status_kind.read(&bare, names).map(|word| (*line, Mark::Outdated(word))));
         }
@@ -420,7 +424,7 @@ fn read_title(text: &str) -> Option<&'static str> {
 }
 
 /// The text of a line that has one cell.
-fn only_text(line: &Line) -> Option<&str> {
+fn single_cell_text(line: &Line) -> Option<&str> {
     let mut cells = line.cells.iter().filter(|cell| !cell.merged && !cell.is_blank());
     cells.next().filter(|_| cells.next().is_none()).map(|cell| cell.text.as_str())
 }
@@ -428,12 +432,12 @@ fn only_text(line: &Line) -> Option<&str> {
 fn mark_below_titles(layout: &Layout, sheet: &Sheet, lines: &[Line]) -> BTreeMap<u32, Mark> {
     let above =
         sheet.lines.iter().take_while(|line| Some(line.number) < layout.heading_line).last();
-    let of_table = read_title(&sheet.name).or_else(|| read_title(only_text(above?)?));
+    let of_table = read_title(&sheet.name).or_else(|| read_title(single_cell_text(above?)?));
 
     let mut marks = BTreeMap::new();
     let mut current = None;
     for line in lines {
-        match only_text(line) {
+        match single_cell_text(line) {
             Some(title) => current = read_title(title),
             None => {
                 marks.extend(current.or(of_table).map(|word| (line.number, Mark::Outdated(word))));
@@ -491,7 +495,7 @@ pub(super) fn mark_rows(layout: &mut Layout, sheet: &Sheet, lines: &[Line]) {
             marks.entry(line).or_insert(mark);
         }
         if column.field == Some(Field::Ignored)
-            && (has_marks || entries.iter().any(|entry| tells_change(entry.text)))
+            && (has_marks || entries.iter().any(|entry| mentions_transfer(entry.text)))
         {
             remarks.push(index);
         }

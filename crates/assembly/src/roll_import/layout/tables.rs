@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::headings::{BY_PART, field_of, heading};
+use super::headings::{SUBSTRING_RANK, field_of, heading};
 use super::meaning::{AreaKind, Meaning, Who};
 use super::{Column, Lines, Mapping, letter};
 use crate::roll_import::field::Field;
@@ -76,7 +76,7 @@ pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, limit: usize) -> Vec
             let mut table =
                 if blocks.len() == 1 { whole.clone() } else { whole.block(sheet, block) };
             for title in titles {
-                table.section.follow(Section::of_line(&cut(title, block)).unwrap_or_default());
+                table.section.apply_title(Section::of_line(&cut(title, block)).unwrap_or_default());
             }
             tables.push(table);
         }
@@ -94,8 +94,8 @@ impl Table {
 
 /// Extracts these columns from a line. A title on its own line applies to every block.
 fn cut(line: &Line, block: &[usize]) -> Line {
-    let mut own = line.cells.iter().filter(|cell| !cell.is_blank());
-    let cells = match (own.next(), own.next()) {
+    let mut filled = line.cells.iter().filter(|cell| !cell.is_blank());
+    let cells = match (filled.next(), filled.next()) {
         (Some(title), None) if Section::of_line(line).is_some() => vec![title.clone()],
         _ => block.iter().map_while(|index| line.cell(*index).cloned()).collect(),
     };
@@ -200,10 +200,10 @@ fn find_headers(lines: &[Line], mapping: &Mapping, limit: usize) -> Vec<Header> 
 fn header_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Header> {
     let line = lines.get(index).filter(|line| can_be_headings(line))?;
     let head = |count, headings| Header { lines: index..index.saturating_add(count), headings };
-    let own = single_line_headings(line);
-    let own_score = score(&own, mapping);
+    let upper = single_line_headings(line);
+    let own_score = score(&upper, mapping);
 
-    let is_title = own.iter().any(|text| text.contains(':'))
+    let is_title = upper.iter().any(|text| text.contains(':'))
         || Section::of_line(line).is_some_and(|title| !title.building.is_empty());
     if let Some(below) =
         lines.get(index.saturating_add(1)).filter(|below| !is_title && can_be_headings(below))
@@ -217,7 +217,7 @@ fn header_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Header> 
         }
     }
 
-    (own_score > 0).then(|| head(1, own))
+    (own_score > 0).then(|| head(1, upper))
 }
 
 /// A cheap filter that rules out most data rows before any keyword lookup.
@@ -307,8 +307,8 @@ fn score(headings: &[String], mapping: &Mapping) -> usize {
         fields.extend(mapped.or(meaning.field()).filter(|field| *field != Field::Ignored));
         understood =
             understood.saturating_add(usize::from(mapped.is_some() || meaning != Meaning::Unknown));
-        exact |=
-            mapped.is_some() || field_of(&heading(text)).is_some_and(|(_, rank)| rank < BY_PART);
+        exact |= mapped.is_some()
+            || field_of(&heading(text)).is_some_and(|(_, rank)| rank < SUBSTRING_RANK);
         has_key |= meaning == Meaning::Key;
     }
 

@@ -5,7 +5,7 @@ const DIGITS: usize = 15;
 
 /// Formats a float with at most 15 significant digits, so `103.60000000000001` becomes `103.6`.
 /// Numbers beyond 30 digits stay in scientific notation, since no roll needs them.
-pub(in crate::roll_import) fn of_float(value: f64) -> String {
+pub(in crate::roll_import) fn format_float(value: f64) -> String {
     let scientific = format!("{value:.14e}");
     expand_scientific(&scientific).unwrap_or(scientific)
 }
@@ -82,11 +82,11 @@ mod tests {
             (990_104_200_208_215_000.0, "990104200208215000"),
             (1286.4, "1286.4"),
         ] {
-            assert_eq!(of_float(value), text);
+            assert_eq!(format_float(value), text);
         }
-        assert_eq!(of_float(f64::NAN), "NaN");
-        assert_eq!(of_float(f64::INFINITY), "inf");
-        assert_eq!(of_float(1e300), "1.00000000000000e300");
+        assert_eq!(format_float(f64::NAN), "NaN");
+        assert_eq!(format_float(f64::INFINITY), "inf");
+        assert_eq!(format_float(1e300), "1.00000000000000e300");
     }
 
     #[test]

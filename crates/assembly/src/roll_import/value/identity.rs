@@ -102,14 +102,14 @@ pub(in crate::roll_import) fn identity(
         let named = document == Some(Document::Other) && is_other(&number);
         (named || is_permit(&number)).then(|| good(IdentityKind::Person, number.clone(), None))
     };
-    let is_licence_number = || {
+    let of_licence = || {
         let named = document == Some(Document::Organisation) || organisation;
         (named && (is_licence_number(&number) || is_old_organisation_code(&number)))
             .then(|| good(IdentityKind::Organisation, number.clone(), None))
     };
 
     let first = if document == Some(Document::Organisation) || organisation {
-        is_licence_number().or_else(of_organisation).or_else(of_person)
+        of_licence().or_else(of_organisation).or_else(of_person)
     } else {
         of_person().or_else(of_organisation)
     };
@@ -139,7 +139,8 @@ pub(in crate::roll_import) fn identity(
 
 /// Whether digits are masked with asterisks or similar characters.
 pub(in crate::roll_import) fn is_hidden(text: &str) -> bool {
-    let is_mask = |sign: &char| matches!(sign, '*' | '＊' | 'X' | 'x' | '×' | '#' | '●' | '•');
+    let is_mask =
+        |character: &char| matches!(character, '*' | '＊' | 'X' | 'x' | '×' | '#' | '●' | '•');
     text.chars().filter(is_mask).count() >= 3
         && !is_organisation_code(&written(text))
         && !text.contains(['、', '，', ',', '/', ';', '\n'])

@@ -248,13 +248,13 @@ pub(in crate::roll_import) fn is_organisation(name: &str) -> bool {
 }
 
 /// Whether a remark says that the owner has died.
-pub(in crate::roll_import) fn tells_death(remark: &str) -> bool {
+pub(in crate::roll_import) fn mentions_death(remark: &str) -> bool {
     let remark = remark.to_lowercase();
     has_word(&remark, &DECEASED)
 }
 
 /// Whether a remark says that the unit has changed hands.
-pub(in crate::roll_import) fn tells_sale(remark: &str) -> bool {
+pub(in crate::roll_import) fn mentions_sale(remark: &str) -> bool {
     !remark.is_empty()
         && [
             "过户",
@@ -276,7 +276,7 @@ pub(in crate::roll_import) fn tells_sale(remark: &str) -> bool {
 }
 
 /// Whether a remark says that several people own the unit together.
-pub(in crate::roll_import) fn tells_co_ownership(text: &str) -> bool {
+pub(in crate::roll_import) fn mentions_co_ownership(text: &str) -> bool {
     (text.contains("共有") && !text.contains("单独")) || text.contains("夫妻")
 }
 
@@ -292,7 +292,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
         return Owners::Missing;
     }
 
-    if tells_death(&text) || has_word(&text, &INHERITED) {
+    if mentions_death(&text) || has_word(&text, &INHERITED) {
         let words = DECEASED.iter().chain(&INHERITED);
         let stripped = words.fold(text.clone(), |text, word| text.replace(word, ""));
         let stripped = stripped.replace("(已)", "").replace("()", "");
@@ -463,11 +463,13 @@ fn single(text: &str) -> Owners {
 
 /// A name without the spaces that pad it (`王　明`); words of a foreign name keep one.
 fn joined(name: &str) -> String {
-    if name.chars().any(is_han) && !name.contains(|sign: char| sign.is_ascii_alphanumeric()) {
+    if name.chars().any(is_han)
+        && !name.contains(|character: char| character.is_ascii_alphanumeric())
+    {
         return name.replace(' ', "").trim_matches(DOTS).replace(DOTS, "·");
     }
     // A full stop among letters ends an initial.
-    let name = name.replace(|sign| sign != '.' && DOTS.contains(&sign), "·");
+    let name = name.replace(|character| character != '.' && DOTS.contains(&character), "·");
     if name.chars().any(is_han) { name.replace(' ', "") } else { name }
 }
 

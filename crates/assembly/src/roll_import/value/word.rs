@@ -153,8 +153,8 @@ pub(in crate::roll_import) fn purpose(text: &str) -> Result<Option<UnitUse>, ()>
 /// Infers a unit's use from its building and room names.
 pub(in crate::roll_import) fn purpose_of_place(building: &str, room: &str) -> UnitUse {
     // Ignore the community's name, or the 商 in 招商花园3栋 would suggest a shop.
-    let own = super::part::split(building).filter(|(part, _)| purpose_of_title(part).is_none());
-    let named = [own.as_ref().map_or(building, |(_, rest)| rest), room]
+    let zoned = super::part::split(building).filter(|(part, _)| purpose_of_title(part).is_none());
+    let named = [zoned.as_ref().map_or(building, |(_, rest)| rest), room]
         .into_iter()
         .filter_map(|text| purpose(text).ok().flatten());
     match named.min_by_key(|found| *found == UnitUse::Residential) {
@@ -181,12 +181,12 @@ pub(in crate::roll_import) fn purpose_of_title(text: &str) -> Option<UnitUse> {
     let is_mixed = text.contains(['含', '及', '和', '与', '/', '、', '不', '除'])
         || text.contains("包括")
         || text.contains("业主商");
-    let own = ["小区", "花园", "广场", "大厦", "宿舍", "家属", "公司"]
+    let subject = ["小区", "花园", "广场", "大厦", "宿舍", "家属", "公司"]
         .iter()
-        .fold(text.as_str(), |own, end| own.rsplit(end).next().unwrap_or(own));
+        .fold(text.as_str(), |subject, end| subject.rsplit(end).next().unwrap_or(subject));
 
     let mut named = uses.into_iter().filter_map(|(purpose, words)| {
-        Some((purpose, words.iter().find_map(|word| own.rsplit_once(word))?.1))
+        Some((purpose, words.iter().find_map(|word| subject.rsplit_once(word))?.1))
     });
     let (purpose, rest) = named.next().filter(|_| named.next().is_none() && !is_mixed)?;
 
@@ -199,7 +199,7 @@ pub(in crate::roll_import) fn purpose_of_title(text: &str) -> Option<UnitUse> {
 pub(in crate::roll_import) use super::place::is_villa;
 
 /// The template's label for a use.
-pub(in crate::roll_import) const fn purpose_word(purpose: UnitUse) -> &'static str {
+pub(in crate::roll_import) const fn purpose_label(purpose: UnitUse) -> &'static str {
     match purpose {
         UnitUse::Residential => "住宅",
         UnitUse::Shop => "商铺",
@@ -209,7 +209,7 @@ pub(in crate::roll_import) const fn purpose_word(purpose: UnitUse) -> &'static s
 }
 
 /// The template's label for an area basis.
-pub(in crate::roll_import) const fn basis_word(basis: AreaBasis) -> &'static str {
+pub(in crate::roll_import) const fn basis_label(basis: AreaBasis) -> &'static str {
     match basis {
         AreaBasis::Register => "登记",
         AreaBasis::Survey => "实测",

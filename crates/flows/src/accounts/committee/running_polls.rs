@@ -111,7 +111,7 @@ pub fn list_running_polls(
             let (_, created_on) = load_law_and_day(ctx, &stored_term.community, row.created_at)?;
             let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
             bound.retain(|member| {
-                stored_term.term.is_bound_by_draft((&row.id, created_on), member, today)
+                stored_term.term.is_bound_by_draft(&row.id, created_on, member, today)
             });
         }
 

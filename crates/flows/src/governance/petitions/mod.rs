@@ -97,10 +97,7 @@ impl Petition {
     /// total of all owners.
     pub fn reaches_threshold(&self, signed_weight: Weight, entitled_weight: Weight) -> bool {
         let threshold = self.rules.threshold.value;
-        threshold.is_reached(
-            (signed_weight.people, signed_weight.area),
-            (entitled_weight.people, entitled_weight.area),
-        )
+        threshold.is_reached(signed_weight, entitled_weight)
     }
 
     /// Whether the law allows a single owner to make this request.

@@ -53,7 +53,7 @@ pub(super) fn assign_fields(
     assignment.reconsider_headings();
     assignment.find_numbers_by_content();
     assignment.find_places_by_content();
-    assignment.follow_mapping(mapping);
+    assignment.apply_mapping(mapping);
 
     assignment.choose_places();
     assignment.choose_stair_by_neighbours();
@@ -63,7 +63,7 @@ pub(super) fn assign_fields(
     assignment.choose_people();
     assignment.choose_others();
     assignment.choose_part_and_floor();
-    assignment.guess_the_rest();
+    assignment.guess_remaining_columns();
 
     for (index, field) in std::mem::take(&mut assignment.guessed) {
         if assignment.columns.get(index).is_some_and(|column| {
@@ -101,7 +101,7 @@ impl Assignment<'_> {
         all.filter_map(|(index, (_, meaning))| Some((pick(*meaning)?, index))).collect()
     }
 
-    fn free_with(&self, meanings: &[Meaning]) -> Vec<usize> {
+    fn unassigned_with(&self, meanings: &[Meaning]) -> Vec<usize> {
         self.free(|own| meanings.contains(&own).then_some(()))
             .into_iter()
             .map(|((), index)| index)
@@ -109,7 +109,7 @@ impl Assignment<'_> {
     }
 
     /// The unassigned candidates for a field, with their ranks.
-    fn free_for(&self, field: Field) -> Vec<(usize, usize)> {
+    fn candidates_for(&self, field: Field) -> Vec<(usize, usize)> {
         self.free(|meaning| {
             if let Meaning::Field(own, rank) = meaning {
                 (own == field).then_some(rank)
@@ -156,22 +156,22 @@ impl Assignment<'_> {
     /// Reinterprets headings in context. For example, `楼` next to `座` is the floor, and `ID` above
     /// 1, 2, 3 is a serial number.
     fn reconsider_headings(&mut self) {
-        let buildings = self.free_for(Field::Building).len();
-        let has_place =
-            !self.free_for(Field::Room).is_empty() || !self.free_for(Field::Address).is_empty();
+        let buildings = self.candidates_for(Field::Building).len();
+        let has_place = !self.candidates_for(Field::Room).is_empty()
+            || !self.candidates_for(Field::Address).is_empty();
         for (index, (column, meaning)) in self.columns.iter().zip(&mut self.meanings).enumerate() {
-            let mostly = |looks| share(self.lines, index, looks) >= 60;
+            let mostly = |is_match| share(self.lines, index, is_match) >= 60;
             match column.heading.to_lowercase().as_str() {
                 "楼" if buildings > usize::from(meaning.field().is_some()) => {
                     *meaning = Meaning::Floor;
                 }
-                "id" if mostly(|text, _| text.len() <= 6) => *meaning = Meaning::Needless,
+                "id" if mostly(|text, _| text.len() <= 6) => *meaning = Meaning::Irrelevant,
                 heading
                     if !has_place
                         && heading.contains('址')
                         && mostly(|text, _| place::address(text).is_some()) =>
                 {
-                    *meaning = Meaning::Field(Field::Address, super::headings::BY_PART);
+                    *meaning = Meaning::Field(Field::Address, super::headings::SUBSTRING_RANK);
                 }
                 _ => {}
             }
@@ -183,13 +183,13 @@ impl Assignment<'_> {
                 Meaning::Field(
                     Field::Use | Field::Building | Field::Room | Field::Address,
                     rank
-                ) if rank < super::headings::BY_PART
+                ) if rank < super::headings::SUBSTRING_RANK
             );
             if !is_certain && share(self.lines, index, |text, _| bare_use(text).is_some()) >= 90 {
                 let says =
                     |wanted| texts(self.lines, index).any(|text| bare_use(text) == Some(wanted));
                 if says(UnitUse::Parking) && says(UnitUse::Residential) {
-                    *meaning = Meaning::Field(Field::Use, super::headings::BY_PART);
+                    *meaning = Meaning::Field(Field::Use, super::headings::SUBSTRING_RANK);
                 }
             }
         }
@@ -197,7 +197,7 @@ impl Assignment<'_> {
 
     /// Applies the user's mapping, which takes precedence. A cellar column mapped to the area is
     /// added to it, and a co-owner column mapped to the name adds an owner.
-    fn follow_mapping(&mut self, mapping: &Mapping) {
+    fn apply_mapping(&mut self, mapping: &Mapping) {
         let mapped: Vec<Option<Field>> =
             self.columns.iter().map(|column| mapping.of_column(column)).collect();
         for (meaning, index) in self.free(Some) {
@@ -229,16 +229,16 @@ impl Assignment<'_> {
     fn choose_places(&mut self) {
         let is_address_given = self.has(Field::Address);
         for field in [Field::Building, Field::Stair, Field::Room, Field::Address] {
-            self.take_best(field, &self.free_for(field));
+            self.take_best(field, &self.candidates_for(field));
         }
 
         // If there is a room column, `其他地址` is the owner's mailing address.
         if let (Some(room), Some(address)) =
             (self.taken(Field::Room, Role::Whole), self.taken(Field::Address, Role::Whole))
             && self.meanings.get(address)
-                == Some(&Meaning::Field(Field::Address, super::headings::BY_PART))
+                == Some(&Meaning::Field(Field::Address, super::headings::SUBSTRING_RANK))
             && !is_address_given
-            && !self.names_units(address, room)
+            && !self.address_matches_room(address, room)
         {
             self.set(address, Field::Ignored, Role::Whole);
         }
@@ -254,7 +254,7 @@ impl Assignment<'_> {
 
         // The column after the floor is the door, whatever its heading: 户别, 方位, 单位.
         if let Some(door) =
-            self.free_with(&[Meaning::Floor]).first().map(|floor| floor.saturating_add(1))
+            self.unassigned_with(&[Meaning::Floor]).first().map(|floor| floor.saturating_add(1))
             && !self.has(Field::Room)
             && !self.has(Field::Address)
             && self
@@ -272,7 +272,7 @@ impl Assignment<'_> {
     }
 
     /// Whether any row's address contains its room, or is given instead of a room.
-    fn names_units(&self, address: usize, room: usize) -> bool {
+    fn address_matches_room(&self, address: usize, room: usize) -> bool {
         self.lines.iter().any(|line| {
             let [address, room] =
                 [address, room].map(|index| line.cell(index).map_or("", |cell| cell.text.trim()));
@@ -349,16 +349,18 @@ impl Assignment<'_> {
     /// Chooses the use column by content. `房屋类型: 商铺` gives a use, but `房屋性质: 商品房` does not.
     fn choose_use(&mut self) {
         let mut found = Vec::new();
-        for (rank, index) in self.free_for(Field::Use) {
+        for (rank, index) in self.candidates_for(Field::Use) {
             let words: BTreeSet<&str> =
                 texts(self.lines, index).filter(|text| *text != self.name(index)).collect();
-            let says_use = words.iter().any(|text| matches!(word::purpose(text), Ok(Some(_))));
+            let has_known_use = words.iter().any(|text| matches!(word::purpose(text), Ok(Some(_))));
             let is_one_code = words.len() == 1
                 && words.iter().all(|text| text.bytes().all(|byte| byte.is_ascii_alphanumeric()));
-            if says_use
-                || !(is_one_code || rank == super::headings::BY_PART || self.has_non_owners(index))
+            if has_known_use
+                || !(is_one_code
+                    || rank == super::headings::SUBSTRING_RANK
+                    || self.has_non_owners(index))
             {
-                found.push(((!says_use, rank), index));
+                found.push(((!has_known_use, rank), index));
             }
         }
         self.take_best(Field::Use, &found);
@@ -367,11 +369,11 @@ impl Assignment<'_> {
     fn choose_others(&mut self) {
         for field in [Field::AreaBasis, Field::Certificate, Field::Representative, Field::Guardian]
         {
-            self.take_best(field, &self.free_for(field));
+            self.take_best(field, &self.candidates_for(field));
         }
 
         // A 开发商 column full of company names identifies the builder, not unsold units.
-        let mut holdings = self.free_for(Field::Developer);
+        let mut holdings = self.candidates_for(Field::Developer);
         holdings.retain(|(_, index)| {
             share(self.lines, *index, |text, _| owner::is_organisation(text)) < 60
         });
@@ -384,7 +386,7 @@ impl Assignment<'_> {
                 && !self.name(*index).contains(['车', '储'])
         };
         if let Some(index) = self
-            .free_with(&[Meaning::Unknown])
+            .unassigned_with(&[Meaning::Unknown])
             .into_iter()
             .find(lists_sales)
             .filter(|_| !self.has(Field::Developer))
@@ -393,21 +395,21 @@ impl Assignment<'_> {
             self.guessed.push((index, Field::Developer));
         }
 
-        for (_, index) in self.free_for(Field::Remark) {
+        for (_, index) in self.candidates_for(Field::Remark) {
             self.set(index, Field::Remark, Role::Whole);
         }
     }
 
     fn choose_part_and_floor(&mut self) {
-        for index in self.free_with(&[Meaning::Part]) {
+        for index in self.unassigned_with(&[Meaning::Part]) {
             self.set(index, Field::Building, Role::Part);
         }
-        let unnamed = self.free_with(&[Meaning::Unknown]).into_iter();
+        let unnamed = self.unassigned_with(&[Meaning::Unknown]).into_iter();
         let unnamed: Vec<usize> = unnamed
             .filter(|index| share(self.lines, *index, |text, _| part::is_part(text)) >= 90)
             .collect();
-        for index in self.free_with(&[Meaning::Region]).into_iter().chain(unnamed) {
-            if self.tells_apart(index) {
+        for index in self.unassigned_with(&[Meaning::Region]).into_iter().chain(unnamed) {
+            if self.distinguishes_rows(index) {
                 self.set(index, Field::Building, Role::Part);
             }
         }
@@ -416,8 +418,10 @@ impl Assignment<'_> {
             share(self.lines, room, |text, _| place::is_door_number(&place::room(text))) >= 60
         };
         let Some(room) = self.taken(Field::Room, Role::Whole) else { return };
-        let Some(index) =
-            self.free_with(&[Meaning::Floor]).into_iter().find(|index| self.tells_apart(*index))
+        let Some(index) = self
+            .unassigned_with(&[Meaning::Floor])
+            .into_iter()
+            .find(|index| self.distinguishes_rows(*index))
         else {
             return;
         };
@@ -436,7 +440,7 @@ impl Assignment<'_> {
 
     /// Whether this column distinguishes rows whose addresses are otherwise equal. Empty cells
     /// repeat the value above.
-    fn tells_apart(&self, index: usize) -> bool {
+    fn distinguishes_rows(&self, index: usize) -> bool {
         let is_place = |column: &Column| {
             matches!(
                 column.field,
@@ -464,12 +468,13 @@ impl Assignment<'_> {
         })
     }
 
-    fn guess_the_rest(&mut self) {
+    fn guess_remaining_columns(&mut self) {
         // Of `门牌号` and `室号` only one is the room; the other may be the building.
-        for (_, index) in
-            [Field::Building, Field::Stair, Field::Room].map(|field| self.free_for(field)).concat()
+        for (_, index) in [Field::Building, Field::Stair, Field::Room]
+            .map(|field| self.candidates_for(field))
+            .concat()
         {
-            if self.tells_apart(index) {
+            if self.distinguishes_rows(index) {
                 self.set_meaning(index, Meaning::Unknown);
             }
         }
@@ -478,7 +483,7 @@ impl Assignment<'_> {
             self.set(index, Field::Ignored, Role::Whole);
         }
 
-        let unknown = self.free_with(&[Meaning::Unknown]);
+        let unknown = self.unassigned_with(&[Meaning::Unknown]);
         guess::complete(self.columns, self.lines);
         for index in unknown {
             match self.columns.get(index).and_then(|column| column.field) {

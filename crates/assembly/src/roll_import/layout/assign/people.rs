@@ -41,7 +41,7 @@ impl Assignment<'_> {
             if share(self.lines, other, |text, _| phone::is_phone(text)) >= 60 {
                 self.set_meaning(other, Meaning::Person(Field::Phone, who));
             } else if share(self.lines, other, |text, _| text.is_ascii()) < 60 {
-                self.set_meaning(other, Meaning::Needless);
+                self.set_meaning(other, Meaning::Irrelevant);
             }
         }
         self.set_meaning(index, Meaning::Person(Field::IdNumber, who));
@@ -56,12 +56,12 @@ impl Assignment<'_> {
     }
 
     pub(super) fn choose_relation(&mut self) {
-        let named = self.free_with(&[Meaning::Relation]).into_iter().filter(|index| {
+        let named = self.unassigned_with(&[Meaning::Relation]).into_iter().filter(|index| {
             let heading = self.name(*index);
             let has = |wanted| {
                 texts(self.lines, *index).any(|text| relation(&heading, text) == Some(wanted))
             };
-            has(Relation::Owner) || (has(Relation::Other) && self.tells_apart(*index))
+            has(Relation::Owner) || (has(Relation::Other) && self.distinguishes_rows(*index))
         });
 
         let unnamed = self.free(Some).into_iter().filter_map(|(meaning, index)| {
@@ -73,8 +73,8 @@ impl Assignment<'_> {
                 Meaning::Unknown | Meaning::Field(Field::Use, _) => fits(),
                 // If each flat has one row, `租户` in these columns only means that the flat is
                 // rented out.
-                Meaning::Needless | Meaning::Field(Field::Remark, _) => {
-                    fits() && self.tells_apart(index)
+                Meaning::Irrelevant | Meaning::Field(Field::Remark, _) => {
+                    fits() && self.distinguishes_rows(index)
                 }
                 _ => false,
             }

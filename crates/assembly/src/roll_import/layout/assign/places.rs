@@ -6,7 +6,7 @@ use super::{Assignment, Field, Role};
 use crate::roll_import::address::{
     is_code, is_record_heading, is_room_number, read_building, read_flat,
 };
-use crate::roll_import::layout::guess::{Look, SAMPLE, share, texts};
+use crate::roll_import::layout::guess::{CellMatcher, SAMPLE, share, texts};
 use crate::roll_import::layout::meaning::{Meaning, Who};
 use crate::roll_import::value::place;
 
@@ -24,7 +24,7 @@ impl Assignment<'_> {
 
     /// Finds the non-empty column whose heading best matches a field.
     fn find_by_heading(&self, field: Field) -> Option<usize> {
-        self.free_for(field)
+        self.candidates_for(field)
             .into_iter()
             .filter(|(_, index)| !self.is_empty(*index))
             .min()
@@ -99,7 +99,7 @@ impl Assignment<'_> {
     /// then flagged for review instead of being rejected.
     fn ignore_record_codes(&mut self, has_addresses: bool) {
         let all = PLACES.into_iter().flat_map(|field| {
-            self.free_for(field).into_iter().map(move |(_, index)| (field, index))
+            self.candidates_for(field).into_iter().map(move |(_, index)| (field, index))
         });
         let (codes, others): (Vec<_>, Vec<_>) =
             all.partition(|(_, index)| share(self.lines, *index, |text, _| is_code(text)) >= 60);
@@ -113,7 +113,7 @@ impl Assignment<'_> {
 
         for (field, index) in codes {
             if has_addresses || (has_flats && field != Field::Building) {
-                self.set_meaning(index, Meaning::Needless);
+                self.set_meaning(index, Meaning::Irrelevant);
             }
         }
     }
@@ -122,7 +122,7 @@ impl Assignment<'_> {
     fn is_flat_column(&self, addresses: usize) -> bool {
         let headed = PLACES.map(|field| self.find_by_heading(field));
         let [building, stair, room, address] = headed;
-        let mut known = self.free_with(&[Meaning::Floor, Meaning::Part]);
+        let mut known = self.unassigned_with(&[Meaning::Floor, Meaning::Part]);
         known.extend(headed.into_iter().flatten().filter(|index| *index != addresses));
         let is_more_specific =
             self.count_distinct(&[addresses]) >= self.count_distinct(&known).saturating_mul(2);
@@ -161,13 +161,13 @@ impl Assignment<'_> {
     fn take_addresses(&mut self, addresses: usize) {
         let is_headed = self.find_by_heading(Field::Address) == Some(addresses);
         let rooms = self
-            .free_for(Field::Room)
+            .candidates_for(Field::Room)
             .into_iter()
             .filter(|(_, room)| !self.ends_with_room(addresses, *room));
         // Keep columns such as 车位号, which identify the units that are not homes.
         let rooms = rooms.filter(|(_, room)| !self.has_heading(*room, &["车", "储", "铺"]));
-        for (_, index) in rooms.chain(self.free_for(Field::Address)).collect::<Vec<_>>() {
-            self.set_meaning(index, Meaning::Needless);
+        for (_, index) in rooms.chain(self.candidates_for(Field::Address)).collect::<Vec<_>>() {
+            self.set_meaning(index, Meaning::Irrelevant);
         }
 
         self.set_meaning(addresses, Meaning::Field(Field::Address, 0));
@@ -236,8 +236,8 @@ impl Assignment<'_> {
 
     /// Assigns the field to the first unrecognised column whose cells match. Returns whether one
     /// was found.
-    fn take_unknown(&mut self, field: Field, looks: Look) -> bool {
-        let unknown = self.free_with(&[
+    fn take_unknown(&mut self, field: Field, is_match: CellMatcher) -> bool {
+        let unknown = self.unassigned_with(&[
             Meaning::Unknown,
             Meaning::Region,
             Meaning::Person(Field::Name, Who::Unclear),
@@ -246,13 +246,13 @@ impl Assignment<'_> {
             |index: usize| texts(self.lines, index).take(SAMPLE).collect::<BTreeSet<_>>().len() > 1;
         let Some(index) = unknown
             .into_iter()
-            .find(|index| share(self.lines, *index, looks) >= 90 && varies(*index))
+            .find(|index| share(self.lines, *index, is_match) >= 90 && varies(*index))
         else {
             return false;
         };
 
-        for (_, other) in self.free_for(field) {
-            self.set_meaning(other, Meaning::Needless);
+        for (_, other) in self.candidates_for(field) {
+            self.set_meaning(other, Meaning::Irrelevant);
         }
         self.set_meaning(index, Meaning::Field(field, 0));
         self.guessed.push((index, field));
