@@ -25,7 +25,7 @@ pub mod state;
 pub mod views;
 
 pub use background::backups::BackupFolder;
-pub use background::backups::room::describe_lack_of_room;
+pub use background::backups::room::describe_space_shortage;
 pub(crate) use outside::gateway::SmsFinding;
 pub use outside::gateway::{
     AlertWebhook, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender, SmsTemplates,

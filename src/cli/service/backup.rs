@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
-use yepiao_api::describe_lack_of_room;
+use yepiao_api::describe_space_shortage;
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::upkeep::moving;
@@ -73,14 +73,14 @@ fn folder_of(path: &Path) -> &Path {
 }
 
 /// Fails if the backup would not fit into the folder of `path`.
-pub(super) fn check_room(
+pub(super) fn check_free_space(
     connection: &mut Connection,
     url: &str,
     path: &Path,
     lang: Language,
 ) -> Result<(), Unusable> {
     let folder = folder_of(path);
-    let Some(words) = describe_lack_of_room(connection, url, folder) else { return Ok(()) };
+    let Some(words) = describe_space_shortage(connection, url, folder) else { return Ok(()) };
     let what = lang.pick("没有备份，也没有删除", "nothing was written or deleted");
     Err(Unusable(format!("{}: {what}: {}", shown(folder), lang.select(words))))
 }
@@ -199,7 +199,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 
     let url = options::database(matches);
     if store::sqlite_path(url).is_some() {
-        check_room(&mut connection, url, path, lang)?;
+        check_free_space(&mut connection, url, path, lang)?;
     }
 
     let file = create_temp_file_beside(path, lang)?;

@@ -13,7 +13,9 @@ use yepiao_flows::upkeep::moving;
 use yepiao_store::{self as store, DumpFault, Millis};
 
 use crate::cli::files::fault;
-use crate::cli::service::backup::{check_room, copy_sqlite, save_and_report, verify_audit_log};
+use crate::cli::service::backup::{
+    check_free_space, copy_sqlite, save_and_report, verify_audit_log,
+};
 use crate::cli::service::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, unix_seconds};
@@ -83,7 +85,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     folder.save_database_id(database_id.as_deref()).map_err(to_folder_error)?;
 
     remove_abandoned_backups(&folder);
-    check_room(&mut connection, url, &path, lang)?;
+    check_free_space(&mut connection, url, &path, lang)?;
     let file = tempfile::Builder::new()
         .prefix(UNFINISHED_PREFIX)
         .tempfile_in(folder.path())

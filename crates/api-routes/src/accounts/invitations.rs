@@ -106,7 +106,7 @@ struct LinkDetails {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, look_at_link, accept_invitation, reset_password, join_community);
+    add_routes!(router, show_link, accept_invitation, reset_password, join_community);
 }
 
 /// Create an account with the role that a link grants.
@@ -191,7 +191,7 @@ async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
     request_body = LinkBody,
     responses((status = 200, description = "The link", body = LinkDetails))
 )]
-async fn look_at_link(call: Call, body: Body<LinkBody>) -> Answer {
+async fn show_link(call: Call, body: Body<LinkBody>) -> Answer {
     call.check_attempt_limit()?;
     let LinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
     call.query_anonymous(move |ctx| {

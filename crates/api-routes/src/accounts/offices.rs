@@ -405,7 +405,7 @@ fn assign_office(
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         access::require_operator(caller)?;
-        offices::assign_estate(ctx, &access, Some(&body.read()?.office))?;
+        offices::assign_community(ctx, &access, Some(&body.read()?.office))?;
         Ok(reply::no_content())
     })
 }
@@ -423,7 +423,7 @@ fn assign_office(
 fn leave_office(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        offices::assign_estate(ctx, &access, None)?;
+        offices::assign_community(ctx, &access, None)?;
         Ok(reply::no_content())
     })
 }

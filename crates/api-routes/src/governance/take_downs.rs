@@ -12,7 +12,7 @@ use yepiao_api::{
 use yepiao_assembly::board::EntryKind;
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
-use yepiao_flows::governance::take_downs::copies::{self, KeptCopy, Original};
+use yepiao_flows::governance::take_downs::copies::{self, Original, RetainedCopy};
 use yepiao_flows::governance::take_downs::listing::{self, SubjectName};
 use yepiao_flows::governance::take_downs::{self, Mark, Request, files, undo};
 use yepiao_store::governance::take_down::{Ground, Scope, Subject};
@@ -294,7 +294,7 @@ fn list_take_downs(
 async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;
-        let (row, KeptCopy { original, reason, readers: readings }) =
+        let (row, RetainedCopy { original, reason, readers: readings }) =
             copies::load_and_log_access(ctx, &access, &path.take_down)?;
 
         let mut readers = Vec::new();

@@ -38,7 +38,7 @@ fn show_sms_state(call: Call) -> PendingAnswer {
     let service = call.shared_service();
     call.query_anonymous(move |ctx| {
         let outage = sms_health::read_outage(ctx)?;
-        let is_affected = |code_use| service.sms().are_codes_out(code_use, &outage);
+        let is_affected = |code_use| service.sms().are_codes_unavailable(code_use, &outage);
         let state = SmsState {
             voting_codes_out: is_affected(CodeUse::Voting),
             nomination_codes_out: is_affected(CodeUse::Nomination),

@@ -13,7 +13,7 @@ use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::{access, offices};
 use yepiao_flows::upkeep::overview::{
-    self, ChairState, Deadline, DeadlineKind, EstateOverview, PollOverview,
+    self, ChairState, CommunityOverview, Deadline, DeadlineKind, PollOverview,
 };
 use yepiao_flows::upkeep::tasks::label_duty;
 use yepiao_flows::voting::casting::turnout::Turnout;
@@ -23,7 +23,7 @@ use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_l
 
 /// The summary includes `figures` by default only up to this number of communities, because it must
 /// load every community.
-const MAX_ESTATES_FOR_DEFAULT_FIGURES: i64 = 200;
+const MAX_COMMUNITIES_FOR_DEFAULT_FIGURES: i64 = 200;
 
 /// The status of one community in an office's overview.
 #[derive(Serialize, ToSchema)]
@@ -225,8 +225,8 @@ impl From<PollOverview> for OverviewPoll {
     }
 }
 
-impl From<EstateOverview> for OverviewRow {
-    fn from(row: EstateOverview) -> Self {
+impl From<CommunityOverview> for OverviewRow {
+    fn from(row: CommunityOverview) -> Self {
         let overdue = row.overdue_deadlines().map(OverviewDate::from).collect();
         Self {
             has_petition: row.has_unhandled_petition(),
@@ -253,7 +253,7 @@ impl From<EstateOverview> for OverviewRow {
 
 /// The sort key for urgency. The order is: overdue, waiting for the office, needing attention,
 /// voting, with an active poll, the rest. Within each group, the earliest deadline comes first.
-fn urgency_sort_key(row: &EstateOverview) -> String {
+fn urgency_sort_key(row: &CommunityOverview) -> String {
     let ranks = [
         row.is_overdue(),
         row.needs_office_action(),
@@ -275,7 +275,7 @@ fn count_cell(count: impl TryInto<i64>) -> Cell {
     Cell::from_option(count.try_into().ok(), Cell::Number)
 }
 
-fn turnout_cell(row: &EstateOverview, to_cell: fn(Turnout) -> Cell) -> Cell {
+fn turnout_cell(row: &CommunityOverview, to_cell: fn(Turnout) -> Cell) -> Cell {
     Cell::from_option(row.poll.as_ref().and_then(|poll| poll.turnout), to_cell)
 }
 
@@ -289,7 +289,7 @@ fn kind_cell(deadline: Option<&Deadline>) -> Cell {
 
 /// Returns the label and due date of the longest overdue item. If no deadline is overdue, it falls
 /// back to overdue tasks.
-fn describe_overdue(row: &EstateOverview) -> (Cell, Cell) {
+fn describe_overdue(row: &CommunityOverview) -> (Cell, Cell) {
     let deadline = row.overdue_deadlines().next();
     match row.overdue_tasks().filter_map(|task| task.due).min().filter(|_| deadline.is_none()) {
         Some(day) => (
@@ -300,7 +300,7 @@ fn describe_overdue(row: &EstateOverview) -> (Cell, Cell) {
     }
 }
 
-fn office_action_cell(row: &EstateOverview) -> Cell {
+fn office_action_cell(row: &CommunityOverview) -> Cell {
     match (row.has_unhandled_petition(), row.chair) {
         (true, _) => Cell::Label(["联名已递交", "petition submitted"]),
         (false, ChairState::Missing) => Cell::Label(["还没有负责人", "no chair yet"]),
@@ -309,7 +309,7 @@ fn office_action_cell(row: &EstateOverview) -> Cell {
     }
 }
 
-const fn missing_setup_cell(row: &EstateOverview) -> Cell {
+const fn missing_setup_cell(row: &CommunityOverview) -> Cell {
     match (row.chair, row.owners) {
         (ChairState::Invited, _) => Cell::Label(["负责人还没加入", "chair has not joined"]),
         (ChairState::Joined, None) => Cell::Label(["还没有名册", "no roll yet"]),
@@ -317,7 +317,7 @@ const fn missing_setup_cell(row: &EstateOverview) -> Cell {
     }
 }
 
-impl ListRow for EstateOverview {
+impl ListRow for CommunityOverview {
     const NAME: &'static str = "overview";
     const TITLE: Text = ["各小区", "Communities"];
     const STATES: &'static [(&'static str, Text)] = &[
@@ -397,7 +397,7 @@ pub(crate) fn routes(router: &mut Router) {
     get,
     path = "/api/v1/offices/{office}/overview",
     tag = "offices",
-    params(OfficePath, ListQuery<EstateOverview>),
+    params(OfficePath, ListQuery<CommunityOverview>),
     responses((
         status = 200,
         description = "A page of communities",
@@ -407,7 +407,7 @@ pub(crate) fn routes(router: &mut Router) {
 fn list_overview(
     call: Call,
     path: PathParams<OfficePath>,
-    query: QueryParams<ListQuery<EstateOverview>>,
+    query: QueryParams<ListQuery<CommunityOverview>>,
 ) -> PendingAnswer {
     send_impersonal_list(call, query.into_inner(), OverviewRow::from, move |ctx, caller, reader| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
@@ -437,8 +437,8 @@ fn show_summary(
         let access = access::authorize_office(ctx, caller, &path.office)?;
         access.require_staff()?;
 
-        let estates = offices::count_estates(ctx, &access)?;
-        let includes_figures = query.complete || estates <= MAX_ESTATES_FOR_DEFAULT_FIGURES;
+        let estates = offices::count_communities(ctx, &access)?;
+        let includes_figures = query.complete || estates <= MAX_COMMUNITIES_FOR_DEFAULT_FIGURES;
         let rows = includes_figures
             .then(|| overview::page(ctx, &access, None, "", i64::MAX))
             .transpose()?;
@@ -449,15 +449,15 @@ fn show_summary(
     })
 }
 
-fn compute_figures(rows: &[EstateOverview]) -> OverviewFigures {
+fn compute_figures(rows: &[CommunityOverview]) -> OverviewFigures {
     let count =
-        |applies: fn(&EstateOverview) -> bool| rows.iter().filter(|row| applies(row)).count();
+        |applies: fn(&CommunityOverview) -> bool| rows.iter().filter(|row| applies(row)).count();
     OverviewFigures {
         owners: rows.iter().filter_map(|row| row.owners).sum(),
-        polls: rows.iter().map(EstateOverview::count_polls).sum(),
-        attention: count(EstateOverview::needs_attention),
-        overdue: count(EstateOverview::is_overdue),
-        waiting: count(EstateOverview::needs_office_action),
-        voting: count(EstateOverview::is_voting),
+        polls: rows.iter().map(CommunityOverview::count_polls).sum(),
+        attention: count(CommunityOverview::needs_attention),
+        overdue: count(CommunityOverview::is_overdue),
+        waiting: count(CommunityOverview::needs_office_action),
+        voting: count(CommunityOverview::is_voting),
     }
 }

@@ -11,7 +11,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::base::budgets::LimitName;
 use yepiao_flows::base::fields;
 use yepiao_flows::owners::sms_budget::Share;
-use yepiao_flows::upkeep::usage::{self, EstateUse, Month, ServiceUse, ShareUse};
+use yepiao_flows::upkeep::usage::{self, CommunityUsage, Month, ServiceUse, ShareUse};
 
 use crate::list::{
     Column, ListPage, ListQuery, ListRow, Order, accepts_workbook, pad_for_sorting,
@@ -111,17 +111,24 @@ struct UsageRow {
     month: Month,
     sent_in_month: i64,
     /// `None` for the total.
-    estate: Option<EstateUse>,
+    estate: Option<CommunityUsage>,
 }
 
 impl UsageRow {
-    fn number_cell(&self, number: fn(&EstateUse) -> i64) -> Cell {
+    fn number_cell(&self, number: fn(&CommunityUsage) -> i64) -> Cell {
         Cell::from_option(self.estate.as_ref().map(number), Cell::Number)
     }
 
     fn into_view(self) -> Option<EstateUsage> {
-        let EstateUse { id, name, sent_in_month, sent_today, sms_per_day, storage, own_limits } =
-            self.estate?;
+        let CommunityUsage {
+            id,
+            name,
+            sent_in_month,
+            sent_today,
+            sms_per_day,
+            storage,
+            own_limits,
+        } = self.estate?;
         let stored_bytes = storage.used_bytes;
         let quota_bytes = storage.quota_bytes;
         Some(EstateUsage {
@@ -200,7 +207,7 @@ fn show_usage(call: Call, query: QueryParams<MonthQuery>) -> PendingAnswer {
         access::require_operator(caller)?;
         let month = Month::parse(query.month.as_deref(), ctx.now)?;
         let ServiceUse { sent_in_month, today, limits, own_limits, room } =
-            usage::load_service_use(ctx, caller, month)?;
+            usage::load_service_usage(ctx, caller, month)?;
 
         let view = ServiceUsage {
             month: month.to_string(),
@@ -251,16 +258,22 @@ fn list_estate_usage(
         move |ctx, caller, reader| {
             access::require_operator(caller)?;
             let month = Month::parse(options.month.as_deref(), ctx.now)?;
-            let estate_count = usize::try_from(usage::count_estates(ctx)?).ok();
+            let estate_count = usize::try_from(usage::count_communities(ctx)?).ok();
 
             reader.read_rows_with_total(ctx, estate_count, |ctx, [after], limit| {
                 if after == TOTAL_KEY {
                     return Ok(Vec::new());
                 }
 
-                let estates =
-                    usage::page_estates(ctx, caller, month, reader.search_text(), &after, limit)?;
-                let to_row = |estate: EstateUse| UsageRow {
+                let estates = usage::list_community_usage(
+                    ctx,
+                    caller,
+                    month,
+                    reader.search_text(),
+                    &after,
+                    limit,
+                )?;
+                let to_row = |estate: CommunityUsage| UsageRow {
                     month,
                     sent_in_month: estate.sent_in_month,
                     estate: Some(estate),
@@ -270,7 +283,7 @@ fn list_estate_usage(
                 if has_total && i64::try_from(rows.len()).is_ok_and(|count| count < limit) {
                     rows.push(UsageRow {
                         month,
-                        sent_in_month: usage::load_service_use(ctx, caller, month)?.sent_in_month,
+                        sent_in_month: usage::load_service_usage(ctx, caller, month)?.sent_in_month,
                         estate: None,
                     });
                 }

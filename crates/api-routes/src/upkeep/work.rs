@@ -16,7 +16,7 @@ use yepiao_flows::accounts::communities::{self, CommunitySearch};
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::governance::duties;
 use yepiao_flows::upkeep::tasks::backlogs::{
-    self, Backlog, BacklogKind, EstateBacklogs, PollBacklogs,
+    self, Backlog, BacklogKind, CommunityBacklogs, PollBacklogs,
 };
 use yepiao_flows::{Explanation, Refusal};
 
@@ -237,9 +237,9 @@ impl From<PollBacklogs> for PollWork {
     }
 }
 
-impl From<EstateBacklogs> for CommunityWork {
-    fn from(summary: EstateBacklogs) -> Self {
-        let EstateBacklogs {
+impl From<CommunityBacklogs> for CommunityWork {
+    fn from(summary: CommunityBacklogs) -> Self {
+        let CommunityBacklogs {
             community,
             group_deadline,
             plan,

@@ -573,7 +573,7 @@ impl From<Warning> for WarningView {
 #[derive(Serialize, ToSchema)]
 pub struct Poll {
     #[serde(flatten)]
-    stands: PollSummary,
+    summary: PollSummary,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
     /// Warnings to check before anything is printed.
@@ -584,7 +584,11 @@ impl From<&polls::Poll> for Poll {
     fn from(poll: &polls::Poll) -> Self {
         let warnings = poll.warnings().into_iter().map(WarningView::from).collect();
         let run_off = poll.run_off.as_ref().map(|run_off| run_off.id.clone());
-        Self { stands: PollSummary { run_off, ..poll.into() }, version: poll.row.version, warnings }
+        Self {
+            summary: PollSummary { run_off, ..poll.into() },
+            version: poll.row.version,
+            warnings,
+        }
     }
 }
 
@@ -592,7 +596,7 @@ impl From<&polls::Poll> for Poll {
 #[derive(Serialize, ToSchema)]
 pub struct PublicPoll {
     #[serde(flatten)]
-    stands: PollSummary,
+    summary: PollSummary,
     /// The name by which the community is commonly known.
     community_name: String,
     /// Whether the poll belongs to a rehearsal. Its community then has no public page.
@@ -731,7 +735,7 @@ impl PublicPoll {
         };
 
         Self {
-            stands: poll.into(),
+            summary: poll.into(),
             community_name: community.name.clone(),
             losses: losses.iter().map(to_lost_entries).collect(),
             lost_receipts: (lost_receipts > 0).then_some(lost_receipts),

@@ -138,7 +138,7 @@ pub fn list_own(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Office>> {
 }
 
 /// Counts an office's communities. A district includes those of all its subdistrict offices.
-pub fn count_estates(ctx: &mut Context<'_>, access: &OfficeAccess) -> Result<i64> {
+pub fn count_communities(ctx: &mut Context<'_>, access: &OfficeAccess) -> Result<i64> {
     let streets: Vec<String> = office::list_streets(ctx.conn, &access.office().id)?
         .into_iter()
         .map(|street| street.id)
@@ -208,7 +208,7 @@ pub(crate) fn has_other_staff_above(
 }
 
 /// Assigns a community to a subdistrict office. `None` removes the assignment.
-pub fn assign_estate(
+pub fn assign_community(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     street: Option<&str>,

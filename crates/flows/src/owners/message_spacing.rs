@@ -37,7 +37,7 @@ struct SendHistory {
 ///
 /// Petition messages are throttled separately, because staff could otherwise detect them from
 /// delays to other messages.
-pub(crate) fn take_turn(
+pub(crate) fn reserve_send_slot(
     ctx: &mut Context<'_>,
     message: &OutgoingMessage,
     is_unlisted: bool,

@@ -88,13 +88,13 @@ impl From<SendOutcome> for SendResult {
 
 /// How many more messages can be sent now.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Room {
+pub struct SendCapacity {
     pub total: usize,
     /// How many of the total may be notices rather than codes.
     pub notices: usize,
 }
 
-impl Room {
+impl SendCapacity {
     fn limit(self, is_urgent: bool) -> usize {
         if is_urgent { self.total } else { self.total.min(self.notices) }
     }
@@ -102,7 +102,7 @@ impl Room {
 
 /// Whether any due message fits the available capacity. This only reads, so that an idle queue
 /// causes no writes.
-pub fn has_due(conn: &mut Connection, now: Millis, room: Room) -> Result<bool, StoreError> {
+pub fn has_due(conn: &mut Connection, now: Millis, room: SendCapacity) -> Result<bool, StoreError> {
     let topics = sms_holds::sendable_topics(conn, now)?;
     for is_urgent in [true, false] {
         if room.limit(is_urgent) > 0
@@ -118,14 +118,14 @@ pub fn has_due(conn: &mut Connection, now: Millis, room: Room) -> Result<bool, S
 /// postponed until morning, because a provider's hold can end at any hour.
 pub fn claim_due(
     ctx: &mut Context<'_>,
-    room: Room,
+    room: SendCapacity,
     observes_quiet_hours: bool,
 ) -> Result<Vec<OutgoingMessage>> {
     let topics = sms_holds::sendable_topics(ctx.conn, ctx.now)?;
     let mut claimed = Vec::new();
     for is_urgent in [true, false] {
-        let wanted =
-            Room { total: room.total.saturating_sub(claimed.len()), ..room }.limit(is_urgent);
+        let wanted = SendCapacity { total: room.total.saturating_sub(claimed.len()), ..room }
+            .limit(is_urgent);
         if wanted == 0 {
             continue;
         }
@@ -168,7 +168,7 @@ fn claim(
     }
 
     let next = match decrypt_message(ctx, &row, &attempt) {
-        Ok(message) => match message_spacing::take_turn(ctx, &message, row.unlisted)? {
+        Ok(message) => match message_spacing::reserve_send_slot(ctx, &message, row.unlisted)? {
             None => return Ok(Some(message)),
             Some(at) => Delivery::Waiting { failed: u32::try_from(row.failures)?, at },
         },
@@ -363,7 +363,7 @@ pub fn clean_up_queue(ctx: &mut Context<'_>) -> Result<()> {
 /// spent waiting during a provider outage counts as overdue.
 pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Millis), StoreError> {
     let (count, due_since) = message::backlog(conn, now)?;
-    let standstill = if count > 0 { sms_health::find_standstill(conn, now)? } else { None };
+    let standstill = if count > 0 { sms_health::find_outage_start(conn, now)? } else { None };
     let stuck_since = match standstill {
         Some(since) => message::oldest_waiting(conn)?.map(|queued_at| queued_at.max(since)),
         None => None,

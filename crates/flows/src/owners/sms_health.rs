@@ -30,7 +30,7 @@ const UNANSWERED_OUTAGE_THRESHOLD: usize = 10;
 
 /// The way in which messages fail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum TroubleKind {
+enum SmsProblemKind {
     Unanswered,
     Refused,
     Undelivered,
@@ -38,8 +38,8 @@ enum TroubleKind {
 
 /// A problem that caused most of the recent messages to fail.
 #[derive(Debug)]
-pub struct Trouble {
-    kind: TroubleKind,
+pub struct SmsProblem {
+    kind: SmsProblemKind,
     failed: usize,
     judged: usize,
     /// The most frequent error code. It can be empty.
@@ -48,8 +48,8 @@ pub struct Trouble {
     pub is_outage: bool,
 }
 
-impl Trouble {
-    fn new(kind: TroubleKind, failures: &[&SmsResult], judged: usize, is_outage: bool) -> Self {
+impl SmsProblem {
+    fn new(kind: SmsProblemKind, failures: &[&SmsResult], judged: usize, is_outage: bool) -> Self {
         let codes = || failures.iter().map(|result| &result.code);
         let code = codes()
             .max_by_key(|code| codes().filter(|other| other == code).count())
@@ -62,30 +62,30 @@ impl Trouble {
     pub fn describe(&self) -> Text<String> {
         let Self { failed, judged, code, .. } = self;
         let [zh, en] = match self.kind {
-            TroubleKind::Unanswered => [
+            SmsProblemKind::Unanswered => [
                 format!("连续 {failed} 次连不上短信公司，或者它有故障"),
                 format!("{failed} attempts in a row did not reach the provider, or it has a fault"),
             ],
-            TroubleKind::Refused => [
+            SmsProblemKind::Refused => [
                 format!("最近 {judged} 条短信，短信公司拒绝了 {failed} 条"),
                 format!("the provider refused {failed} of the last {judged} messages"),
             ],
-            TroubleKind::Undelivered => [
+            SmsProblemKind::Undelivered => [
                 format!("最近 {judged} 条有回音的短信，{failed} 条没有送到手机"),
                 format!("{failed} of the last {judged} reported messages were not delivered"),
             ],
         };
 
         let [zh_advice, en_advice] = match self.kind {
-            TroubleKind::Unanswered => [
+            SmsProblemKind::Unanswered => [
                 "请检查服务器能不能上网，再看短信公司有没有故障公告。恢复以后短信会自动接着发；在“系统”页点“发送测试短信”，可以马上知道好了没有",
                 "Check the server's network and the provider's status. Sending resumes automatically. Send a test message to check that it works",
             ],
-            TroubleKind::Refused => [
+            SmsProblemKind::Refused => [
                 "请在短信公司的网站上查这个错误码，或者问他们的客服。办好以后，在“系统”页点“发送测试短信”；发出去了，这一项就恢复正常",
                 "Look up this error code on the provider's website, or ask its support. Then send a test message, which clears this warning",
             ],
-            TroubleKind::Undelivered => [
+            SmsProblemKind::Undelivered => [
                 "请在短信公司的网站上看发送记录里的失败原因；常见的是签名在运营商的报备失效了。以后的短信送到了，这一项会自己恢复正常",
                 "Check the provider's delivery log for the reason. Often the SMS signature's registration with the carriers has lapsed. This warning clears once messages are delivered again",
             ],
@@ -101,7 +101,7 @@ impl Trouble {
 }
 
 /// Detects a run of unanswered attempts. `attempts` must be sorted newest first.
-fn detect_unanswered_run(attempts: &[&SmsResult], now: Millis) -> Option<Trouble> {
+fn detect_unanswered_run(attempts: &[&SmsResult], now: Millis) -> Option<SmsProblem> {
     let run: Vec<&SmsResult> = attempts
         .iter()
         .copied()
@@ -110,11 +110,11 @@ fn detect_unanswered_run(attempts: &[&SmsResult], now: Millis) -> Option<Trouble
     let is_lasting =
         run.len() > 1 && run.last().is_some_and(|first| now.saturating_sub(first.at) >= MINUTE_MS);
     (is_lasting || run.len() >= UNANSWERED_OUTAGE_THRESHOLD)
-        .then(|| Trouble::new(TroubleKind::Unanswered, &run, run.len(), true))
+        .then(|| SmsProblem::new(SmsProblemKind::Unanswered, &run, run.len(), true))
 }
 
 /// Detects whether most answered attempts failed. `results` must be sorted newest first.
-fn detect_majority_failure(kind: TroubleKind, results: &[&SmsResult]) -> Option<Trouble> {
+fn detect_majority_failure(kind: SmsProblemKind, results: &[&SmsResult]) -> Option<SmsProblem> {
     let answered: Vec<&SmsResult> =
         results.iter().copied().filter(|result| result.outcome != LegOutcome::Unanswered).collect();
     let failures: Vec<&SmsResult> =
@@ -126,7 +126,7 @@ fn detect_majority_failure(kind: TroubleKind, results: &[&SmsResult]) -> Option<
     let phones: BTreeSet<&str> = failures.iter().map(|result| result.phone_tag.as_str()).collect();
     let is_outage = phones.len() >= MIN_PHONES
         && answered.first().is_some_and(|newest| newest.outcome == LegOutcome::Failed);
-    Some(Trouble::new(kind, &failures, answered.len(), is_outage))
+    Some(SmsProblem::new(kind, &failures, answered.len(), is_outage))
 }
 
 /// The holds and the latest results.
@@ -138,25 +138,25 @@ pub struct SmsHealth {
 }
 
 impl SmsHealth {
-    fn detect_troubles(&self, is_relevant: fn(&&SmsResult) -> bool) -> Vec<Trouble> {
+    fn detect_problems(&self, is_relevant: fn(&&SmsResult) -> bool) -> Vec<SmsProblem> {
         let attempts: Vec<&SmsResult> = self.attempts.iter().filter(is_relevant).collect();
         let reports: Vec<&SmsResult> = self.reports.iter().filter(is_relevant).collect();
         let troubles = [
             detect_unanswered_run(&attempts, self.now),
-            detect_majority_failure(TroubleKind::Refused, &attempts),
-            detect_majority_failure(TroubleKind::Undelivered, &reports),
+            detect_majority_failure(SmsProblemKind::Refused, &attempts),
+            detect_majority_failure(SmsProblemKind::Undelivered, &reports),
         ];
         troubles.into_iter().flatten().collect()
     }
 
     /// Lists the problems to report to the operator, excluding holds.
-    pub fn list_troubles(&self) -> Vec<Trouble> {
-        self.detect_troubles(|_| true)
+    pub fn list_problems(&self) -> Vec<SmsProblem> {
+        self.detect_problems(|_| true)
     }
 
     /// Whether most of the latest messages failed. Held messages do not count as failed.
     pub fn is_failing(&self) -> bool {
-        self.list_troubles().iter().any(|trouble| trouble.is_outage)
+        self.list_problems().iter().any(|trouble| trouble.is_outage)
     }
 
     /// When the provider last accepted a queued message, if that is among the latest attempts.
@@ -214,7 +214,7 @@ pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
     let is_general = faults.iter().filter(|fault| fault.needs_action()).count() > 1
         || health.holds.iter().any(Hold::covers_all)
         || health
-            .detect_troubles(|result| !result.concerns_number)
+            .detect_problems(|result| !result.concerns_number)
             .iter()
             .any(|trouble| trouble.is_outage);
 
@@ -232,7 +232,7 @@ pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
 }
 
 /// Returns when the provider stopped accepting all messages, if it has.
-pub(crate) fn find_standstill(
+pub(crate) fn find_outage_start(
     conn: &mut Connection,
     now: Millis,
 ) -> Result<Option<Millis>, StoreError> {
@@ -242,8 +242,8 @@ pub(crate) fn find_standstill(
     }
 
     let is_silent =
-        health.list_troubles().iter().any(|trouble| trouble.kind == TroubleKind::Unanswered);
-    if is_silent { sms_result::find_silence_start(conn) } else { Ok(None) }
+        health.list_problems().iter().any(|trouble| trouble.kind == SmsProblemKind::Unanswered);
+    if is_silent { sms_result::find_unresponsive_since(conn) } else { Ok(None) }
 }
 
 pub(crate) fn tag_phone(ctx: &Context<'_>, phone: &str) -> String {

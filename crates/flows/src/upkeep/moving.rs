@@ -121,7 +121,7 @@ pub fn move_database(
 fn claim_target(target: &mut Connection, id: &str, state: MoveState) -> Result<(), MoveFault> {
     moving::save(target, id, state)?;
     moving::clear_early_mark(target)?;
-    if moving::has_accounts_or_estates(target)? { Err(MoveFault::TargetInUse) } else { Ok(()) }
+    if moving::has_accounts_or_communities(target)? { Err(MoveFault::TargetInUse) } else { Ok(()) }
 }
 
 /// Verifies the audit logs and the polls' public logs against their stored head hashes. Returns the
@@ -134,7 +134,7 @@ fn verify_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
 
     let polls = store::voting::log::poll_ids(conn)?;
     for poll in &polls {
-        if !log::leads_to_head(conn, poll)? {
+        if !log::leaves_match_head(conn, poll)? {
             return Err(MoveFault::LogBroken(poll.clone()));
         }
     }

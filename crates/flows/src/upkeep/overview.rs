@@ -22,9 +22,9 @@ use crate::accounts::committee::StoredTerm;
 use crate::accounts::roles::Role;
 use crate::accounts::{communities, estate_search};
 use crate::base::column;
-use crate::governance::duties::{self, EstateOverviewData};
+use crate::governance::duties::{self, CommunityOverviewData};
 use crate::owners::rolls;
-use crate::upkeep::tasks::{self, Area, EstateFacts, Task, Urgency};
+use crate::upkeep::tasks::{self, Area, CommunityFacts, Task, Urgency};
 use crate::voting::casting::turnout::Turnout;
 use crate::voting::filing::{self, FilingWait};
 use crate::voting::notices;
@@ -78,7 +78,7 @@ pub enum ChairState {
     Joined,
 }
 
-pub struct EstateOverview {
+pub struct CommunityOverview {
     pub id: String,
     pub name: String,
     /// The name of the community's subdistrict office.
@@ -116,7 +116,7 @@ pub(crate) struct PollCounts {
     pub(crate) unanswered_filings: HashSet<String>,
 }
 
-impl EstateOverview {
+impl CommunityOverview {
     pub fn count_polls(&self) -> usize {
         self.poll.iter().chain(&self.other_polls).count()
     }
@@ -186,7 +186,7 @@ pub fn page(
     search: Option<&str>,
     after: &str,
     limit: i64,
-) -> Result<Vec<EstateOverview>> {
+) -> Result<Vec<CommunityOverview>> {
     access.require_staff()?;
 
     let streets: HashMap<String, String> = office::list_streets(ctx.conn, &access.office().id)?
@@ -260,11 +260,11 @@ fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts>
 }
 
 /// Loads the data from which each community's duties are derived.
-fn load_estate_data(
+fn load_community_data(
     ctx: &mut Context<'_>,
     ids: &[&str],
     polls: Vec<Poll>,
-) -> Result<Vec<EstateOverviewData>> {
+) -> Result<Vec<CommunityOverviewData>> {
     let mut polls = group_by(polls, |poll| &poll.row.community_id);
     let mut terms = group_by(overview::newest_terms(ctx.conn, ids)?, |row| &row.community_id);
     let mut petitions =
@@ -273,7 +273,7 @@ fn load_estate_data(
 
     let mut all_data = Vec::new();
     for id in ids.iter().copied() {
-        all_data.push(EstateOverviewData {
+        all_data.push(CommunityOverviewData {
             polls: polls.remove(id).unwrap_or_default(),
             term: terms
                 .remove(id)
@@ -293,12 +293,13 @@ fn load_batch(
     ctx: &mut Context<'_>,
     estates: &[Community],
     streets: &HashMap<String, String>,
-) -> Result<Vec<EstateOverview>> {
+) -> Result<Vec<CommunityOverview>> {
     let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
     let all_polls = load_polls(ctx, &ids)?;
     let counts = load_poll_counts(ctx, &all_polls)?;
-    let all_data = load_estate_data(ctx, &ids, all_polls)?;
-    let with_data: Vec<(&Community, &EstateOverviewData)> = estates.iter().zip(&all_data).collect();
+    let all_data = load_community_data(ctx, &ids, all_polls)?;
+    let with_data: Vec<(&Community, &CommunityOverviewData)> =
+        estates.iter().zip(&all_data).collect();
     let all_duties = duties::list_for_overview(ctx, &with_data)?;
 
     let mut all_issues = group_by(overview::count_issues(ctx.conn, &ids)?, |row| &row.community_id);
@@ -339,7 +340,7 @@ fn load_batch(
         let proposals: Vec<&Proposal> =
             proposals.filter(|proposal| proposal.waits_for == Side::Street).collect();
 
-        let facts = EstateFacts {
+        let facts = CommunityFacts {
             now: ctx.now,
             today,
             chair,
@@ -360,7 +361,7 @@ fn load_batch(
 
         let poll_ids = data.polls.iter().map(|poll| &poll.row.id);
         let describe = |poll: &Poll| to_poll_overview(poll, &counts.turnouts);
-        rows.push(EstateOverview {
+        rows.push(CommunityOverview {
             id: id.clone(),
             name: estate.name.clone(),
             street: estate
@@ -417,7 +418,7 @@ fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview
 }
 
 fn list_deadlines(
-    facts: &EstateFacts<'_>,
+    facts: &CommunityFacts<'_>,
     tasks: &[Task],
     proposals: &[&Proposal],
     now: Millis,

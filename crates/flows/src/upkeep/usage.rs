@@ -17,7 +17,7 @@ use yepiao_store::{Connection, Millis, StoreError, TextEnum as _};
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
 use crate::base::budgets::{LimitName, Limits, MAX_LIMIT, mib_to_bytes, warning_level};
-use crate::base::files::room::{self, Room, Storage};
+use crate::base::files::room::{self, Storage, StorageSpace};
 use crate::owners::sms_budget::{self, Share};
 use crate::{Context, Error, Result};
 
@@ -73,11 +73,11 @@ pub struct ServiceUse {
     pub limits: Limits,
     /// The limits that were set on the System page.
     pub own_limits: Vec<LimitName>,
-    pub room: Room,
+    pub room: StorageSpace,
 }
 
 /// The resource usage of a community, including its rehearsal.
-pub struct EstateUse {
+pub struct CommunityUsage {
     pub id: String,
     pub name: String,
     pub sent_in_month: i64,
@@ -92,7 +92,7 @@ fn list_own_limits(stored: &[StoredLimit], scope: &str) -> Vec<LimitName> {
     stored.iter().filter(|limit| limit.scope == scope).map(|limit| limit.name).collect()
 }
 
-pub fn load_service_use(
+pub fn load_service_usage(
     ctx: &mut Context<'_>,
     caller: &Caller,
     month: Month,
@@ -118,20 +118,20 @@ pub fn load_service_use(
 }
 
 /// Returns the total number of communities, ignoring any search.
-pub fn count_estates(ctx: &mut Context<'_>) -> Result<i64> {
-    Ok(yepiao_store::upkeep::overview::count_estates(ctx.conn)?)
+pub fn count_communities(ctx: &mut Context<'_>) -> Result<i64> {
+    Ok(yepiao_store::upkeep::overview::count_communities(ctx.conn)?)
 }
 
 /// Returns up to `limit` communities whose name or address matches `search`, starting after the id
 /// `after`.
-pub fn page_estates(
+pub fn list_community_usage(
     ctx: &mut Context<'_>,
     caller: &Caller,
     month: Month,
     search: Option<&str>,
     after: &str,
     limit: i64,
-) -> Result<Vec<EstateUse>> {
+) -> Result<Vec<CommunityUsage>> {
     access::require_operator(caller)?;
     let filter = Filter {
         search: search.and_then(Pattern::new),
@@ -144,9 +144,9 @@ pub fn page_estates(
     let today = sms_budget::to_day(ctx.now);
     let (first_day, last_day) = month.days();
     let sent_in_month: HashMap<String, i64> =
-        sms_count::sum_estates(ctx.conn, &ids, first_day, last_day)?.into_iter().collect();
+        sms_count::sum_by_community(ctx.conn, &ids, first_day, last_day)?.into_iter().collect();
     let sent_today: HashMap<String, i64> =
-        sms_count::sum_estates(ctx.conn, &ids, today, today)?.into_iter().collect();
+        sms_count::sum_by_community(ctx.conn, &ids, today, today)?.into_iter().collect();
     let counts = stored_bytes::list(ctx.conn, &ids)?;
     let imports = stored_bytes::list_import_bytes(ctx.conn, &ids)?;
     let stored = budget_limit::list_all(ctx.conn)?;
@@ -157,7 +157,7 @@ pub fn page_estates(
             .filter(|(estate, _)| *estate == id)
             .map(|(_, bytes)| *bytes)
             .fold(0, i64::saturating_add);
-        EstateUse {
+        CommunityUsage {
             sent_in_month: sent_in_month.get(&id).copied().unwrap_or(0),
             sent_today: sent_today.get(&id).copied().unwrap_or(0),
             sms_per_day: ctx.budgets.with_stored(&stored, &id).sms_per_estate,
@@ -231,7 +231,7 @@ pub fn set_limit(
 
 /// Identifies who is close to a limit.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Spender {
+pub enum QuotaOwner {
     Service,
     Estate {
         name: String,
@@ -242,14 +242,14 @@ pub enum Spender {
 
 /// A limit that is at least 80% used.
 pub struct Shortage {
-    pub spender: Spender,
+    pub spender: QuotaOwner,
     pub used: i64,
     pub limit: i64,
 }
 
-fn load_spender(conn: &mut Connection, estate: &str) -> Result<Spender, StoreError> {
+fn load_quota_owner(conn: &mut Connection, estate: &str) -> Result<QuotaOwner, StoreError> {
     Ok(community::by_id(conn, estate)?
-        .map_or(Spender::SomeEstate, |row| Spender::Estate { name: row.name }))
+        .map_or(QuotaOwner::SomeEstate, |row| QuotaOwner::Estate { name: row.name }))
 }
 
 /// Returns the lowest value of a limit in any scope, so that counts far below it can be skipped.
@@ -291,11 +291,11 @@ pub fn list_sms_shortages(
         let Some(limit) = part.filter(|part| count.sent >= warning_level(*part)) else { continue };
 
         let spender = if is_service {
-            Spender::Service
+            QuotaOwner::Service
         } else if sms_count::PETITION_SHARES.contains(&count.share) {
-            Spender::SomeEstate
+            QuotaOwner::SomeEstate
         } else {
-            load_spender(conn, &count.scope)?
+            load_quota_owner(conn, &count.scope)?
         };
         shortages.push((count.share, Shortage { spender, used: count.sent, limit }));
     }
@@ -318,7 +318,7 @@ pub fn list_storage_shortages(
             Storage::new(options, &stored, &count.community_id, Some(&count), 0);
         if used_bytes >= warning_level(quota_bytes) {
             shortages.push(Shortage {
-                spender: load_spender(conn, &count.community_id)?,
+                spender: load_quota_owner(conn, &count.community_id)?,
                 used: used_bytes,
                 limit: quota_bytes,
             });

@@ -41,7 +41,7 @@ fn find_unclaimed_area(
 }
 
 /// Whether nobody can vote for this unit until its owner has registered.
-pub(crate) fn lacks_owner(
+pub(crate) fn awaits_owner_registration(
     ctx: &mut Context<'_>,
     poll: &Poll,
     address: &UnitAddress,

@@ -11,9 +11,9 @@ use crate::{Connection, Result};
 /// An `INSERT`, `UPDATE` or `DELETE` without `RETURNING`.
 pub(crate) type Change<'q> = &'q dyn QueryFragment<MultiBackend>;
 
-struct Together<'q>(&'q [Change<'q>]);
+struct CombinedStatement<'q>(&'q [Change<'q>]);
 
-impl QueryFragment<MultiBackend> for Together<'_> {
+impl QueryFragment<MultiBackend> for CombinedStatement<'_> {
     fn walk_ast<'b>(&'b self, mut pass: AstPass<'_, 'b, MultiBackend>) -> QueryResult<()> {
         let Some((last, others)) = self.0.split_last() else { return Ok(()) };
         for (index, change) in others.iter().enumerate() {
@@ -26,7 +26,7 @@ impl QueryFragment<MultiBackend> for Together<'_> {
     }
 }
 
-impl diesel::RunQueryDsl<Connection> for Together<'_> {}
+impl diesel::RunQueryDsl<Connection> for CombinedStatement<'_> {}
 
 /// Runs changes to different tables. No change may read what another one writes. Foreign keys
 /// between them work, provided that the referenced row comes first.
@@ -34,7 +34,7 @@ pub(crate) fn execute_together(conn: &mut Connection, changes: &[Change<'_>]) ->
     let per_statement =
         if matches!(conn, Connection::Postgres(_)) { changes.len().max(1) } else { 1 };
     for changes in changes.chunks(per_statement) {
-        Together(changes).execute(conn)?;
+        CombinedStatement(changes).execute(conn)?;
     }
     Ok(())
 }

@@ -108,7 +108,7 @@ pub fn list_by_subject(conn: &mut Connection, subject_id: &str) -> Result<Vec<Ta
 }
 
 /// The take-downs of these subjects that are not undone.
-pub fn list_standing(conn: &mut Connection, subject_ids: &[&str]) -> Result<Vec<TakeDownRow>> {
+pub fn list_in_effect(conn: &mut Connection, subject_ids: &[&str]) -> Result<Vec<TakeDownRow>> {
     let rows =
         take_downs::table.filter(take_downs::undone_at.is_null()).select(TakeDownRow::as_select());
     Ok(load_where_in!(conn, rows, take_downs::subject_id, subject_ids))

@@ -83,7 +83,7 @@ pub fn sum_service(conn: &mut Connection, first: i64, last: i64) -> Result<i64> 
 }
 
 /// Counts each community's messages from day `first` to day `last`, excluding petition messages.
-pub fn sum_estates(
+pub fn sum_by_community(
     conn: &mut Connection,
     communities: &[&str],
     first: i64,

@@ -61,7 +61,7 @@ pub fn list_latest(
 
 /// Returns when the current run of unanswered attempts began, or `None` if the latest attempt got a
 /// response.
-pub fn find_silence_start(conn: &mut Connection) -> Result<Option<Millis>> {
+pub fn find_unresponsive_since(conn: &mut Connection) -> Result<Option<Millis>> {
     let attempts = sms_results::table.filter(sms_results::leg.eq(Leg::Sending));
     let answered = attempts.filter(sms_results::outcome.ne(LegOutcome::Unanswered));
     let answered_at: Option<Millis> =

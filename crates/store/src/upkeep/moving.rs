@@ -48,7 +48,7 @@ fn has_table(conn: &mut Connection, name: &str) -> Result<bool> {
 }
 
 fn is_in_use(conn: &mut Connection) -> Result<bool> {
-    Ok(has_table(conn, "accounts")? && has_accounts_or_estates(conn)?)
+    Ok(has_table(conn, "accounts")? && has_accounts_or_communities(conn)?)
 }
 
 /// Marks a target that may have no tables yet, unless it is in use.
@@ -93,7 +93,7 @@ pub(crate) fn clear_moved_out_state(conn: &mut Connection) -> Result<()> {
 }
 
 /// Whether the database has any account or community.
-pub fn has_accounts_or_estates(conn: &mut Connection) -> Result<bool> {
+pub fn has_accounts_or_communities(conn: &mut Connection) -> Result<bool> {
     Ok(accounts::table.select(accounts::id).first::<String>(conn).optional()?.is_some()
         || communities::table.select(communities::id).first::<String>(conn).optional()?.is_some())
 }

@@ -221,7 +221,7 @@ pub fn poll_turnouts(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Turnou
 }
 
 /// How many communities there are, without rehearsals. Both counts need only an index.
-pub fn count_estates(conn: &mut Connection) -> Result<i64> {
+pub fn count_communities(conn: &mut Connection) -> Result<i64> {
     use crate::base::schema::communities;
     let all: i64 = communities::table.count().get_result(conn)?;
     let rehearsals: i64 = communities::table

@@ -83,7 +83,7 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<CastSession>> {
 }
 
 /// A session, with the facts needed to decide whether to accept its ballot.
-pub struct SessionStanding {
+pub struct SessionWithStatus {
     pub session: CastSession,
     pub is_slip_void: bool,
     /// Whether the voter has a `help` mandate that is not withdrawn.
@@ -91,7 +91,7 @@ pub struct SessionStanding {
 }
 
 /// Finds sessions by their ids, in no particular order.
-pub fn list_standings(conn: &mut Connection, ids: &[&str]) -> Result<Vec<SessionStanding>> {
+pub fn list_with_status(conn: &mut Connection, ids: &[&str]) -> Result<Vec<SessionWithStatus>> {
     // Subqueries for a single value are always index lookups. For `EXISTS`, PostgreSQL may read the
     // rows of all polls instead.
     let void_at = slips::table
@@ -110,12 +110,12 @@ pub fn list_standings(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Session
     let rows: Vec<(CastSession, Option<Millis>, Option<String>)> =
         load_where_in!(conn, rows, cast_sessions::id, ids);
 
-    let standings = rows.into_iter().map(|(session, void_at, helper)| SessionStanding {
+    let sessions = rows.into_iter().map(|(session, void_at, helper)| SessionWithStatus {
         session,
         is_slip_void: void_at.is_some(),
         has_helper: helper.is_some(),
     });
-    Ok(standings.collect())
+    Ok(sessions.collect())
 }
 
 /// Finds a voting session by the digest of its reference.

@@ -52,7 +52,7 @@ fn print_hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
         let stored_term = committee::load_term(ctx, access.community(), &path.term)?;
         let parties = terms::load_hand_over_parties(ctx, &stored_term)?;
-        let frame = Frame::for_estate(
+        let frame = Frame::for_community(
             &service,
             &communities::get(ctx, &access)?,
             Convener::OwnersCommittee,

@@ -188,7 +188,7 @@ async fn show_question(
         let rows =
             question.rows.iter().filter_map(|at| build_row(&preview, &cause, *at, names)).collect();
 
-        let capacity = decide_batch::count_room(draft);
+        let capacity = decide_batch::remaining_capacity(draft);
         let answers = question.offers.iter().map(|offer| {
             build_answer(offer, &question.list_alike(offer, &questions, capacity), names)
         });

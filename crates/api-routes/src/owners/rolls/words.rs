@@ -44,7 +44,7 @@ struct WordReplacement {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_words, forget_word);
+    add_routes!(router, list_words, delete_replacement);
 }
 
 /// List the saved word replacements for imports.
@@ -86,7 +86,7 @@ fn list_words(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     params(ReplacementPath),
     responses((status = 204, description = "Deleted"))
 )]
-fn forget_word(call: Call, path: PathParams<ReplacementPath>) -> PendingAnswer {
+fn delete_replacement(call: Call, path: PathParams<ReplacementPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         if words::delete(ctx, &access, &path.word)? {

@@ -10,7 +10,7 @@ use yepiao_api::{
 };
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::voting::casting::request_states;
-use yepiao_flows::voting::casting::requests::{self, Way, Wish};
+use yepiao_flows::voting::casting::requests::{self, RequestDetails, Way};
 use yepiao_flows::{FieldFault, Refusal};
 use zeroize::Zeroizing;
 
@@ -71,11 +71,11 @@ async fn create_own_request(
     };
 
     let created = call.write_anonymous_value(move |ctx| {
-        let wish = Wish::new(way, phone.as_deref().map(String::as_str))?;
+        let details = RequestDetails::new(way, phone.as_deref().map(String::as_str))?;
         let id = match (&unit, &slip) {
-            (Some(unit), None) => requests::create_by_address(ctx, &path.poll, unit, &wish)?,
+            (Some(unit), None) => requests::create_by_address(ctx, &path.poll, unit, &details)?,
             (None, Some((casting_poll, session))) => {
-                requests::create_with_slip(ctx, casting_poll, session, &wish)?
+                requests::create_with_slip(ctx, casting_poll, session, &details)?
             }
             (None, None) => {
                 return Err(Refusal::Field { field: "unit", reason: FieldFault::Empty }.into());
@@ -85,7 +85,7 @@ async fn create_own_request(
             }
         };
 
-        let (ticket, progress) = request_states::issue_ticket(ctx, &path.poll, id, &wish)?;
+        let (ticket, progress) = request_states::issue_ticket(ctx, &path.poll, id, &details)?;
         reply::json(201, &CreatedOwnRequest { ticket, request: progress.into() })
     });
     Ok(reply::send(created.await?))

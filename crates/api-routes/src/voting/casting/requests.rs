@@ -276,7 +276,8 @@ fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnsw
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
-        let callbacks = callbacks::look_at(ctx, &access, &poll, &path.request)?.into_iter();
+        let callbacks =
+            callbacks::load_and_log_access(ctx, &access, &poll, &path.request)?.into_iter();
         let callbacks = callbacks
             .map(|callback| RequestCallback { way: callback.way, phone: callback.phone })
             .collect();

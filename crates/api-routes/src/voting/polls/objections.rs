@@ -206,12 +206,12 @@ struct ObjectedBallot {
 
 impl From<VoterCasts> for ObjectedVoter {
     fn from(VoterCasts { voter, casts, extract }: VoterCasts) -> Self {
-        let to_view = |Cast { at, channel, level, witnesses, stands }| ObjectedBallot {
+        let to_view = |Cast { at, channel, level, witnesses, is_counted }| ObjectedBallot {
             at: to_rfc3339(at),
             channel,
             level,
             witnesses,
-            stands,
+            stands: is_counted,
         };
         Self { voter: voter.into(), ballots: casts.into_iter().map(to_view).collect(), extract }
     }

@@ -55,7 +55,8 @@ impl AlertSender {
     pub(super) fn refresh_phones(&mut self, service: &Service) {
         let read = |ctx: &mut Context<'_>| -> Result<_, Error> {
             let phones = alerts::list_operator_phones(ctx.conn, ctx.vault)?;
-            Ok((!phones.is_empty() || moving::has_accounts_or_estates(ctx.conn)?).then_some(phones))
+            Ok((!phones.is_empty() || moving::has_accounts_or_communities(ctx.conn)?)
+                .then_some(phones))
         };
 
         if service.sms().check_can_send(StaffText::Trouble).is_ok()

@@ -94,7 +94,7 @@ impl BackupFolder {
     /// Whether the database is empty although the folder has backups of another one. The folder is
     /// read only if the database is empty, so a hung mount cannot block a service that is in use.
     pub fn shows_lost_database(&self, conn: &mut Connection) -> bool {
-        matches!(moving::has_accounts_or_estates(conn), Ok(false))
+        matches!(moving::has_accounts_or_communities(conn), Ok(false))
             && audit::database_id(conn)
                 .is_ok_and(|id| self.has_foreign_backups(id.as_deref()).unwrap_or(false))
     }

@@ -16,7 +16,7 @@ const MIN_RESERVE_BYTES: u64 = 32 << 20;
 
 /// If the next backup does not fit into `folder`, returns a message with the sizes and advice.
 /// Returns `None` if the sizes cannot be measured, so that the backup is still attempted.
-pub fn describe_lack_of_room(
+pub fn describe_space_shortage(
     conn: &mut Connection,
     database_url: &str,
     folder: &Path,

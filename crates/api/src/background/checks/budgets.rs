@@ -4,7 +4,7 @@
 use yepiao_election::language::Text;
 use yepiao_flows::base::files::room;
 use yepiao_flows::owners::sms_budget::Share;
-use yepiao_flows::upkeep::usage::{self, Shortage, Spender};
+use yepiao_flows::upkeep::usage::{self, QuotaOwner, Shortage};
 use yepiao_store::base::budget_limit::SERVICE_SCOPE;
 use yepiao_store::{Connection, StoreError};
 
@@ -23,7 +23,7 @@ const VOTING_CODES: Subject<'static> =
 const QUOTAS: Subject<'static> =
     Subject(Topic::Disk, ["小区的文件额度", "estates' quotas of files"]);
 const FILE_SPACE: Subject<'static> = Subject(Topic::Disk, ["存放文件的空间", "room for files"]);
-const RAISE_SMS: Text = [
+const RAISE_SMS_LIMIT_ADVICE: Text = [
     "用完以后验证码发不出去，通知要等到第二天。用量正常的话，请在“系统”页的“用量和额度”里调高每天的短信额度",
     "once the limit is reached, codes are not sent and notices wait for the next day. If the usage is genuine, raise the daily limit under System, Usage and limits",
 ];
@@ -50,8 +50,8 @@ fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding
     ];
 
     let findings = [
-        summarize(VOTING_CODES, &voting, RAISE_SMS),
-        summarize(SMS, &others, RAISE_SMS),
+        summarize(VOTING_CODES, &voting, RAISE_SMS_LIMIT_ADVICE),
+        summarize(SMS, &others, RAISE_SMS_LIMIT_ADVICE),
         summarize(QUOTAS, &quotas, raise_quota),
         check_file_space(conn, setup)?,
     ];
@@ -75,11 +75,11 @@ fn summarize(subject: Subject<'_>, lines: &[Text<String>], advice: Text<&str>) -
     (!lines.is_empty()).then(|| subject.bad([chinese, english], advice))
 }
 
-fn spender_name(spender: &Spender) -> Text<&str> {
+fn quota_owner_name(spender: &QuotaOwner) -> Text<&str> {
     match spender {
-        Spender::Service => ["整个系统", "the service"],
-        Spender::Estate { name } => [name.as_str(); 2],
-        Spender::SomeEstate => ["有一个小区", "an estate"],
+        QuotaOwner::Service => ["整个系统", "the service"],
+        QuotaOwner::Estate { name } => [name.as_str(); 2],
+        QuotaOwner::SomeEstate => ["有一个小区", "an estate"],
     }
 }
 
@@ -95,7 +95,7 @@ fn describe_sms(share: Share, Shortage { spender, used, limit }: &Shortage) -> T
         Share::Operator => ["报警和测试", "alerts and tests"],
     };
 
-    let [zh_spender, en_spender] = spender_name(spender);
+    let [zh_spender, en_spender] = quota_owner_name(spender);
     [
         format!("{zh_spender}今天的{zh}已发 {used} 条，最多 {limit} 条"),
         format!("{en_spender} has sent {used} of {limit} {en} today"),
@@ -103,7 +103,7 @@ fn describe_sms(share: Share, Shortage { spender, used, limit }: &Shortage) -> T
 }
 
 fn describe_storage(Shortage { spender, used, limit }: &Shortage) -> Text<String> {
-    let [zh, en] = spender_name(spender);
+    let [zh, en] = quota_owner_name(spender);
     let used_mib = used >> 20;
     let limit_mib = limit >> 20;
     [

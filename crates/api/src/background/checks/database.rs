@@ -62,7 +62,7 @@ pub(super) fn check(
     findings.extend(backup::check_origin(conn, setup));
     findings.push(check_guards(conn));
     if !setup.is_brief {
-        findings.extend(backup::check_room(conn, setup));
+        findings.extend(backup::check_free_space(conn, setup));
         findings.extend(audit_logs::check(conn, setup));
     }
 

@@ -148,7 +148,7 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
         .iter()
         .map(|hold| explain(HOLDS, Level::Bad, sms_holds::describe(hold)))
         .collect();
-    for trouble in health.list_troubles() {
+    for trouble in health.list_problems() {
         findings.push(explain(
             RECENT,
             if trouble.is_outage { Level::Bad } else { Level::Note },

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use actix_web::web;
 use yepiao_flows::Error;
-use yepiao_flows::owners::sending::{self, OutgoingMessage, Room, SendOutcome, SendResult};
+use yepiao_flows::owners::sending::{self, OutgoingMessage, SendCapacity, SendOutcome, SendResult};
 use yepiao_store as store;
 use yepiao_store::TextEnum;
 
@@ -104,7 +104,7 @@ struct RunningCall<'s> {
 }
 
 /// The state of the sender thread.
-struct Courier<'s> {
+struct Dispatcher<'s> {
     service: &'s Service,
     running: Vec<RunningCall<'s>>,
     /// The calls whose results are not recorded yet.
@@ -113,7 +113,7 @@ struct Courier<'s> {
     checked_at: Option<Instant>,
 }
 
-impl<'s> Courier<'s> {
+impl<'s> Dispatcher<'s> {
     fn collect_finished(&mut self) {
         for call in self.running.extract_if(.., |call| call.thread.is_finished()) {
             match call.thread.join() {
@@ -123,11 +123,11 @@ impl<'s> Courier<'s> {
         }
     }
 
-    fn free_capacity(&self) -> Room {
+    fn free_capacity(&self) -> SendCapacity {
         let sms = self.service.sms();
         let calls = if sms.gateway.is_some() { sms.calls } else { 0 };
         let notices = self.running.iter().filter(|call| !call.is_urgent).count();
-        Room {
+        SendCapacity {
             total: calls.saturating_sub(self.running.len()),
             notices: calls
                 .div_ceil(CALLS_PER_NOTICE)
@@ -165,7 +165,10 @@ impl<'s> Courier<'s> {
     }
 
     /// Records the finished calls and claims messages. Returns `None` if there was nothing to do.
-    fn record_and_claim(&mut self, capacity: Room) -> Result<Option<Vec<OutgoingMessage>>, Error> {
+    fn record_and_claim(
+        &mut self,
+        capacity: SendCapacity,
+    ) -> Result<Option<Vec<OutgoingMessage>>, Error> {
         let service = self.service;
         let has_due = |conn: &mut store::Connection| {
             sending::has_due(conn, service.now(), capacity).map_err(Error::from)
@@ -228,7 +231,7 @@ impl<'s> Courier<'s> {
     fn record_only(&mut self) {
         self.collect_finished();
         if !self.finished.is_empty()
-            && let Err(fault) = self.record_and_claim(Room::default())
+            && let Err(fault) = self.record_and_claim(SendCapacity::default())
         {
             tracing::error!(%fault, "the results of sent messages cannot be recorded");
             self.finished.clear();
@@ -256,7 +259,7 @@ fn send_message(
 fn run_sender(service: &Service, stop: &StopSignal) {
     std::thread::scope(|scope| {
         let mut courier =
-            Courier { service, running: Vec::new(), finished: Vec::new(), checked_at: None };
+            Dispatcher { service, running: Vec::new(), finished: Vec::new(), checked_at: None };
         let mut pause = service.polling_interval(CHECK_INTERVAL);
         while !stop.wait(pause) {
             pause = match courier.run_round(scope) {

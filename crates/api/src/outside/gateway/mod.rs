@@ -315,7 +315,7 @@ impl SmsSender {
     }
 
     /// Whether codes for this purpose are unavailable, because of the settings or an outage.
-    pub fn are_codes_out(&self, code_use: CodeUse, outage: &Outage) -> bool {
+    pub fn are_codes_unavailable(&self, code_use: CodeUse, outage: &Outage) -> bool {
         let is_id_missing = |name: &str| {
             self.provider_gateway
                 .as_deref()

@@ -136,7 +136,7 @@ impl Frame {
     }
 
     /// The frame of a sheet that one of the community's bodies issues outside a poll.
-    pub fn for_estate(
+    pub fn for_community(
         service: &Service,
         community: &Community,
         body: Convener,

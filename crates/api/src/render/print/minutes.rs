@@ -91,6 +91,6 @@ pub fn render_minutes(
             .collect(),
     );
 
-    let frame = Frame::for_estate(service, community, Convener::OwnersCommittee, 0);
+    let frame = Frame::for_community(service, community, Convener::OwnersCommittee, 0);
     sheet.to_document(&Frame { date: spoken(meeting.day), ..frame })
 }

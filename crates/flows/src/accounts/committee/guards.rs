@@ -9,7 +9,7 @@ use yepiao_assembly::term::Member;
 use yepiao_election::package::Part;
 use yepiao_store::accounts::{account, membership};
 
-use crate::accounts::committee::sides::{self, Footing};
+use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     PollPurpose, RunningPoll, StoredTerm, find_current, list_running_polls, load_law_and_today,
     lock_current, roles,
@@ -152,7 +152,7 @@ pub(crate) fn check_may_displace(
     let is_electing = list_running_polls(ctx, &stored_term)?
         .iter()
         .any(|poll| poll.is_public && poll.purpose == PollPurpose::Renewal);
-    if is_electing || sides::find_footing(ctx, &stored_term)? != Footing::Working {
+    if is_electing || sides::find_committee_status(ctx, &stored_term)? != CommitteeStatus::Working {
         Ok(())
     } else {
         Err(Refusal::NotSuperior.into())
@@ -202,7 +202,7 @@ fn find_ended_term(ctx: &mut Context<'_>, community: &str) -> Result<Option<Stor
 
 /// Whether a vote in these buildings and stairwells counts as community-wide. Any vote in more than
 /// one building does, because listing every building would otherwise bypass the check.
-pub(crate) fn spans_estate(extent: &[Part]) -> bool {
+pub(crate) fn is_community_wide(extent: &[Part]) -> bool {
     extent.first().is_none_or(|first| extent.iter().any(|part| part.building != first.building))
 }
 
@@ -219,7 +219,7 @@ pub(crate) fn check_may_convene(
 ) -> Result<()> {
     let Some(stored_term) = find_ended_term(ctx, access.community())? else { return Ok(()) };
     if convener == Convener::OwnersCommittee
-        || (is_whole_estate && !sides::stands_in(ctx, access, &stored_term)?)
+        || (is_whole_estate && !sides::acts_as_caretaker(ctx, access, &stored_term)?)
     {
         return Err(Refusal::TermEnded.into());
     }

@@ -14,7 +14,7 @@ mod titles;
 
 pub(crate) use guards::{
     check_may_change_staff, check_may_convene, check_may_convene_election, check_not_under_recall,
-    spans_estate,
+    is_community_wide,
 };
 use jiff::civil::Date;
 pub(crate) use recalls::list_recalls;

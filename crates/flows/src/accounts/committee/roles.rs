@@ -12,7 +12,7 @@ use yepiao_store::accounts::membership::{self, Membership, StaffRow};
 use yepiao_store::base::cursor::StaffCursor;
 
 use crate::accounts::audit::{self, Action};
-use crate::accounts::committee::sides::{self, Footing};
+use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     PollPurpose, StoredTerm, find_current, guards, list_running_polls, load_law_and_today,
     lock_current,
@@ -295,7 +295,7 @@ fn check_may_invite(
     let is_by_street = sides::find_side(access, Some(stored_term)) == Side::Street;
     let takes_power = replaces_chair
         || (is_by_street && (member.office == Office::Director || !held_roles.is_empty()));
-    if takes_power && sides::find_footing(ctx, stored_term)? == Footing::Working {
+    if takes_power && sides::find_committee_status(ctx, stored_term)? == CommitteeStatus::Working {
         return Err(Refusal::ChairInvites.into());
     }
     Ok(())

@@ -17,7 +17,7 @@ const TAKING_OFFICE_DAYS: i64 = 90;
 
 /// Whether a committee is able to function.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Footing {
+pub(crate) enum CommitteeStatus {
     /// The term has ended, too few members are left, or nobody is chair.
     Lapsed,
     /// A new committee is waiting for console access, or only a caretaker is in charge.
@@ -40,12 +40,15 @@ pub(super) fn list_accounts(
         .collect())
 }
 
-pub(crate) fn find_footing(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Footing> {
+pub(crate) fn find_committee_status(
+    ctx: &mut Context<'_>,
+    stored_term: &StoredTerm,
+) -> Result<CommitteeStatus> {
     let term = &stored_term.term;
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let mut chairs = list_accounts(ctx, &stored_term.community, Role::Chair)?;
     if term.has_ended(today) || term.has_too_few(law) || chairs.is_empty() {
-        return Ok(Footing::Lapsed);
+        return Ok(CommitteeStatus::Lapsed);
     }
 
     chairs.retain(|chair| !term.is_caretaker(chair));
@@ -57,7 +60,11 @@ pub(crate) fn find_footing(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> R
             .recorded_on
             .is_some_and(|day| today <= day.saturating_add(TAKING_OFFICE_DAYS.days()))
         && chairs.iter().all(|chair| term.find_seat(chair).is_none());
-    Ok(if chairs.is_empty() || is_taking_office { Footing::Interim } else { Footing::Working })
+    Ok(if chairs.is_empty() || is_taking_office {
+        CommitteeStatus::Interim
+    } else {
+        CommitteeStatus::Working
+    })
 }
 
 /// Returns which side the caller acts for when changing the term. A chair who is also a supervisor
@@ -152,7 +159,7 @@ fn is_outside_appointee(
 
 /// Whether the caller acts in place of a committee whose term has ended. This applies to people who
 /// were appointed from outside the committee, and to those they invited.
-pub(super) fn stands_in(
+pub(super) fn acts_as_caretaker(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored_term: &StoredTerm,

@@ -65,14 +65,14 @@ impl Storage {
 
 /// The space available to the database, in bytes.
 #[derive(Debug, Clone, Copy)]
-pub struct Room {
+pub struct StorageSpace {
     /// `None` if the disk cannot be measured and the database's size has no limit.
     pub free_bytes: Option<u64>,
     /// The part of the free space that uploads may not use.
     pub reserved_bytes: u64,
 }
 
-impl Room {
+impl StorageSpace {
     /// Whether there is space for an upload of this size.
     pub fn fits(self, bytes: u64) -> bool {
         self.free_bytes.is_none_or(|free| {
@@ -92,7 +92,10 @@ pub fn measure_reserve(conn: &mut Connection) -> Result<u64, StoreError> {
 
 /// Measures the free space on the database's disk and under the `database_mib` limit, and uses the
 /// smaller of the two.
-pub fn measure(conn: &mut Connection, database_mib: Option<i64>) -> Result<Room, StoreError> {
+pub fn measure(
+    conn: &mut Connection,
+    database_mib: Option<i64>,
+) -> Result<StorageSpace, StoreError> {
     let disk = disk::measure_database_disk(conn)?;
     let base_bytes = compute_base_bytes(disk);
     let on_disk = match disk {
@@ -111,7 +114,7 @@ pub fn measure(conn: &mut Connection, database_mib: Option<i64>) -> Result<Room,
     };
 
     let vote_bytes = disk::count_missing_votes(conn)?.saturating_mul(BYTES_PER_VOTE);
-    Ok(Room {
+    Ok(StorageSpace {
         free_bytes: on_disk.into_iter().chain(below_limit).min(),
         reserved_bytes: base_bytes.saturating_add(vote_bytes),
     })
@@ -127,8 +130,10 @@ pub fn check_disk(ctx: &mut Context<'_>, bytes: usize) -> Result<()> {
 fn check_reserve(ctx: &mut Context<'_>, bytes: usize, usable_reserve_bytes: u64) -> Result<()> {
     let database_mib = ctx.budgets.load_for(ctx.conn, SERVICE_SCOPE)?.database_mib;
     let room = measure(ctx.conn, database_mib)?;
-    let room =
-        Room { reserved_bytes: room.reserved_bytes.saturating_sub(usable_reserve_bytes), ..room };
+    let room = StorageSpace {
+        reserved_bytes: room.reserved_bytes.saturating_sub(usable_reserve_bytes),
+        ..room
+    };
     if room.fits(u64::try_from(bytes)?) { Ok(()) } else { Err(Refusal::DiskReserved.into()) }
 }
 

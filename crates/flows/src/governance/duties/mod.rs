@@ -241,7 +241,7 @@ pub fn find_due_accounts(ctx: &mut Context<'_>, estate: &Community) -> Result<Op
 }
 
 /// The data about one community that the overview of a supervising office has already loaded.
-pub struct EstateOverviewData {
+pub struct CommunityOverviewData {
     /// The active polls.
     pub polls: Vec<Poll>,
     pub term: Option<StoredTerm>,
@@ -250,7 +250,7 @@ pub struct EstateOverviewData {
     pub(crate) ticks: Vec<TickRow>,
 }
 
-impl EstateOverviewData {
+impl CommunityOverviewData {
     fn list_ticks(&self, party: DutyHolder) -> Vec<(String, String)> {
         self.ticks
             .iter()
@@ -264,7 +264,7 @@ impl EstateOverviewData {
 /// supervisor ticks it. For all other duties, the committee's ticks count.
 pub(crate) fn list_for_overview(
     ctx: &mut Context<'_>,
-    estates: &[(&Community, &EstateOverviewData)],
+    estates: &[(&Community, &CommunityOverviewData)],
 ) -> Result<Vec<Vec<OpenDuty>>> {
     let with_terms: Vec<_> =
         estates.iter().map(|(estate, data)| (*estate, data.term.as_ref())).collect();

@@ -17,7 +17,7 @@ use crate::governance::lists::receipts::{self, IssuedReceipt};
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{NamedList, scans, trace};
 use crate::owners::rolls;
-use crate::owners::rolls::lookup::Wanted;
+use crate::owners::rolls::lookup::VoterCriteria;
 use crate::voting::doors::visits::check_signature;
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -77,7 +77,7 @@ pub fn search_households(
     });
     addresses.retain(|unit| access.may_work_in(&unit.building));
 
-    let electorate = Electorate::look_up(ctx, list, Wanted::Units(&addresses))?;
+    let electorate = Electorate::look_up(ctx, list, VoterCriteria::Units(&addresses))?;
     let find_voter = |unit: &UnitAddress| {
         electorate.voters.iter().enumerate().find(|(_, voter)| voter.units.contains(unit))
     };
@@ -217,18 +217,18 @@ fn find_voter(
     list: &NamedList,
     key: &str,
 ) -> Result<Option<(Electorate, usize)>> {
-    let electorate = Electorate::look_up(ctx, list, Wanted::Voter(key))?;
+    let electorate = Electorate::look_up(ctx, list, VoterCriteria::Voter(key))?;
     if let Some((position, _)) = electorate.find_by_key(key) {
         return Ok(Some((electorate, position)));
     }
 
-    let published = electorate.look_up_published(ctx, list, Wanted::Voter(key))?;
+    let published = electorate.look_up_published(ctx, list, VoterCriteria::Voter(key))?;
     let Some((_, voter)) = published.as_ref().and_then(|published| published.find_by_key(key))
     else {
         return Ok(None);
     };
 
-    let successors = Electorate::look_up(ctx, list, Wanted::Units(&voter.units))?;
+    let successors = Electorate::look_up(ctx, list, VoterCriteria::Units(&voter.units))?;
     let position =
         successors.find_signers(key, &voter.units, &voter.holders, &voter.names).pop_first();
     Ok(position.map(|position| (successors, position)))

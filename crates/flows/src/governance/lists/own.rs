@@ -12,7 +12,7 @@ use crate::governance::lists::receipts::{self, IssuedReceipt};
 use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{self, NamedList, shares};
 use crate::owners::pass::{self, Owner};
-use crate::owners::rolls::lookup::Wanted;
+use crate::owners::rolls::lookup::VoterCriteria;
 use crate::owners::{phone_changes, rolls};
 use crate::{Context, Error, Refusal, Result};
 
@@ -66,7 +66,7 @@ pub(crate) fn load_participation(
     list: &NamedList,
     owner: &Owner,
 ) -> Result<Participation> {
-    let wanted = Wanted::Holder(&owner.holder);
+    let wanted = VoterCriteria::Holder(&owner.holder);
     let electorate = Electorate::look_up(ctx, list, wanted)?;
     if electorate.find_owner(owner).is_some() {
         return build_participation(ctx, list, &electorate, owner, VoterStatus::Voter);
@@ -93,7 +93,7 @@ pub fn submit_response(
         return Err(Refusal::VotingElsewhere.into());
     }
 
-    let electorate = Electorate::look_up(ctx, list, Wanted::Holder(&owner.holder))?;
+    let electorate = Electorate::look_up(ctx, list, VoterCriteria::Holder(&owner.holder))?;
     let (_, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
     let sender = Some(identify_sender(ctx, list, &electorate, voter, owner)?);
 

@@ -14,7 +14,7 @@ use crate::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::governance::lists::signed_end::{self, StoredEnd};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, leaves};
-use crate::owners::rolls::lookup::Wanted;
+use crate::owners::rolls::lookup::VoterCriteria;
 use crate::{Context, Error, Refusal, Result, ResultExt as _};
 
 /// A receipt, with the data needed to verify it.
@@ -148,7 +148,7 @@ fn is_line_replaced(
         Purpose::Comments => {}
         Purpose::Petition => ranked_lines = lines::load_lines_of_key(ctx, list, &row.voter)?,
         Purpose::Opinion | Purpose::SignedVote => {
-            let electorate = Electorate::look_up(ctx, list, Wanted::Units(&content.units))?;
+            let electorate = Electorate::look_up(ctx, list, VoterCriteria::Units(&content.units))?;
             let (holders, names) = content.signers();
             for position in electorate.find_signers(&row.voter, &content.units, holders, names) {
                 ranked_lines.extend(lines::load_lines_of_voter(ctx, list, &electorate, position)?);

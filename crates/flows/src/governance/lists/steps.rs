@@ -66,7 +66,7 @@ pub fn publish_list(
             ctx,
             access,
             list.content.convener,
-            committee::spans_estate(&list.content.extent),
+            committee::is_community_wide(&list.content.extent),
         )?;
     }
 

@@ -14,7 +14,7 @@ use yepiao_store::owners::roll;
 use crate::governance::lists::NamedList;
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
-use crate::owners::rolls::lookup::{self, Wanted};
+use crate::owners::rolls::lookup::{self, VoterCriteria};
 use crate::{Context, Fault, Refusal, Result};
 
 /// A voter of a list.
@@ -166,7 +166,11 @@ impl Electorate {
 
     /// Looks up a subset of [`Self::for_list`] without decrypting the whole roll. The result must
     /// not be used for counting.
-    pub fn look_up(ctx: &mut Context<'_>, list: &NamedList, wanted: Wanted<'_>) -> Result<Self> {
+    pub fn look_up(
+        ctx: &mut Context<'_>,
+        list: &NamedList,
+        wanted: VoterCriteria<'_>,
+    ) -> Result<Self> {
         let version = find_current_version(ctx, list)?;
         Self::look_up_in(ctx, list, &version, wanted)
     }
@@ -176,7 +180,7 @@ impl Electorate {
         &self,
         ctx: &mut Context<'_>,
         list: &NamedList,
-        wanted: Wanted<'_>,
+        wanted: VoterCriteria<'_>,
     ) -> Result<Option<Self>> {
         let version =
             list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_deref());
@@ -187,7 +191,7 @@ impl Electorate {
         ctx: &mut Context<'_>,
         list: &NamedList,
         version: &str,
-        wanted: Wanted<'_>,
+        wanted: VoterCriteria<'_>,
     ) -> Result<Self> {
         let (roll, holder_keys) = lookup::load_voters(
             ctx,

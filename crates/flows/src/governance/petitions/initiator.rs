@@ -29,7 +29,7 @@ use crate::governance::petitions::proof::{self, Claimant};
 use crate::governance::petitions::{self, Petition, disclosure, remembered, signatures};
 use crate::owners::messages::{self, NewMessage, Topic};
 use crate::owners::pass;
-use crate::owners::rolls::lookup::Wanted;
+use crate::owners::rolls::lookup::VoterCriteria;
 use crate::voting::doors::visits::check_signature;
 use crate::{Context, Error, Refusal, Result};
 
@@ -267,7 +267,7 @@ pub fn enter_signature(
     let owner =
         directory.find_owner(ctx, &petition.row.community_id, &identity)?.map(|(owner, _)| owner);
     let look_up = |owner: &pass::Owner| {
-        Electorate::look_up(ctx, &petition.list, Wanted::Holder(&owner.holder))
+        Electorate::look_up(ctx, &petition.list, VoterCriteria::Holder(&owner.holder))
     };
     let electorate = owner.as_ref().map(look_up).transpose()?;
     let Some((_, voter)) = electorate

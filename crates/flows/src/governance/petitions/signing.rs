@@ -16,7 +16,7 @@ use crate::governance::petitions::proof::{self, Claimant};
 use crate::governance::petitions::{Petition, signatures};
 use crate::owners::claimed_identity::{ClaimedIdentity, OwnerContact};
 use crate::owners::pass;
-use crate::owners::rolls::lookup::Wanted;
+use crate::owners::rolls::lookup::VoterCriteria;
 use crate::{Context, Refusal, Result};
 
 /// A person who has entered the correct SMS code for one petition.
@@ -134,7 +134,8 @@ pub fn issue_pass(
 
         // No code is sent without a phone number, so a matching code must be a guess.
         let Some((owner, Some(_))) = found else { return Ok(Err(Refusal::PetitionCodeWrong)) };
-        let electorate = Electorate::look_up(ctx, &petition.list, Wanted::Holder(&owner.holder))?;
+        let electorate =
+            Electorate::look_up(ctx, &petition.list, VoterCriteria::Holder(&owner.holder))?;
         let key = electorate.find_owner(&owner).ok_or(Refusal::NotOnList)?.1.key.clone();
         Signer::OnRoll {
             key,
@@ -179,7 +180,7 @@ pub fn sign_petition(
     let declared_voter;
     let voter = match signer {
         Signer::OnRoll { key, .. } => {
-            electorate = Electorate::look_up(ctx, &petition.list, Wanted::Voter(key))?;
+            electorate = Electorate::look_up(ctx, &petition.list, VoterCriteria::Voter(key))?;
             electorate.find_by_key(key).ok_or(Refusal::NotOnList)?.1
         }
         Signer::Stated { phone, unit, name, area } => {

@@ -39,7 +39,7 @@ impl Original {
 }
 
 #[derive(Serialize, Deserialize)]
-pub struct KeptCopy {
+pub struct RetainedCopy {
     pub original: Original,
     pub reason: String,
     /// Each account that has read the copy, and when it last did. For a petition, this is the only
@@ -47,13 +47,13 @@ pub struct KeptCopy {
     pub readers: Vec<(String, Millis)>,
 }
 
-fn seal(ctx: &mut Context<'_>, id: &str, copy: &KeptCopy) -> Result<()> {
+fn seal(ctx: &mut Context<'_>, id: &str, copy: &RetainedCopy) -> Result<()> {
     let sealed_copy = ctx.vault.seal_json(ctx.rng, StorageLocation(COPY_COLUMN, id), copy)?;
     Ok(take_down::set_copy(ctx.conn, id, &sealed_copy)?)
 }
 
 /// Fails with [`Refusal::Erased`] if there is no copy.
-pub(super) fn open(ctx: &mut Context<'_>, id: &str) -> Result<KeptCopy> {
+pub(super) fn open(ctx: &mut Context<'_>, id: &str) -> Result<RetainedCopy> {
     let sealed_copy = take_down::find_copy(ctx.conn, id)?.ok_or(Refusal::Erased)?;
     let copy = ctx.vault.open_json(StorageLocation(COPY_COLUMN, id), &sealed_copy)?;
     Ok(copy)
@@ -65,7 +65,7 @@ pub(super) fn seal_new(
     original: Original,
     reason: &str,
 ) -> Result<()> {
-    seal(ctx, id, &KeptCopy { original, reason: reason.to_owned(), readers: Vec::new() })
+    seal(ctx, id, &RetainedCopy { original, reason: reason.to_owned(), readers: Vec::new() })
 }
 
 /// A supervisor who is also on the committee learns nothing about petitions.
@@ -97,7 +97,7 @@ pub fn load_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     id: &str,
-) -> Result<(TakeDownRow, KeptCopy)> {
+) -> Result<(TakeDownRow, RetainedCopy)> {
     // Erasure takes the same lock, so an erased copy is not written back.
     community::lock(ctx.conn, access.community())?;
     let row = take_down::by_id(ctx.conn, access.community(), id)?;
@@ -112,7 +112,7 @@ pub(super) fn open_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     row: &TakeDownRow,
-) -> Result<KeptCopy> {
+) -> Result<RetainedCopy> {
     let mut copy = open(ctx, &row.id)?;
     let reader = &access.caller().account;
     copy.readers.retain(|(account, _)| account != reader);

@@ -37,7 +37,10 @@ pub(crate) fn list_named(
 }
 
 /// The digests of the attachments that are kept with a copy.
-pub(crate) fn list_kept(ctx: &mut Context<'_>, community: &str) -> Result<HashSet<String>> {
+pub(crate) fn list_retained_digests(
+    ctx: &mut Context<'_>,
+    community: &str,
+) -> Result<HashSet<String>> {
     let rows = take_down::list_with_files(ctx.conn, community)?;
     Ok(rows.iter().flat_map(|row| row.files.split_whitespace()).map(str::to_owned).collect())
 }

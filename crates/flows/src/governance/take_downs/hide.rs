@@ -19,7 +19,7 @@ use crate::governance::issues::handle;
 use crate::governance::lists::comments::{self, CommentAnswer};
 use crate::governance::lists::{self, NamedList};
 use crate::governance::take_downs::copies::{COPY_COLUMN, Original};
-use crate::governance::take_downs::{Moderator, TextLocation, list_standing};
+use crate::governance::take_downs::{Moderator, TextLocation, list_in_effect};
 use crate::governance::{meetings, petitions};
 use crate::{Context, Error, Refusal, Result};
 
@@ -140,7 +140,7 @@ pub(super) fn hide_list(
     // A cancellation reason can be added and taken down later. The notice must then still say that
     // the title was removed.
     let is_title_removed =
-        list_standing(ctx, id, 0)?.iter().any(|earlier| earlier.scope == Scope::Everything);
+        list_in_effect(ctx, id, 0)?.iter().any(|earlier| earlier.scope == Scope::Everything);
     let location = TextLocation(Subject::List, id, 0);
     let recorded_scope = if is_title_removed { Scope::Everything } else { scope };
     moderator.save_copy(

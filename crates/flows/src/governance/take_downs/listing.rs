@@ -32,7 +32,7 @@ pub fn list_page(
     let rows = copies::list_page(ctx, access, before, limit)?;
     let names = load_names(ctx, &rows)?;
     let subject_ids: Vec<&str> = rows.iter().map(|row| row.subject_id.as_str()).collect();
-    let active = take_down::list_standing(ctx.conn, &subject_ids)?;
+    let active = take_down::list_in_effect(ctx.conn, &subject_ids)?;
 
     let to_item = |row: TakeDownRow| {
         let is_newer = |other: &TakeDownRow| {

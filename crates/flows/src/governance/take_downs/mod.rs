@@ -242,7 +242,7 @@ pub fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64
 }
 
 /// The take-downs of one text that are not undone, oldest first.
-fn list_standing(ctx: &mut Context<'_>, subject_id: &str, part: i64) -> Result<Vec<TakeDownRow>> {
+fn list_in_effect(ctx: &mut Context<'_>, subject_id: &str, part: i64) -> Result<Vec<TakeDownRow>> {
     let mut rows = take_down::list_by_subject(ctx.conn, subject_id)?;
     rows.retain(|row| row.part == part && row.undone_at.is_none());
     Ok(rows)

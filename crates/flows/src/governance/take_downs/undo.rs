@@ -19,7 +19,7 @@ use crate::base::expiry::add_days;
 use crate::base::limits::UNDO_TAKE_DOWN_DAYS;
 use crate::governance::take_downs::copies::{self, COPY_COLUMN, Original};
 use crate::governance::take_downs::hide::REMOVED_TEXT;
-use crate::governance::take_downs::list_standing;
+use crate::governance::take_downs::list_in_effect;
 use crate::governance::{board, issues, lists};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
@@ -73,7 +73,7 @@ fn check_undo(
     if matches!(row.subject, Subject::List | Subject::Comment | Subject::Petition) {
         named_list::lock(ctx.conn, access.community(), &row.subject_id)?;
     }
-    let is_newest = list_standing(ctx, &row.subject_id, row.part)?
+    let is_newest = list_in_effect(ctx, &row.subject_id, row.part)?
         .last()
         .is_some_and(|newest| newest.id == row.id);
     if is_newest && is_reversible(row) { Ok(role) } else { Err(Refusal::TakeDownStays.into()) }
@@ -158,7 +158,7 @@ fn restore_content(
 fn restore_entry(ctx: &mut Context<'_>, id: &str, frozen: &str) -> Result<()> {
     let content: Content = column::from_json(COPY_COLUMN, frozen)?;
     // The only take-down that can still be in effect is an earlier one of the entry's files.
-    let files_taken_down_at = list_standing(ctx, id, 0)?.last().map(|earlier| earlier.taken_at);
+    let files_taken_down_at = list_in_effect(ctx, id, 0)?.last().map(|earlier| earlier.taken_at);
     Ok(board_rows::put_back(ctx.conn, id, &content.title, frozen, files_taken_down_at)?)
 }
 

@@ -10,7 +10,7 @@ use yepiao_assembly::term::proposal::{Change, Proposal, Side};
 use yepiao_assembly::term::{EventKind, Member, Office, Term, add_years};
 
 use crate::accounts::audit::{self, Action};
-use crate::accounts::committee::sides::{self, Footing};
+use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
 };
@@ -107,10 +107,10 @@ impl Effect<'_> {
 
     /// Whether the term's dates change, other than by shortening a new term to match the
     /// community's rules of procedure.
-    fn changes_dates(&self, footing: Footing, today: Date) -> bool {
+    fn changes_dates(&self, committee_status: CommitteeStatus, today: Date) -> bool {
         let before = self.before;
         let after = self.after;
-        let is_fitted = footing == Footing::Interim
+        let is_fitted = committee_status == CommitteeStatus::Interim
             && after.ends_on < before.ends_on
             && add_years(today, 1).is_some_and(|day| after.ends_on > day);
         after.starts_on != before.starts_on || (after.ends_on != before.ends_on && !is_fitted)
@@ -122,7 +122,7 @@ fn needs_committee(
     ctx: &mut Context<'_>,
     community: &str,
     effect: &Effect<'_>,
-    footing: Footing,
+    committee_status: CommitteeStatus,
     law: &Law,
     today: Date,
     is_own_entry: bool,
@@ -131,11 +131,11 @@ fn needs_committee(
     let after = effect.after;
     if effect.unseats_director()
         || after.has_too_few(law)
-        || (!is_own_entry && effect.changes_dates(footing, today))
+        || (!is_own_entry && effect.changes_dates(committee_status, today))
     {
         return Ok(true);
     }
-    if footing != Footing::Working {
+    if committee_status != CommitteeStatus::Working {
         return Ok(false);
     }
 
@@ -169,8 +169,8 @@ fn find_second_approver(
     let before = &stored_term.term;
     let (law, today) = load_law_and_today(ctx, community)?;
     let side = sides::find_side(access, Some(stored_term));
-    let footing = sides::find_footing(ctx, stored_term)?;
-    if side == Side::Street && footing == Footing::Lapsed {
+    let committee_status = sides::find_committee_status(ctx, stored_term)?;
+    if side == Side::Street && committee_status == CommitteeStatus::Lapsed {
         return Ok(None);
     }
 
@@ -190,7 +190,7 @@ fn find_second_approver(
     let effect = Effect { before, after };
     for account in effect.list_demoted_accounts() {
         if account != caller
-            && footing != Footing::Lapsed
+            && committee_status != CommitteeStatus::Lapsed
             && roles::is_chair(ctx, community, account)?
         {
             return Ok(Some(Side::Committee));
@@ -198,8 +198,16 @@ fn find_second_approver(
     }
 
     if side == Side::Street {
-        return Ok(needs_committee(ctx, community, &effect, footing, law, today, is_own_entry)?
-            .then_some(Side::Committee));
+        return Ok(needs_committee(
+            ctx,
+            community,
+            &effect,
+            committee_status,
+            law,
+            today,
+            is_own_entry,
+        )?
+        .then_some(Side::Committee));
     }
 
     let latest_end =

@@ -93,9 +93,12 @@ impl Fixture {
     /// The codes of the messages that are due.
     fn codes(&mut self) -> Vec<String> {
         let mut codes = Vec::new();
-        for message in
-            sending::claim_due(&mut self.work(), sending::Room { total: 50, notices: 50 }, false)
-                .unwrap()
+        for message in sending::claim_due(
+            &mut self.work(),
+            sending::SendCapacity { total: 50, notices: 50 },
+            false,
+        )
+        .unwrap()
         {
             assert_eq!(message.phone.as_str(), PHONE);
             codes.push(message.values["code"].to_string());

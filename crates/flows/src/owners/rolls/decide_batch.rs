@@ -135,7 +135,7 @@ pub fn check_batch_decision(
 }
 
 /// How many more decisions an import can hold.
-pub fn count_room(draft: &ImportDraft) -> usize {
+pub fn remaining_capacity(draft: &ImportDraft) -> usize {
     MAX_DECISIONS.saturating_sub(draft.decisions.len())
 }
 
@@ -163,7 +163,7 @@ pub fn check_offer(
         .ok_or(Refusal::DecidesNothing)?;
 
     let alike = if chosen.alike {
-        question.list_alike(offer, &questions, count_room(draft))
+        question.list_alike(offer, &questions, remaining_capacity(draft))
     } else {
         Vec::new()
     };

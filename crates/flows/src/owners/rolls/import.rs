@@ -112,7 +112,7 @@ pub fn load(
     let decisions = ctx.vault.open_json(StorageLocation(DECISIONS_COLUMN, id), &decisions)?;
     let mapping = column::from_json(MAPPING_COLUMN, &import.mapping)?;
     let (counting, today) = counting_rule_and_today(ctx, access)?;
-    let estate = super::words::load_estate(ctx, access, id)?;
+    let estate = super::words::load_import_hints(ctx, access, id)?;
 
     let draft = ImportDraft {
         version: import.version,

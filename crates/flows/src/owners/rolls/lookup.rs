@@ -35,7 +35,7 @@ const ADDRESSES_PER_BATCH: i64 = 1000;
 
 /// The criteria for finding voters.
 #[derive(Clone, Copy)]
-pub enum Wanted<'w> {
+pub enum VoterCriteria<'w> {
     /// The voters to whom this right holder belongs.
     Holder(&'w str),
     /// The voter with this key.
@@ -141,19 +141,19 @@ impl Search<'_> {
             .collect()
     }
 
-    fn add_voters(&mut self, ctx: &mut Context<'_>, wanted: Wanted<'_>) -> Result<()> {
+    fn add_voters(&mut self, ctx: &mut Context<'_>, wanted: VoterCriteria<'_>) -> Result<()> {
         let vault = ctx.vault;
         let mut may_be_developer = false;
         match wanted {
-            Wanted::Holder(holder) => {
+            VoterCriteria::Holder(holder) => {
                 self.add_keys(ctx, vec![derive_voter_key(vault, &[holder])])?;
             }
-            Wanted::Voter(key) => {
+            VoterCriteria::Voter(key) => {
                 self.add_keys(ctx, vec![key.to_owned()])?;
                 may_be_developer =
                     !self.list_voter_keys(vault, |_| true).iter().any(|found| found == key);
             }
-            Wanted::Units(addresses) => {
+            VoterCriteria::Units(addresses) => {
                 let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
                 self.add_rows(
                     vault,
@@ -183,7 +183,7 @@ pub(crate) fn load_voters(
     community: &str,
     version: &str,
     extent: &[Part],
-    wanted: Wanted<'_>,
+    wanted: VoterCriteria<'_>,
 ) -> Result<(Roll, Vec<String>)> {
     let roll = if is_indexed(ctx, community)? {
         let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;

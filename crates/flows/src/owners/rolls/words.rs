@@ -52,7 +52,7 @@ pub fn delete(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Resu
 /// Loads the saved word replacements and other data that help to interpret an import. Skips
 /// replacements that were chosen in this import, because the import already holds them as decisions
 /// that can be undone row by row.
-pub(super) fn load_estate(
+pub(super) fn load_import_hints(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     import: &str,

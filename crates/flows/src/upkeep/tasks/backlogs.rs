@@ -144,7 +144,7 @@ pub struct PollBacklogs {
     pub(super) duties: Vec<OpenDuty>,
 }
 
-pub struct EstateBacklogs {
+pub struct CommunityBacklogs {
     pub community: Community,
     /// The preparatory group's deadline for holding the first assembly.
     pub group_deadline: Option<jiff::civil::Date>,
@@ -197,23 +197,23 @@ pub fn list(
     ctx: &mut Context<'_>,
     caller: &Caller,
     estates: Vec<Community>,
-) -> Result<Vec<EstateBacklogs>> {
+) -> Result<Vec<CommunityBacklogs>> {
     let mut result = Vec::new();
     let outage = sms_health::read_outage(ctx)?;
     for community in estates {
         let access = access::authorize(ctx, caller, &community.id, Right::See)?;
-        result.push(load_estate(ctx, &access, community, &outage, WorkScope::Own)?);
+        result.push(load_community_backlogs(ctx, &access, community, &outage, WorkScope::Own)?);
     }
     Ok(result)
 }
 
-pub(super) fn load_estate(
+pub(super) fn load_community_backlogs(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     community: Community,
     outage: &sms_health::Outage,
     scope: WorkScope,
-) -> Result<EstateBacklogs> {
+) -> Result<CommunityBacklogs> {
     let roles = access.roles().to_vec();
     let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_POLLS_PER_COMMUNITY)?;
     let all_polls =
@@ -260,7 +260,7 @@ pub(super) fn load_estate(
     };
     let is_office_staff = access.is_office_staff();
     let titles = committee::load_titles(ctx, access)?;
-    Ok(EstateBacklogs {
+    Ok(CommunityBacklogs {
         community,
         group_deadline,
         plan,
@@ -356,7 +356,7 @@ fn count_community_backlogs(
     if scope.covers(access, Right::Conduct) {
         tasks.add(
             BacklogKind::MemberMissing,
-            one_task_if(current_term.is_none() && lacks_colleague(ctx, community)?),
+            one_task_if(current_term.is_none() && is_chair_alone(ctx, community)?),
         );
         tasks.add(BacklogKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
     }
@@ -590,7 +590,7 @@ fn next_teller_task(
 }
 
 /// Whether the chair has no colleague for the actions that need two people.
-pub(super) fn lacks_colleague(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+pub(super) fn is_chair_alone(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
     Ok(membership::count(ctx.conn, community, Role::Chair)? < 2
         && membership::count(ctx.conn, community, Role::Member)? == 0)
 }

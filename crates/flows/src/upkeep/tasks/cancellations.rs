@@ -11,7 +11,7 @@ use yepiao_store::upkeep::task::{self as rows, Cancellation};
 use crate::governance::board::PollChange;
 use crate::upkeep::tasks::BacklogKind;
 use crate::upkeep::tasks::board_notices::list_notices;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::{CommunityAccess, Context, Result};
 
@@ -21,7 +21,7 @@ const FOLLOW_UP_DAYS: i64 = 14;
 const FOLLOW_UP_MS: Millis = FOLLOW_UP_DAYS * DAY_MS;
 
 const POST_CANCELLATION: Template = Template {
-    kind: TaskKind::Errand(Errand::PostCancellation),
+    kind: TaskKind::Todo(Todo::PostCancellation),
     area: Area::Board,
     roles: GROUP,
     stakes: Stakes::High,

@@ -3,14 +3,14 @@
 
 use yepiao_assembly::course::Phase;
 
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::voting::nominations::{self, DoubtedCandidate};
 use crate::voting::polls::Poll;
 use crate::{Context, Result};
 
 const CHECK_FORMS: Template = Template {
-    kind: TaskKind::Errand(Errand::CheckForms),
+    kind: TaskKind::Todo(Todo::CheckForms),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
@@ -23,7 +23,7 @@ const CHECK_FORMS: Template = Template {
 };
 
 const CHECK_CANDIDATE: Template = Template {
-    kind: TaskKind::Errand(Errand::CandidateInDoubt),
+    kind: TaskKind::Todo(Todo::CandidateInDoubt),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,

@@ -3,13 +3,13 @@
 
 use crate::governance::board::PollChange;
 use crate::upkeep::tasks::board_notices::list_notices;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::voting::polls::Poll;
 use crate::{Context, Result};
 
 const POST_DELAY: Template = Template {
-    kind: TaskKind::Errand(Errand::PostDelay),
+    kind: TaskKind::Todo(Todo::PostDelay),
     area: Area::Board,
     roles: GROUP,
     stakes: Stakes::High,

@@ -11,7 +11,7 @@ use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
-use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
+use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::voting::casting::request_states;
 use crate::voting::casting::turnout::{self, Turnout};
@@ -139,7 +139,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
             ..task
         }
     } else {
-        urge_during_voting(task.with_due(due), poll)
+        mark_urgent_during_voting(task.with_due(due), poll)
     };
 
     if !poll.is_paper_only() && !team::list(ctx, poll)?.is_empty() {

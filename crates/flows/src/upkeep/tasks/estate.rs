@@ -13,14 +13,14 @@ use crate::accounts::communities;
 use crate::accounts::roles::Role;
 use crate::owners::claims;
 use crate::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
-use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, EstateBacklogs};
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{cancellations, days};
 use crate::{CommunityAccess, Context, Result, Right};
 
 const REHEARSE: Template = Template {
-    kind: TaskKind::Errand(Errand::Rehearsal),
+    kind: TaskKind::Todo(Todo::Rehearsal),
     area: Area::Estate,
     roles: CHAIR,
     stakes: Stakes::Nothing,
@@ -35,10 +35,10 @@ const REHEARSE: Template = Template {
     },
 };
 
-pub(super) fn list_estate_tasks(
+pub(super) fn list_community_tasks(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    counted: &EstateBacklogs,
+    counted: &CommunityBacklogs,
     last_cancellation: Option<&Cancellation>,
 ) -> Result<Vec<Task>> {
     let community = &counted.community;

@@ -9,13 +9,13 @@ use crate::upkeep::tasks::BacklogKind;
 pub enum TaskKind {
     Duty(Duty),
     Backlog(BacklogKind),
-    Errand(Errand),
+    Todo(Todo),
 }
 
 /// A task that is neither a legal duty nor a backlog.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum Errand {
+pub enum Todo {
     BeginForPetition,
     WriteNotice,
     PostNotice,
@@ -75,7 +75,7 @@ impl TaskKind {
         match self {
             Self::Duty(duty) => duty.as_str(),
             Self::Backlog(kind) => kind.as_str(),
-            Self::Errand(errand) => errand.into(),
+            Self::Todo(todo) => todo.into(),
         }
     }
 }

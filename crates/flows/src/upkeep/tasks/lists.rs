@@ -10,7 +10,7 @@ use crate::accounts::communities;
 use crate::governance::lists::NamedList;
 use crate::upkeep::tasks::BacklogKind;
 use crate::upkeep::tasks::days::count_days;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::running::RunningList;
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::{Context, Result};
@@ -23,7 +23,7 @@ const REMINDER_DAYS: i64 = 4;
 /// This reminder is shown until the list closes, because checking the turnout would require
 /// decrypting every response.
 const REMIND_OWNERS: Template = Template {
-    kind: TaskKind::Errand(Errand::ListEnding),
+    kind: TaskKind::Todo(Todo::ListEnding),
     area: Area::List,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -55,7 +55,7 @@ const ENTER_LATE_RESPONSES: Template = Template {
 };
 
 const SEE_RESULT: Template = Template {
-    kind: TaskKind::Errand(Errand::ListEnded),
+    kind: TaskKind::Todo(Todo::ListEnded),
     area: Area::List,
     roles: GROUP,
     stakes: Stakes::Nothing,

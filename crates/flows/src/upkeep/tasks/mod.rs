@@ -44,7 +44,7 @@ use jiff::civil::Date;
 pub use polls::find_filing_deadline;
 pub(crate) use running::count_stages;
 pub use running::{RunningList, RunningMeeting, RunningPoll};
-pub(crate) use summary::{EstateFacts, summarize_tasks};
+pub(crate) use summary::{CommunityFacts, summarize_tasks};
 pub use task::{Area, Task, Urgency};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
@@ -59,7 +59,7 @@ use crate::accounts::communities;
 use crate::governance::duties::{self, OpenDuty};
 use crate::governance::meetings;
 use crate::owners::sms_health;
-use crate::upkeep::tasks::backlogs::{EstateBacklogs, WorkScope};
+use crate::upkeep::tasks::backlogs::{CommunityBacklogs, WorkScope};
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::voting::polls::propose_voting_year;
@@ -100,7 +100,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     let community = communities::get(ctx, access)?;
     let outage = sms_health::read_outage(ctx)?;
     let today = communities::local_date(&community, ctx.now)?;
-    let backlogs = backlogs::load_estate(
+    let backlogs = backlogs::load_community_backlogs(
         ctx,
         access,
         community,
@@ -146,7 +146,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     } else {
         Vec::new()
     };
-    tasks.extend(estate::list_estate_tasks(ctx, access, &backlogs, cancelled.last())?);
+    tasks.extend(estate::list_community_tasks(ctx, access, &backlogs, cancelled.last())?);
 
     let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
     if sees_all_tasks {
@@ -298,7 +298,7 @@ fn adapt_to_meeting(
 fn list_all_duties(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    backlogs: &EstateBacklogs,
+    backlogs: &CommunityBacklogs,
 ) -> Result<Vec<OpenDuty>> {
     let mut open_duties = backlogs.duties.clone();
     if access.has_right(Right::SeeTerm) && !access.has_right(Right::Prepare) {

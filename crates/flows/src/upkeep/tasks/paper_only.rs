@@ -3,7 +3,7 @@
 use yepiao_assembly::course::Phase;
 
 use crate::upkeep::tasks::backlogs::BacklogKind;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::voting::polls::Poll;
 
@@ -13,18 +13,18 @@ pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
     }
 
     let hint = match task.kind {
-        TaskKind::Errand(Errand::NameTrustees) => [
+        TaskKind::Todo(Todo::NameTrustees) => [
             "只用纸质选票，一位就够；出结果时要用他的钥匙",
             "One is enough for a paper-only poll. Their key is needed for the result",
         ],
-        TaskKind::Errand(Errand::MakeKeys | Errand::MakeOwnKey) => [
+        TaskKind::Todo(Todo::MakeKeys | Todo::MakeOwnKey) => [
             "做好了才能开始投票，出结果时还要用它",
             "Voting cannot begin without it, and it is needed again for the result",
         ],
-        TaskKind::Errand(Errand::LockVoters) => {
+        TaskKind::Todo(Todo::LockVoters) => {
             ["锁定以后才能印发纸质选票", "Paper ballots can be issued after that"]
         }
-        TaskKind::Errand(Errand::PrintPapers) => [
+        TaskKind::Todo(Todo::PrintPapers) => [
             "每户一张，还没有印。请计票人用自己的账号登录来印",
             "Every home needs one, and none have been printed yet. A teller must sign in to print them",
         ],

@@ -9,7 +9,7 @@ use yepiao_store::voting::{opening, paper};
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
-use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
+use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
 use crate::upkeep::tasks::task::Task;
 use crate::voting::filing;
 use crate::voting::polls::{Poll, local_day};
@@ -36,7 +36,7 @@ pub(super) fn find_paper_task(
     let task = template.build();
     Ok(find_readiness_day(poll)?
         .filter(|_| is_due)
-        .map(|day| urge_during_voting(task.with_due(Some(day)), poll)))
+        .map(|day| mark_urgent_during_voting(task.with_due(Some(day)), poll)))
 }
 
 /// Shown on the last two days of voting. After that, hand-overs can no longer be recorded, and an

@@ -10,7 +10,7 @@ use yepiao_store::accounts::community::Community;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::governance::duties::OpenDuty;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{GROUP, Stakes, Task};
 use crate::upkeep::tasks::{days, describe_duty};
 use crate::voting::polls::{self, Poll};
@@ -55,7 +55,7 @@ impl PetitionPlan {
         community: &Community,
         open_duty: &OpenDuty,
     ) -> Result<Option<Self>> {
-        let (rules, history) = polls::read_prospect(ctx, community, false)?;
+        let (rules, history) = polls::load_planning_defaults(ctx, community, false)?;
         let history = History { petition_limit: Some(open_duty.due.value), ..history };
 
         Ok(Self::new(&Planner::new(rules.rules()), &history, Phase::RollPublished))
@@ -291,7 +291,7 @@ pub(super) fn build_start_poll_task(
     };
 
     let task = Task {
-        kind: TaskKind::Errand(Errand::BeginForPetition),
+        kind: TaskKind::Todo(Todo::BeginForPetition),
         title: ["按业主的联名发起表决", "Start the vote requested by the petition"]
             .map(str::to_owned),
         hint,

@@ -4,13 +4,13 @@
 use yepiao_assembly::duties::Duty;
 
 use crate::accounts::roles::Role;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{
     Area, CANVASSING_ROLES, CHAIR, GROUP, Screen, Stakes, TELLER, Template, Wording,
 };
 
 pub(super) const WRITE_NOTICE: Template = Template {
-    kind: TaskKind::Errand(Errand::WriteNotice),
+    kind: TaskKind::Todo(Todo::WriteNotice),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
@@ -26,7 +26,7 @@ pub(super) const WRITE_NOTICE: Template = Template {
 };
 
 pub(super) const POST_NOTICE: Template = Template {
-    kind: TaskKind::Errand(Errand::PostNotice),
+    kind: TaskKind::Todo(Todo::PostNotice),
     area: Area::Poll,
     roles: &[Role::Chair, Role::Member, Role::Supervisor, Role::Canvasser],
     stakes: Stakes::High,
@@ -39,7 +39,7 @@ pub(super) const POST_NOTICE: Template = Template {
 };
 
 pub(super) const FINISH_QUESTIONS: Template = Template {
-    kind: TaskKind::Errand(Errand::FinishQuestions),
+    kind: TaskKind::Todo(Todo::FinishQuestions),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -52,7 +52,7 @@ pub(super) const FINISH_QUESTIONS: Template = Template {
 };
 
 pub(super) const IMPORT_AGAIN: Template = Template {
-    kind: TaskKind::Errand(Errand::CheckRoll),
+    kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -68,7 +68,7 @@ pub(super) const IMPORT_AGAIN: Template = Template {
 };
 
 pub(super) const DECIDE_OVERLAPS: Template = Template {
-    kind: TaskKind::Errand(Errand::CheckRoll),
+    kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -81,7 +81,7 @@ pub(super) const DECIDE_OVERLAPS: Template = Template {
 };
 
 pub(super) const CHECK_NAMESAKES: Template = Template {
-    kind: TaskKind::Errand(Errand::CheckRoll),
+    kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -94,7 +94,7 @@ pub(super) const CHECK_NAMESAKES: Template = Template {
 };
 
 pub(super) const REVIEW_LATE_OWNER: Template = Template {
-    kind: TaskKind::Errand(Errand::CheckRoll),
+    kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
@@ -107,7 +107,7 @@ pub(super) const REVIEW_LATE_OWNER: Template = Template {
 };
 
 pub(super) const CORRECT_EXTENT: Template = Template {
-    kind: TaskKind::Errand(Errand::CheckRoll),
+    kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -123,7 +123,7 @@ pub(super) const CORRECT_EXTENT: Template = Template {
 };
 
 pub(super) const FIND_CANDIDATES: Template = Template {
-    kind: TaskKind::Errand(Errand::FindCandidates),
+    kind: TaskKind::Todo(Todo::FindCandidates),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
@@ -139,7 +139,7 @@ pub(super) const FIND_CANDIDATES: Template = Template {
 };
 
 pub(super) const PUBLISH_ROLL: Template = Template {
-    kind: TaskKind::Errand(Errand::PublishRoll),
+    kind: TaskKind::Todo(Todo::PublishRoll),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Usual,
@@ -152,7 +152,7 @@ pub(super) const PUBLISH_ROLL: Template = Template {
 };
 
 pub(super) const OPEN_NOMINATION: Template = Template {
-    kind: TaskKind::Errand(Errand::OpenNomination),
+    kind: TaskKind::Todo(Todo::OpenNomination),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -168,7 +168,7 @@ pub(super) const OPEN_NOMINATION: Template = Template {
 };
 
 pub(super) const PUBLISH_CANDIDATES: Template = Template {
-    kind: TaskKind::Errand(Errand::PublishCandidates),
+    kind: TaskKind::Todo(Todo::PublishCandidates),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -184,7 +184,7 @@ pub(super) const PUBLISH_CANDIDATES: Template = Template {
 };
 
 pub(super) const ANNOUNCE: Template = Template {
-    kind: TaskKind::Errand(Errand::Announce),
+    kind: TaskKind::Todo(Todo::Announce),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -197,7 +197,7 @@ pub(super) const ANNOUNCE: Template = Template {
 };
 
 pub(super) const NAME_TRUSTEES: Template = Template {
-    kind: TaskKind::Errand(Errand::NameTrustees),
+    kind: TaskKind::Todo(Todo::NameTrustees),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -213,7 +213,7 @@ pub(super) const NAME_TRUSTEES: Template = Template {
 };
 
 pub(super) const LOCK_VOTERS: Template = Template {
-    kind: TaskKind::Errand(Errand::LockVoters),
+    kind: TaskKind::Todo(Todo::LockVoters),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -226,7 +226,7 @@ pub(super) const LOCK_VOTERS: Template = Template {
 };
 
 pub(super) const MAKE_KEYS: Template = Template {
-    kind: TaskKind::Errand(Errand::MakeKeys),
+    kind: TaskKind::Todo(Todo::MakeKeys),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -242,7 +242,7 @@ pub(super) const MAKE_KEYS: Template = Template {
 };
 
 pub(super) const MAKE_CREDENTIALS: Template = Template {
-    kind: TaskKind::Errand(Errand::MakeCredentials),
+    kind: TaskKind::Todo(Todo::MakeCredentials),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -255,7 +255,7 @@ pub(super) const MAKE_CREDENTIALS: Template = Template {
 };
 
 pub(super) const LOCK_OPENING: Template = Template {
-    kind: TaskKind::Errand(Errand::LockOpening),
+    kind: TaskKind::Todo(Todo::LockOpening),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -271,7 +271,7 @@ pub(super) const LOCK_OPENING: Template = Template {
 };
 
 pub(super) const CANCEL_LAPSED: Template = Template {
-    kind: TaskKind::Errand(Errand::CancelLapsed),
+    kind: TaskKind::Todo(Todo::CancelLapsed),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -287,7 +287,7 @@ pub(super) const CANCEL_LAPSED: Template = Template {
 };
 
 pub(super) const DECIDE_OPENING: Template = Template {
-    kind: TaskKind::Errand(Errand::DecideOpening),
+    kind: TaskKind::Todo(Todo::DecideOpening),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -330,7 +330,7 @@ pub(super) const BEGIN_VOTING: Template = Template {
 };
 
 pub(super) const NAME_TELLERS: Template = Template {
-    kind: TaskKind::Errand(Errand::NameTellers),
+    kind: TaskKind::Todo(Todo::NameTellers),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -346,7 +346,7 @@ pub(super) const NAME_TELLERS: Template = Template {
 };
 
 pub(super) const PRINT_PAPERS: Template = Template {
-    kind: TaskKind::Errand(Errand::PrintPapers),
+    kind: TaskKind::Todo(Todo::PrintPapers),
     area: Area::Poll,
     roles: TELLER,
     stakes: Stakes::Usual,
@@ -362,7 +362,7 @@ pub(super) const PRINT_PAPERS: Template = Template {
 };
 
 pub(super) const SEAL_BOXES: Template = Template {
-    kind: TaskKind::Errand(Errand::SealBoxes),
+    kind: TaskKind::Todo(Todo::SealBoxes),
     area: Area::Poll,
     roles: TELLER,
     stakes: Stakes::High,
@@ -382,7 +382,7 @@ pub(super) const SEAL_BOXES: Template = Template {
 
 /// This task is optional, because there may be no owner who wants a paper ballot.
 pub(super) const ASK_FOR_PAPERS: Template = Template {
-    kind: TaskKind::Errand(Errand::PrintPapers),
+    kind: TaskKind::Todo(Todo::PrintPapers),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Nothing,
@@ -398,7 +398,7 @@ pub(super) const ASK_FOR_PAPERS: Template = Template {
 };
 
 pub(super) const REMIND_VOTERS: Template = Template {
-    kind: TaskKind::Errand(Errand::RemindVoters),
+    kind: TaskKind::Todo(Todo::RemindVoters),
     area: Area::Poll,
     roles: CANVASSING_ROLES,
     stakes: Stakes::Vote,
@@ -414,7 +414,7 @@ pub(super) const REMIND_VOTERS: Template = Template {
 };
 
 pub(super) const EXTEND_VOTING: Template = Template {
-    kind: TaskKind::Errand(Errand::ExtendVoting),
+    kind: TaskKind::Todo(Todo::ExtendVoting),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -427,7 +427,7 @@ pub(super) const EXTEND_VOTING: Template = Template {
 };
 
 pub(super) const FINISH_COUNT: Template = Template {
-    kind: TaskKind::Errand(Errand::FinishCount),
+    kind: TaskKind::Todo(Todo::FinishCount),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -440,7 +440,7 @@ pub(super) const FINISH_COUNT: Template = Template {
 };
 
 pub(super) const CALL_TELLERS: Template = Template {
-    kind: TaskKind::Errand(Errand::FinishCount),
+    kind: TaskKind::Todo(Todo::FinishCount),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -456,7 +456,7 @@ pub(super) const CALL_TELLERS: Template = Template {
 };
 
 pub(super) const CALL_TRUSTEES: Template = Template {
-    kind: TaskKind::Errand(Errand::FinishCount),
+    kind: TaskKind::Todo(Todo::FinishCount),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::Vote,
@@ -485,7 +485,7 @@ pub(super) const PUBLISH_RESULT: Template = Template {
 };
 
 pub(super) const MAKE_FINAL: Template = Template {
-    kind: TaskKind::Errand(Errand::MakeFinal),
+    kind: TaskKind::Todo(Todo::MakeFinal),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -504,7 +504,7 @@ pub(super) const MAKE_FINAL: Template = Template {
 pub(super) const OFFICERS_SCREEN: &str = "filing?paper=members";
 
 pub(super) const UPLOAD_OFFICERS: Template = Template {
-    kind: TaskKind::Errand(Errand::UploadOfficers),
+    kind: TaskKind::Todo(Todo::UploadOfficers),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -520,7 +520,7 @@ pub(super) const UPLOAD_OFFICERS: Template = Template {
 };
 
 pub(super) const PHOTOGRAPH_BOXES: Template = Template {
-    kind: TaskKind::Errand(Errand::UploadBoxPhotos),
+    kind: TaskKind::Todo(Todo::UploadBoxPhotos),
     area: Area::Poll,
     roles: TELLER,
     stakes: Stakes::Usual,
@@ -533,7 +533,7 @@ pub(super) const PHOTOGRAPH_BOXES: Template = Template {
 };
 
 pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
-    kind: TaskKind::Errand(Errand::UploadBoxPhotos),
+    kind: TaskKind::Todo(Todo::UploadBoxPhotos),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Usual,
@@ -549,7 +549,7 @@ pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
 };
 
 pub(super) const RECORD_ANSWER: Template = Template {
-    kind: TaskKind::Errand(Errand::RecordAnswer),
+    kind: TaskKind::Todo(Todo::RecordAnswer),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Nothing,
@@ -581,7 +581,7 @@ pub(super) const REVIEW_FILING: Template = Template {
 };
 
 pub(super) const CORRECT_FILING: Template = Template {
-    kind: TaskKind::Errand(Errand::CorrectFiling),
+    kind: TaskKind::Todo(Todo::CorrectFiling),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
@@ -597,7 +597,7 @@ pub(super) const CORRECT_FILING: Template = Template {
 };
 
 pub(super) const RECORD_FILING: Template = Template {
-    kind: TaskKind::Errand(Errand::RecordFiling),
+    kind: TaskKind::Todo(Todo::RecordFiling),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,

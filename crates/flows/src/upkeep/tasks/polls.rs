@@ -271,7 +271,10 @@ fn list_notice_batches<'f>(
             continue;
         }
 
-        match batches.iter_mut().find(|batch| batch.iter().all(|other| notice.goes_with(other))) {
+        match batches
+            .iter_mut()
+            .find(|batch| batch.iter().all(|other| notice.can_be_grouped_with(other)))
+        {
             Some(batch) => batch.push(notice),
             None => batches.push(vec![notice]),
         }
@@ -303,7 +306,7 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
             task.with_due(review::find_posting_day(poll, history, notice.kind, notice.phase)?);
         task.details.extend(petitions::explain_posting_day(poll, history, notice.phase, task.due));
         tasks.push(match (notice.kind, poll.phase()) {
-            (Kind::Meeting, Phase::Announced) => urge_meeting_notice(task, poll, ctx.now)?,
+            (Kind::Meeting, Phase::Announced) => escalate_meeting_notice(task, poll, ctx.now)?,
             (Kind::Roll | Kind::Candidates, _)
                 if !is_late && task.due.is_some_and(|due| due < facts.today) =>
             {
@@ -337,7 +340,7 @@ fn describe_notices(kinds: &[Kind], is_frozen: bool) -> Task {
     Task { subject, ..task.with_subject(&codes.join(",")) }
 }
 
-fn urge_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task> {
+fn escalate_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task> {
     task.details.extend(road::describe_late_notice(poll, now)?);
     Ok(Task {
         stakes: Stakes::Vote,
@@ -355,7 +358,7 @@ pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Optio
     let Some(notice) = notice else { return Ok(None) };
     let task = describe_notices(&[Kind::Meeting], notice.is_frozen())
         .with_due(review::find_meeting_posting_day(poll)?);
-    urge_meeting_notice(task, poll, now).map(Some)
+    escalate_meeting_notice(task, poll, now).map(Some)
 }
 
 /// Lists the tasks for a poll's backlogs: objections, nominations, requests and the tellers' work.
@@ -404,8 +407,11 @@ fn describe_reviews(
     facts: &PollFacts<'_>,
     waiting: i64,
 ) -> Result<Option<Task>> {
-    let done =
-        nominations::count_left_to_others(ctx, facts.poll, &facts.counted.access.caller().account)?;
+    let done = nominations::count_awaiting_other_reviewer(
+        ctx,
+        facts.poll,
+        &facts.counted.access.caller().account,
+    )?;
     let left = waiting.saturating_sub(i64::try_from(done)?);
     if left > 0 {
         return Ok(describe_backlog(BacklogKind::Nominations, left));
@@ -419,7 +425,7 @@ fn describe_reviews(
 
     let community = facts.poll.row.community_id.as_str();
     // A community without a committee already has a separate task to invite a colleague.
-    if backlogs::lacks_colleague(ctx, community)?
+    if backlogs::is_chair_alone(ctx, community)?
         && committee::find_current(ctx, community)?.is_some()
     {
         return Ok(Some(Task {
@@ -488,7 +494,7 @@ pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
 
 /// Tells staff to act now if voting has begun, so that the due date does not suggest that there is
 /// time to spare.
-pub(super) fn urge_during_voting(mut task: Task, poll: &Poll) -> Task {
+pub(super) fn mark_urgent_during_voting(mut task: Task, poll: &Poll) -> Task {
     if poll.phase() == Phase::Open {
         let [zh, en] = &task.hint;
         task.hint = [

@@ -6,7 +6,7 @@ use yepiao_assembly::duties::Duty;
 use crate::accounts::committee::{PollPurpose, StoredTerm};
 use crate::governance::duties::OpenDuty;
 use crate::upkeep::tasks::days::count_days;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
 use crate::voting::polls::{self, Poll};
 use crate::voting::repeat::{self, Repeat};
@@ -17,7 +17,7 @@ use crate::{Context, Result};
 const FOLLOW_UP_DAYS: i64 = 90;
 
 pub(super) const ELECT_AGAIN: Template = Template {
-    kind: TaskKind::Errand(Errand::ElectAgain),
+    kind: TaskKind::Todo(Todo::ElectAgain),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,

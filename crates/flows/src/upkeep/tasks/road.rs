@@ -22,7 +22,7 @@ use crate::upkeep::tasks::backlogs::BacklogKind;
 use crate::upkeep::tasks::papers::warn_of_envelopes;
 use crate::upkeep::tasks::polls::{
     PollFacts, find_duty, find_preparation_deadline, find_question_task, find_readiness_day,
-    urge_during_voting,
+    mark_urgent_during_voting,
 };
 use crate::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words};
@@ -377,7 +377,7 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
         ]
         .map(str::to_owned);
     }
-    Ok(Some(urge_during_voting(task, facts.poll)))
+    Ok(Some(mark_urgent_during_voting(task, facts.poll)))
 }
 
 /// Sets how long a counting task has been waiting, because the count has no legal deadline.

@@ -5,14 +5,14 @@ use yepiao_assembly::notice::Kind;
 use yepiao_election::package::Scope;
 
 use crate::accounts::committee;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::voting::notices;
 use crate::voting::polls::Poll;
 use crate::{Context, Result};
 
 const ADD_SEATS: Template = Template {
-    kind: TaskKind::Errand(Errand::AddSeats),
+    kind: TaskKind::Todo(Todo::AddSeats),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,
@@ -31,7 +31,7 @@ const ADD_SEATS: Template = Template {
 };
 
 const CORRECT_CALL: Template = Template {
-    kind: TaskKind::Errand(Errand::CorrectCall),
+    kind: TaskKind::Todo(Todo::CorrectCall),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::High,

@@ -25,7 +25,7 @@ use crate::voting::timeline;
 use crate::{Context, Refusal, Result};
 
 /// The data that the overview has loaded for one community.
-pub(crate) struct EstateFacts<'f> {
+pub(crate) struct CommunityFacts<'f> {
     pub(crate) now: Millis,
     pub(crate) today: Date,
     pub(crate) chair: ChairState,
@@ -45,7 +45,7 @@ pub(crate) struct EstateFacts<'f> {
 pub(crate) fn summarize_tasks(
     ctx: &mut Context<'_>,
     community: &Community,
-    facts: &EstateFacts<'_>,
+    facts: &CommunityFacts<'_>,
 ) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
     for poll in facts.polls {
@@ -101,7 +101,7 @@ pub(crate) fn summarize_tasks(
     Ok(tasks.into_iter().map(|task| task.offer_to(&[Role::Supervisor])).collect())
 }
 
-fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
+fn summarize_poll(facts: &CommunityFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
     if let Some(task) = polls::find_lapse_task(poll, facts.now)? {
         return Ok(vec![task]);
     }

@@ -4,7 +4,7 @@ use yepiao_assembly::course::Phase;
 use yepiao_store::voting::trustee;
 
 use crate::accounts::committee;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::polls::{PollFacts, find_preparation_deadline};
 use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{backlogs, poll_words};
@@ -15,7 +15,7 @@ use crate::voting::timeline::{self, PhaseProgress};
 use crate::{Context, Result, Right};
 
 const NAME_TEAM: Template = Template {
-    kind: TaskKind::Errand(Errand::NameTeam),
+    kind: TaskKind::Todo(Todo::NameTeam),
     area: Area::Poll,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -41,7 +41,7 @@ const AWAIT_MEMBER: Template = Template {
 };
 
 const MAKE_OWN_KEY: Template = Template {
-    kind: TaskKind::Errand(Errand::MakeOwnKey),
+    kind: TaskKind::Todo(Todo::MakeOwnKey),
     area: Area::Poll,
     roles: GROUP,
     stakes: Stakes::Vote,
@@ -57,7 +57,7 @@ const MAKE_OWN_KEY: Template = Template {
 };
 
 const USE_OWN_KEY: Template = Template {
-    kind: TaskKind::Errand(Errand::UseOwnKey),
+    kind: TaskKind::Todo(Todo::UseOwnKey),
     wording: Wording {
         title: ["用您的钥匙开票", "Use your key to finish the count"],
         hint: ["请准备好钥匙文件和口令", "Have your key file and passphrase ready"],
@@ -103,7 +103,7 @@ pub(super) fn find_naming_task(
     if committee::find_current(ctx, community)?.is_some() {
         return Ok(None);
     }
-    if backlogs::lacks_colleague(ctx, community)? {
+    if backlogs::is_chair_alone(ctx, community)? {
         return Ok(Some(NAME_TEAM.build()));
     }
 

@@ -11,7 +11,7 @@ use yepiao_store::owners::roll;
 use crate::accounts::committee::{self, StoredTerm};
 use crate::governance::duties::OpenDuty;
 use crate::owners::rolls::holders;
-use crate::upkeep::tasks::backlogs::{BacklogKind, EstateBacklogs};
+use crate::upkeep::tasks::backlogs::{BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::task::{Stakes, Task};
 use crate::upkeep::tasks::{days, term_words as words};
 use crate::{CommunityAccess, Context, Result};
@@ -65,7 +65,7 @@ pub(super) fn list_undated_tasks(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     stored_term: &StoredTerm,
-    counted: &EstateBacklogs,
+    counted: &CommunityBacklogs,
     duties: &[OpenDuty],
 ) -> Result<Vec<Task>> {
     let (law, today) = committee::load_law_and_today(ctx, &stored_term.community)?;

@@ -3,7 +3,7 @@
 use yepiao_assembly::duties::Duty;
 
 use crate::accounts::roles::Role;
-use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{
     Area, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, Template, Wording,
 };
@@ -11,7 +11,7 @@ use crate::upkeep::tasks::task::{
 const TERM_MANAGERS: &[Role] = &[Role::Chair, Role::Supervisor];
 
 pub(super) const INVITE_DIRECTOR: Template = Template {
-    kind: TaskKind::Errand(Errand::InviteDirector),
+    kind: TaskKind::Todo(Todo::InviteDirector),
     area: Area::Term,
     roles: TERM_MANAGERS,
     stakes: Stakes::Usual,
@@ -41,7 +41,7 @@ pub(super) const REMIND_DIRECTOR: Template = Template {
 };
 
 pub(super) const INVITE_MEMBERS: Template = Template {
-    kind: TaskKind::Errand(Errand::InviteMembers),
+    kind: TaskKind::Todo(Todo::InviteMembers),
     area: Area::Term,
     roles: CHAIR,
     stakes: Stakes::Nothing,
@@ -57,7 +57,7 @@ pub(super) const INVITE_MEMBERS: Template = Template {
 };
 
 pub(super) const CHOOSE_DEPUTY: Template = Template {
-    kind: TaskKind::Errand(Errand::ChooseDeputy),
+    kind: TaskKind::Todo(Todo::ChooseDeputy),
     area: Area::Term,
     roles: CHAIR,
     stakes: Stakes::Usual,
@@ -86,7 +86,7 @@ pub(super) const STEP_IN: Template = Template {
 };
 
 pub(super) const MEMBER_IN_DOUBT: Template = Template {
-    kind: TaskKind::Errand(Errand::MemberInDoubt),
+    kind: TaskKind::Todo(Todo::MemberInDoubt),
     area: Area::Term,
     roles: TERM_MANAGERS,
     stakes: Stakes::Usual,
@@ -102,7 +102,7 @@ pub(super) const MEMBER_IN_DOUBT: Template = Template {
 };
 
 pub(super) const RECORD_SALE: Template = Template {
-    kind: TaskKind::Errand(Errand::RecordSale),
+    kind: TaskKind::Todo(Todo::RecordSale),
     area: Area::Term,
     roles: GROUP,
     stakes: Stakes::High,
@@ -115,7 +115,7 @@ pub(super) const RECORD_SALE: Template = Template {
 };
 
 pub(super) const SETTLE_TIE: Template = Template {
-    kind: TaskKind::Errand(Errand::SettleTie),
+    kind: TaskKind::Todo(Todo::SettleTie),
     area: Area::Term,
     roles: CHAIR,
     stakes: Stakes::High,
@@ -131,7 +131,7 @@ pub(super) const SETTLE_TIE: Template = Template {
 };
 
 pub(super) const CORRECT_TERM: Template = Template {
-    kind: TaskKind::Errand(Errand::CorrectTerm),
+    kind: TaskKind::Todo(Todo::CorrectTerm),
     area: Area::Term,
     roles: TERM_MANAGERS,
     stakes: Stakes::High,
@@ -150,7 +150,7 @@ pub(super) const CORRECT_TERM: Template = Template {
 };
 
 pub(super) const TERM_ENDED: Template = Template {
-    kind: TaskKind::Errand(Errand::TermEnded),
+    kind: TaskKind::Todo(Todo::TermEnded),
     area: Area::Term,
     roles: SUPERVISOR,
     stakes: Stakes::High,
@@ -182,7 +182,7 @@ pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
 };
 
 pub(super) const INVITE_CARETAKER: Template = Template {
-    kind: TaskKind::Errand(Errand::InviteCaretaker),
+    kind: TaskKind::Todo(Todo::InviteCaretaker),
     area: Area::Term,
     roles: SUPERVISOR,
     stakes: Stakes::High,

@@ -68,7 +68,7 @@ pub(super) fn open(ctx: &Context<'_>, row: &VoterRequest) -> Result<Vec<Callback
 }
 
 /// Returns the numbers that were left with a request, oldest first, and writes an audit entry.
-pub fn look_at(
+pub fn load_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,

@@ -11,7 +11,7 @@ use yepiao_election::channels::line::Channel;
 use yepiao_election::log::leaf::Leaf;
 use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
-use yepiao_store::voting::cast_session::{self, CastSession, SessionStanding};
+use yepiao_store::voting::cast_session::{self, CastSession, SessionWithStatus};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::{ballot, mandate, poll};
 
@@ -97,8 +97,8 @@ fn commit_locked_batches(
 ) -> Result<Vec<CommittedBatch>> {
     let ballots = batches.iter().flat_map(|(batch, _)| &batch.ballots);
     let session_ids: Vec<&str> = ballots.map(|incoming| incoming.session_id.as_str()).collect();
-    let sessions = cast_session::list_standings(ctx.conn, &session_ids)?;
-    let sessions: HashMap<&str, &SessionStanding> =
+    let sessions = cast_session::list_with_status(ctx.conn, &session_ids)?;
+    let sessions: HashMap<&str, &SessionWithStatus> =
         sessions.iter().map(|row| (row.session.id.as_str(), row)).collect();
 
     let mut logs = Vec::new();
@@ -133,7 +133,7 @@ fn commit_locked_batches(
 fn admit_ballots<'b>(
     ctx: &mut Context<'_>,
     batch: &PollBallots<'b>,
-    sessions: &HashMap<&str, &SessionStanding>,
+    sessions: &HashMap<&str, &SessionWithStatus>,
 ) -> Result<(Vec<log::CheckedBallot<'b>>, Vec<Admission>)> {
     let find_session = |incoming: &IncomingBallot| {
         let session = sessions.get(incoming.session_id.as_str());

@@ -34,7 +34,7 @@ pub struct Cast {
     pub level: Identification,
     pub witnesses: Vec<String>,
     /// Whether the ballot still counts, meaning that it has not been voided or replaced.
-    pub stands: bool,
+    pub is_counted: bool,
 }
 
 /// Loads a flat's voters and their ballots. The address need not be normalised. Voting must have
@@ -52,7 +52,7 @@ pub(crate) fn load_by_flat(
     let mut found = Vec::new();
     for voter in voters {
         let casts = load_casts(ctx, &poll.row.id, i64::from(voter.number))?;
-        let extract = if casts.iter().any(|cast| cast.stands) {
+        let extract = if casts.iter().any(|cast| cast.is_counted) {
             participants::sign_extract(ctx, poll, &voter)?
         } else {
             None
@@ -91,7 +91,13 @@ fn load_casts(ctx: &mut Context<'_>, poll: &str, number: i64) -> Result<Vec<Cast
     let mut casts = Vec::new();
     for (index, channel, level, witnesses) in entries {
         let at = Millis::try_from(minute(log::leaf(ctx, poll, index)?.time))?;
-        casts.push(Cast { at, channel, level, witnesses, stands: counted_index == Some(index) });
+        casts.push(Cast {
+            at,
+            channel,
+            level,
+            witnesses,
+            is_counted: counted_index == Some(index),
+        });
     }
     Ok(casts)
 }

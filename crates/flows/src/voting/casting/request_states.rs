@@ -21,7 +21,7 @@ use crate::accounts::staff;
 use crate::base::column;
 use crate::owners::pass::{self, Owner};
 use crate::voting::casting::callbacks;
-use crate::voting::casting::requests::{self, RequestKind, Way, Wish};
+use crate::voting::casting::requests::{self, RequestDetails, RequestKind, Way};
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Fault, Result};
 
@@ -212,11 +212,11 @@ pub fn issue_ticket(
     ctx: &mut Context<'_>,
     poll: &str,
     request: String,
-    wish: &Wish,
+    details: &RequestDetails,
 ) -> Result<(Zeroizing<String>, RequestProgress)> {
     let until = ctx.now.saturating_add(TICKET_TTL_MS);
     let ticket =
-        pass::write_pass(ctx, &ticket_scope(poll), &Ticket { request, way: wish.way }, until)?;
+        pass::write_pass(ctx, &ticket_scope(poll), &Ticket { request, way: details.way }, until)?;
     let progress = find_by_ticket(ctx, poll, &ticket)?;
     Ok((ticket, progress))
 }

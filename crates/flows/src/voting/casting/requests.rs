@@ -72,12 +72,12 @@ impl From<RequestKind> for Way {
 }
 
 /// The details of an owner's request. It includes a phone number if and only if the owner is away.
-pub struct Wish {
+pub struct RequestDetails {
     pub(super) way: Way,
     phone: Option<Zeroizing<String>>,
 }
 
-impl Wish {
+impl RequestDetails {
     pub fn new(way: Way, phone: Option<&str>) -> Result<Self, Refusal> {
         let phone = match (way.is_remote(), phone) {
             (true, Some(phone)) => Some(Zeroizing::new(callbacks::parse_number(phone)?)),
@@ -93,7 +93,7 @@ impl Wish {
     }
 }
 
-impl From<RequestKind> for Wish {
+impl From<RequestKind> for RequestDetails {
     fn from(kind: RequestKind) -> Self {
         Self { way: kind.into(), phone: None }
     }
@@ -167,10 +167,10 @@ pub fn create_with_slip(
     ctx: &mut Context<'_>,
     poll: &CastingPoll,
     secret: &str,
-    wish: &Wish,
+    details: &RequestDetails,
 ) -> Result<String> {
     let session = session::load_active_session(ctx, poll, secret)?;
-    save_request(ctx, poll.poll_id(), session.number, wish, true)
+    save_request(ctx, poll.poll_id(), session.number, details, true)
 }
 
 /// Records a request for the home at an address, in any format, and returns its id.
@@ -178,7 +178,7 @@ pub fn create_by_address(
     ctx: &mut Context<'_>,
     poll: &str,
     address: &UnitAddress,
-    wish: &Wish,
+    details: &RequestDetails,
 ) -> Result<String> {
     for (field, text) in
         [("building", &address.building), ("stair", &address.stair), ("room", &address.room)]
@@ -196,7 +196,7 @@ pub fn create_by_address(
     let unit = rolls::normalize_address(ctx, &community.id, address)?;
     let mut request = None;
     for number in addresses::list_voters_of_unit(ctx, poll, &unit)? {
-        request = Some(save_request(ctx, poll, number, wish, false)?);
+        request = Some(save_request(ctx, poll, number, details, false)?);
     }
     if request.is_none() {
         polls::check_in_extent(ctx, &loaded_poll, address)?;
@@ -208,7 +208,7 @@ fn save_request(
     ctx: &mut Context<'_>,
     poll: &str,
     number: i64,
-    wish: &Wish,
+    details: &RequestDetails,
     with_slip: bool,
 ) -> Result<String> {
     // Lock the poll, so that concurrent requests run one after another and the second one sees the
@@ -217,10 +217,10 @@ fn save_request(
     if !accepts_requests(&locked_poll) {
         return Err(Refusal::RequestsClosed.into());
     }
-    if wish.way.kind() == RequestKind::Slip {
+    if details.way.kind() == RequestKind::Slip {
         locked_poll.check_uses_slips()?;
     }
-    if wish.way == Way::Sms && !find_offer(ctx, &locked_poll)?.has_slip_by_sms {
+    if details.way == Way::Sms && !find_offer(ctx, &locked_poll)?.has_slip_by_sms {
         let messages = [
             "这次表决不能用短信发通知单；请改用邮寄或委托",
             "Slips cannot be sent by SMS for this vote. Choose postal delivery or a proxy",
@@ -228,7 +228,7 @@ fn save_request(
         return Err(fields::invalid_field("way", "unknown", messages));
     }
 
-    let wants = wish.way.kind();
+    let wants = details.way.kind();
     let existing = voter_request::find_open_request(ctx.conn, poll, number, wants)?;
     let is_new = existing.is_none();
     let mut row = existing.unwrap_or_else(|| VoterRequest {
@@ -245,8 +245,8 @@ fn save_request(
     });
 
     row.with_slip |= with_slip;
-    match &wish.phone {
-        Some(phone) => callbacks::add(ctx, &mut row, wish.way, phone)?,
+    match &details.phone {
+        Some(phone) => callbacks::add(ctx, &mut row, details.way, phone)?,
         None => row.is_remote = false,
     }
 

@@ -112,7 +112,8 @@ fn has_unreached_known_owner(
         after = last.number;
 
         for unit in voters.iter().map(to_address) {
-            if notices.posted_since(&unit).is_none() && !late_owners::lacks_owner(ctx, poll, &unit)?
+            if notices.posted_since(&unit).is_none()
+                && !late_owners::awaits_owner_registration(ctx, poll, &unit)?
             {
                 return Ok(true);
             }

@@ -22,7 +22,7 @@ mod writer;
 pub use keys::{Purpose, signing_key};
 pub(crate) use keys::{generate_keys, note_signer};
 pub use proof::{head, leaves, prove_consistency, prove_inclusion};
-pub(crate) use proof::{leads_to_head, root_from_stored_hashes};
+pub(crate) use proof::{leaves_match_head, root_from_stored_hashes};
 pub use resume::{
     RestoreVerdict, check_may_sign, confirm_restore, list_restores, losses, record_proven_loss,
     resume_without_checkpoint, waiting_polls,

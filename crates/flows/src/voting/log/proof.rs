@@ -109,7 +109,7 @@ pub(crate) fn root_from_stored_hashes(
 
 /// Whether the hashes of all leaves give the stored head. Unlike [`range_root`], this does not rely
 /// on the roots of tiles.
-pub(crate) fn leads_to_head(conn: &mut Connection, poll: &str) -> Result<bool> {
+pub(crate) fn leaves_match_head(conn: &mut Connection, poll: &str) -> Result<bool> {
     let row = log::by_poll(conn, poll)?.ok_or(Error::NotFound)?;
     Ok(root(&parse_hashes(&log::hashes(conn, poll, 0..row.size)?)?) == parse_tree(&row)?.root())
 }

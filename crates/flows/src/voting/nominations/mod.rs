@@ -43,7 +43,7 @@ pub(crate) use order::preview_candidates;
 pub use own::{ListedNomination, find_own, list_own, submit_own};
 pub use publish::{DroppedCandidate, OrderMethod, list, publish, published_photo};
 pub(crate) use publish::{differs_from_published, find_published_content, is_list_outdated};
-pub(crate) use review::count_left_to_others;
+pub(crate) use review::count_awaiting_other_reviewer;
 pub use review::{
     ReviewInput, get_details, get_photo, nominee, nominee_name, page, reset_reviews, review,
 };

@@ -276,7 +276,7 @@ pub fn reset_reviews(
 }
 
 /// Counts the nominations that this account has reviewed and that still need another reviewer.
-pub(crate) fn count_left_to_others(
+pub(crate) fn count_awaiting_other_reviewer(
     ctx: &mut Context<'_>,
     poll: &polls::Poll,
     account: &str,

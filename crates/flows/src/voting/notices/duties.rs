@@ -60,7 +60,7 @@ impl RequiredNotice {
     }
 
     /// Whether both are due together and need the same work next.
-    pub(crate) fn goes_with(&self, other: &Self) -> bool {
+    pub(crate) fn can_be_grouped_with(&self, other: &Self) -> bool {
         self.phase == other.phase && self.is_frozen() == other.is_frozen()
     }
 }

@@ -66,8 +66,8 @@ pub(crate) use origin::{find_in_lineage, record_origin};
 pub(crate) use petition::link_petition;
 pub use plan::{CalendarPlan, Milestone, find_nomination_end, list_milestones, plan_calendar};
 pub(crate) use plan::{
-    local_day, plan_first_assembly, propose_nomination_dates, propose_voting_year, read_history,
-    read_prospect,
+    load_planning_defaults, local_day, plan_first_assembly, propose_nomination_dates,
+    propose_voting_year, read_history,
 };
 pub use reasons::{WaiverReasons, explanation, refused_period};
 pub(crate) use reasons::{explain_latest_end, explained_error};

@@ -176,7 +176,7 @@ pub(crate) fn plan_first_assembly(
 }
 
 /// Returns the rules and planning dates that a poll created today would have.
-pub(crate) fn read_prospect(
+pub(crate) fn load_planning_defaults(
     ctx: &mut Context<'_>,
     community: &Community,
     elects: bool,
@@ -195,7 +195,7 @@ pub(crate) fn propose_voting_year(
     community: &Community,
     elects: bool,
 ) -> Result<i16> {
-    let (rules, history) = read_prospect(ctx, community, elects)?;
+    let (rules, history) = load_planning_defaults(ctx, community, elects)?;
     let stages = Planner::new(rules.rules()).plan(&history).unwrap_or_default();
     Ok(stages
         .iter()
