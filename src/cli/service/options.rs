@@ -354,10 +354,7 @@ fn check_file_is_private(path: &Path, lang: Language) -> Result<(), Unusable> {
         files::fault(path, lang.pick("不能读取", "cannot be read"), &error, lang)
     })?;
     if file_metadata.permissions().mode() & 0o077 != 0 {
-        let what = lang.pick(
-            "别人也能读；请先 chmod 600",
-            "other users can read this file; run chmod 600 on it first",
-        );
+        let what = lang.pick("别人也能读；请先 chmod 600", "others can read it; chmod 600 first");
         return Err(Unusable(format!("{}: {what}", shown(path))));
     }
     Ok(())
@@ -382,7 +379,7 @@ pub(super) fn read_holidays(
 
     let bytes = files::as_utf8(files::read(path, lang)?);
     HolidayTable::parse(&bytes).map(Some).map_err(|fault| {
-        let what = lang.pick("不是放假安排", "is not a valid holiday table");
+        let what = lang.pick("不是放假安排", "is no table of holidays");
         let why = describe_holiday_fault(&String::from_utf8_lossy(&bytes), &fault, lang);
         Unusable(format!("{}: {what}: {}", shown(path), printable(&why, 400)))
     })
@@ -417,8 +414,7 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
         }
         (Some(sign), Language::English) => {
             format!(
-                "line {number} contains the Chinese punctuation mark {sign}; use the ASCII \
-                 equivalent, and write quotes as \": {line}"
+                "line {number} has the Chinese sign {sign}; write the plain one, and quotes as \": {line}"
             )
         }
         (None, Language::Chinese) => {
@@ -594,9 +590,8 @@ pub(super) fn check_sqlite_files(
                  {journal} 移到它旁边，两个文件一起用 yepiao restore 恢复"
             ),
             Language::English => format!(
-                "{file} is missing, and its newest entries are in {journal}, so do not delete \
-                 that file. Put {file} back, or move {journal} beside it and restore both with \
-                 yepiao restore"
+                "{file} is not there, and its newest entries are in {journal}: keep that. Put \
+                 {file} back, or move {journal} beside it and take both with yepiao restore"
             ),
         }));
     }
@@ -604,7 +599,7 @@ pub(super) fn check_sqlite_files(
     if must_exist && store::is_sqlite_file_missing(path) {
         let what = lang.pick(
             "没有这个数据库；地址用 --database 指定",
-            "there is no such database; set its location with --database",
+            "there is no such database; --database says where it is",
         );
         return Err(Unusable(format!("{file}: {what}")));
     }

@@ -114,8 +114,7 @@ fn closing(matches: &ArgMatches, request: &ToDecrypt, lang: Language) -> Result<
         if signed.statement != request.statement.to_string() {
             return Err(refused(lang.pick(
                 "签的是另一份声明，不能开票；请马上告诉其他保管人和监督人",
-                "this signature is for a different statement, so nothing was decrypted. Tell the \
-                 other trustees immediately",
+                "this signature is for a different statement, so nothing was decrypted. Tell the other trustees and the supervisor immediately",
             )));
         }
         request

@@ -240,8 +240,7 @@ impl Material {
                 print_error(&format!("{}: {}", shown(file), printable(&why, 400)));
                 return Err(reject(lang.pick(
                     "档案与您保存的防改码不符，不要签名；请告诉其他保管人和监督人",
-                    "the record contradicts your saved checkpoint, so do not sign. Tell the \
-                     other trustees",
+                    "the record contradicts your saved checkpoint, so do not sign. Tell the other trustees and the supervisor",
                 )));
             }
             matching_checkpoints = matching_checkpoints.saturating_add(1);

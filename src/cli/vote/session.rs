@@ -229,5 +229,5 @@ fn wait_for_confirmation(
             Err(refused) => return Err(refused.into()),
         }
     }
-    Err(Failure::new(lang.pick("没有人确认", "the ballot was not confirmed")))
+    Err(Failure::new(lang.pick("没有人确认", "nobody confirmed your identity")))
 }

@@ -190,9 +190,7 @@ fn simultaneous_starts_share_one_set_of_secrets() {
 
 #[test]
 fn no_secrets_are_created_where_data_exists() {
-    for (file, explanation) in
-        [("yepiao.db", "no secrets"), ("yepiao.db-wal", "do not delete that file")]
-    {
+    for (file, explanation) in [("yepiao.db", "no secrets"), ("yepiao.db-wal", "keep that")] {
         let folder = tempdir().unwrap();
         fs::write(folder.path().join(file), "data").unwrap();
 

@@ -166,11 +166,11 @@ fn check_holiday_file(postgres: Option<Database>) {
     ];
     let refused = program(&[serve.as_slice(), &["--holidays", broken.to_str().unwrap()]].concat())
         .expect_error();
-    assert!(refused.contains("is not a valid holiday table: calendar.value.years"), "{refused}");
+    assert!(refused.contains("is no table of holidays: calendar.value.years"), "{refused}");
 
     std::fs::write(&broken, "\u{feff}[calendar]\r\nbasis = “S”\r\n").unwrap();
     let output = doctor(&["--holidays", broken.to_str().unwrap()]);
-    assert!(output.out.contains("line 2 contains the Chinese punctuation mark “"), "{output:?}");
+    assert!(output.out.contains("line 2 has the Chinese sign “"), "{output:?}");
 }
 
 #[test]

@@ -97,9 +97,9 @@ fn no_pages_response() -> HttpResponse {
          content=\"width=device-width\"><title>业票 \
          Yepiao</title><h1>这个程序没有网页</h1><p>编译时没有带上网页。请管理员先运行 <code>npm \
          ci --prefix src/web</code>，再重新编译。投票不受影响：纸质选票照常有效。</p><h2 \
-         lang=\"en\">This program has no pages</h2><p lang=\"en\">It was compiled without them. \
-         The operator runs <code>npm ci --prefix src/web</code> and compiles again. Paper ballots \
-         count as ever.</p></html>",
+         lang=\"en\">The web app is missing</h2><p lang=\"en\">This server was built without it. \
+         Ask the operator to run <code>npm ci --prefix src/web</code> and rebuild it. Paper \
+         ballots are still valid.</p></html>",
     )
 }
 

@@ -46,85 +46,99 @@ impl Metrics {
         let registry = Registry::new();
 
         let requests_total = IntCounterVec::new(
-            Opts::new("yepiao_requests_total", "Requests answered."),
+            Opts::new("yepiao_requests_total", "Total number of HTTP requests handled."),
             &["method", "route", "status"],
         )?;
         let buckets = vec![0.001, 0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
         let request_duration = HistogramVec::new(
-            HistogramOpts::new("yepiao_request_seconds", "Time until the answer was made.")
+            HistogramOpts::new("yepiao_request_seconds", "Response time in seconds.")
                 .buckets(buckets),
             &["method", "route"],
         )?;
         let refusals_total = IntCounterVec::new(
-            Opts::new("yepiao_refusals_total", "Problems answered, by code."),
+            Opts::new("yepiao_refusals_total", "Total number of error responses, by code."),
             &["code"],
         )?;
 
         let connections =
-            IntGauge::new("yepiao_database_connections", "Open connections to the database.")?;
-        let idle_connections =
-            IntGauge::new("yepiao_database_connections_idle", "Those of them that are free.")?;
+            IntGauge::new("yepiao_database_connections", "Number of open database connections.")?;
+        let idle_connections = IntGauge::new(
+            "yepiao_database_connections_idle",
+            "Number of idle database connections.",
+        )?;
 
         let messages_total = IntCounterVec::new(
-            Opts::new("yepiao_messages_total", "Attempts to send a message."),
+            Opts::new("yepiao_messages_total", "Total number of SMS send attempts."),
             &["template", "outcome"],
         )?;
         let waiting_messages =
-            IntGauge::new("yepiao_messages_waiting", "Messages that are not sent yet.")?;
+            IntGauge::new("yepiao_messages_waiting", "Number of SMS messages waiting to be sent.")?;
         let overdue_seconds = IntGauge::new(
             "yepiao_messages_overdue_seconds",
-            "For how long the message that is due for the longest has been.",
+            "Seconds since the most overdue SMS message became due.",
         )?;
 
         let statements_total = IntCounter::new(
             "yepiao_database_statements_total",
-            "Statements sent to the database.",
+            "Total number of SQL statements sent to the database.",
         )?;
         let retries_total = IntCounter::new(
             "yepiao_database_retries_total",
-            "Transactions that were retried after a conflict or a deadlock.",
+            "Total number of transaction retries after a conflict or deadlock.",
         )?;
 
-        let cache_bytes = IntGaugeVec::new(
-            Opts::new("yepiao_cache_bytes", "Room that is taken in the caches."),
-            &["place"],
-        )?;
+        let cache_bytes =
+            IntGaugeVec::new(Opts::new("yepiao_cache_bytes", "Cache usage in bytes."), &["place"])?;
         let cache_loads_total = IntCounterVec::new(
-            Opts::new("yepiao_cache_loads_total", "What had to be loaded into a cache."),
+            Opts::new("yepiao_cache_loads_total", "Total number of cache misses."),
             &["kind"],
         )?;
 
-        let checked_ballots_total =
-            IntCounter::new("yepiao_ballots_checked_total", "Ballots whose proofs held.")?;
-        let ballot_commits_total =
-            IntCounter::new("yepiao_ballot_commits_total", "Transactions that wrote ballots.")?;
+        let checked_ballots_total = IntCounter::new(
+            "yepiao_ballots_checked_total",
+            "Total number of ballots with valid proofs.",
+        )?;
+        let ballot_commits_total = IntCounter::new(
+            "yepiao_ballot_commits_total",
+            "Total number of transactions that stored ballots.",
+        )?;
 
-        let scheduler_rounds_total =
-            IntCounter::new("yepiao_scheduler_rounds_total", "Finished looks for what is due.")?;
-        let counting_rounds_total =
-            IntCounter::new("yepiao_counting_rounds_total", "Finished checks for counting steps.")?;
-        let sms_rounds_total =
-            IntCounter::new("yepiao_sms_rounds_total", "Finished checks for messages to send.")?;
+        let scheduler_rounds_total = IntCounter::new(
+            "yepiao_scheduler_rounds_total",
+            "Total number of completed scheduler runs.",
+        )?;
+        let counting_rounds_total = IntCounter::new(
+            "yepiao_counting_rounds_total",
+            "Total number of completed checks for pending counting steps.",
+        )?;
+        let sms_rounds_total = IntCounter::new(
+            "yepiao_sms_rounds_total",
+            "Total number of completed checks of the SMS queue.",
+        )?;
 
-        let build_info =
-            IntGaugeVec::new(Opts::new("yepiao_build_info", "Always 1."), &["version"])?;
+        let build_info = IntGaugeVec::new(
+            Opts::new("yepiao_build_info", "Always 1, labelled with the running version."),
+            &["version"],
+        )?;
         let backup_age_seconds = IntGaugeVec::new(
-            Opts::new("yepiao_backup_age_seconds", "Age of the last good backup."),
+            Opts::new("yepiao_backup_age_seconds", "Seconds since the last successful backup."),
             &[],
         )?;
         let disk_free_bytes = IntGaugeVec::new(
-            Opts::new("yepiao_disk_free_bytes", "Free room on a disk."),
+            Opts::new("yepiao_disk_free_bytes", "Free disk space in bytes."),
             &["disk"],
         )?;
         let sms_holds = IntGauge::new(
             "yepiao_sms_holds",
-            "Refusals of the account or of a template for which messages wait.",
+            "Number of SMS holds caused by the provider rejecting the account or a template.",
         )?;
-        let sms_failing =
-            IntGauge::new("yepiao_sms_failing", "1 if most recent messages have failed.")?;
+        let sms_failing = IntGauge::new(
+            "yepiao_sms_failing",
+            "1 if most of the recent SMS messages failed, otherwise 0.",
+        )?;
         let restore_waiting = IntGauge::new(
             "yepiao_restore_waiting",
-            "1 if a restore waits for `yepiao admin resume`.",
+            "1 if `yepiao admin resume` must be run after a restore, otherwise 0.",
         )?;
 
         for gauges in [&build_info, &backup_age_seconds, &disk_free_bytes] {

@@ -130,7 +130,7 @@ impl Note {
                 "“{column}”一列有 {rows} 行写着车位（最先是第 {first} 行），现在没有按车位算。如果这些行就是车位，请把这一列选作“用途”。"
             ),
             format!(
-                "Column “{column}” mentions parking in rows that do not count as parking ({rows}. The first is line {first}). If they are parking spaces, set this column to “Use”."
+                "Column “{column}” mentions parking in rows that do not count as parking ({rows}; the first is line {first}). If they are parking spaces, set this column to “Use”."
             ),
         )
     }

@@ -1131,7 +1131,7 @@ refusals! {
             "overlaps_undecided",
             [
                 "有的权利人部分重合，还没有人核对并写明理由；请先在名册里逐一核对",
-                "Some flats have overlapping ownership. Review them on the roll first"
+                "Some flats have overlapping ownership. Review each on the roll and record a reason first"
             ]
         ),
         /// A question about namesakes already has an answer.
@@ -2563,7 +2563,7 @@ refusals! {
             "proxy_cap_reached",
             [
                 "这个人代理的户数已经到了规则的上限；请先撤销他过期没用的委托，或者请业主另请一位、自己投票",
-                "This person cannot be a proxy for any more owners. Withdraw any authorisations that expired unused, or ask the owner to choose someone else or vote in person"
+                "This person cannot be a proxy for any more owners. Withdraw any authorisations that expired unused, or ask the owner to choose someone else or cast their own vote"
             ]
         ),
         /// The signed form is not uploaded.
@@ -2764,7 +2764,7 @@ refusals! {
             "paper_same_hand",
             [
                 "这一步要另一个人做：交票给业主的人（没有登记的，算印票的人）不能收回这张票，上传计票单的人不能确认它",
-                "A different person must do this step. You cannot collect a ballot that you handed out, or confirm a tally sheet that you uploaded"
+                "A different person must do this step. You cannot collect a ballot that you handed out (or printed, if no handover was recorded), or confirm a tally sheet that you uploaded"
             ]
         ),
         /// There are not enough printed papers in stock.

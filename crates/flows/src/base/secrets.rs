@@ -91,21 +91,21 @@ impl fmt::Debug for Secrets {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum SecretsFault {
     /// The text is not valid TOML or has unexpected fields.
-    #[error("the secrets are not in the format that `yepiao secrets` writes")]
+    #[error("the secrets are not the text that `yepiao secrets` writes")]
     Malformed,
-    #[error("{ring}: the key {id:?} must be 32 bytes in base64")]
+    #[error("{ring}: the key {id:?} is not the base64 of 32 bytes")]
     NotAKey {
         ring: &'static str,
         /// The key's name.
         id: String,
     },
-    #[error("{ring}: a key name must have 1 to 32 letters, digits, - or _")]
+    #[error("{ring}: a key's name has 1 to 32 letters, digits, - or _")]
     InvalidName { ring: &'static str },
     /// The current key is missing.
-    #[error("{ring}: `current` names a key that does not exist")]
+    #[error("{ring}: there is no key of the name that `current` gives")]
     NoCurrent { ring: &'static str },
     /// A key is publicly known, occurs more than once, or does not look random.
-    #[error("{ring}: the key {id:?} is insecure; generate new keys with `yepiao secrets`")]
+    #[error("{ring}: the key {id:?} is no secret; make new ones with `yepiao secrets`")]
     Weak {
         ring: &'static str,
         /// The key's name.

@@ -70,7 +70,9 @@ impl AnyConnection {
                 .map(|(conn, link)| (Self::Postgres(conn), link));
         }
 
-        Err(StoreError::NoConnection("its URL must begin with sqlite: or postgres://".into()))
+        Err(StoreError::NoConnection(
+            "its URL begins neither with sqlite: nor with postgres://".into(),
+        ))
     }
 
     fn begin(&mut self, begin: &BeginSql) -> Result<(), StoreError> {
@@ -224,6 +226,6 @@ mod tests {
         assert_eq!(sqlite_path("sqlite:///a/b.db"), Some("/a/b.db"));
         assert!(is_postgres("postgresql://x") && is_postgres("postgres://x"));
         let error = AnyConnection::open("mysql://root:secret@x").map(drop).unwrap_err().to_string();
-        assert!(error.contains("must begin with") && !error.contains("secret"), "{error}");
+        assert!(error.contains("neither") && !error.contains("secret"), "{error}");
     }
 }

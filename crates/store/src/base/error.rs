@@ -6,26 +6,25 @@ use diesel::result::{DatabaseErrorKind, Error};
 #[derive(Debug, thiserror::Error)]
 pub enum StoreError {
     /// A unique constraint was violated.
-    #[error("a row with this key already exists")]
+    #[error("the key is taken")]
     Duplicate,
     /// A conflict with a concurrent transaction; a retry can succeed.
-    #[error("the transaction conflicted with another one")]
+    #[error("another transaction was in the way")]
     Conflict,
     /// Timed out while waiting for other transactions.
-    #[error("the database is busy")]
+    #[error("others are busy with the database")]
     Busy,
     /// No connection could be opened, or the wait for a free pool connection timed out.
     #[error("no connection to the database: {0}")]
     NoConnection(String),
     /// The SQLite database file is missing, but its journal with the newest changes still exists.
     #[error(
-        "{0} belongs to a missing database: put the database back next to it, or move both files \
-         together"
+        "{0} belongs to a database that is not there: put that back beside it, or move both away together"
     )]
     OrphanedJournal(String),
     #[error("the database is read-only")]
     ReadOnly,
-    #[error("the database disk is full: {0}")]
+    #[error("the disk of the database is full: {0}")]
     DiskFull(String),
     /// Any other error. It holds the engine's message, but not the details, because they can
     /// contain row values.

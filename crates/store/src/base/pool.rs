@@ -114,12 +114,12 @@ impl ManageConnection for ConnectionManager {
 
     fn is_valid(&self, entry: &mut PoolEntry) -> Result<()> {
         if entry.generation < self.generation.load(Ordering::Relaxed) {
-            return Err(StoreError::NoConnection("the database stopped responding".into()));
+            return Err(StoreError::NoConnection("the database fell silent".into()));
         }
 
         let read_only_result = postgres::is_read_only(&mut entry.connection);
         if self.invalidate_if_timed_out(entry) {
-            return Err(StoreError::NoConnection("the database is not responding".into()));
+            return Err(StoreError::NoConnection("the database does not answer".into()));
         }
 
         entry.is_read_only = read_only_result?;

@@ -40,8 +40,7 @@ impl AlertWebhook {
         if !urls::is_allowed(url, false) || url.parse::<ureq::http::Uri>().is_err() {
             let message = [
                 "群机器人的网址（--alert-url）要以 https:// 开头，不能有空格。请到群里把它完整地复制一遍",
-                "the alert webhook URL (--alert-url) must begin with https:// and contain no \
-                 spaces. Copy the full URL from the group chat",
+                "the address for alerts (--alert-url) has to begin with https:// and have no space. Copy all of it from the group",
             ];
             return Err(message.map(String::from));
         }

@@ -54,8 +54,7 @@ pub(super) fn read_authorities(path: &str) -> Result<RootCerts, SmsFault> {
                 "--sms-ca-file：{path} 里没有证书。要用 PEM 格式的文件，里面有 BEGIN CERTIFICATE"
             ),
             format!(
-                "--sms-ca-file: {path} has no certificate. It must be a PEM file containing \
-                 BEGIN CERTIFICATE"
+                "--sms-ca-file: {path} has no certificate. It has to be a PEM file with BEGIN CERTIFICATE in it"
             ),
         ));
     }

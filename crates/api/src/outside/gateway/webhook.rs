@@ -65,8 +65,7 @@ impl Webhook {
         if !urls::is_allowed(url, is_test || urls::has_single_label_host(url)) {
             return Err(SmsFault::new(
                 "短信网关的地址要以 https:// 开头；只有本机和同一台机器上的容器可以用 http://",
-                "the gateway URL must begin with https:// (http:// is allowed only for \
-                 localhost, container names and tests)",
+                "the gateway's address has to begin with https:// (http:// only for localhost, a container's name and tests)",
             ));
         }
         Ok(Self { url: url.to_owned(), agent, signature_keys })

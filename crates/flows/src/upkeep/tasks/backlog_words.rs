@@ -183,7 +183,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: [
                     "{} 个账号任期已满，仍然能查看业主的资料",
-                    "Accounts still active after their term ended: {}",
+                    "Accounts that can still see owners' data after their term ended: {}",
                 ],
                 hint: [
                     "请办理交接，或者撤销他们的身份",

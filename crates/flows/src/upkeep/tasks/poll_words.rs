@@ -369,7 +369,7 @@ pub(super) const SEAL_BOXES: Template = Template {
     wording: Wording {
         title: [
             "核对交给业主的票，截止以前两人封箱",
-            "Check the ballots handed out, and seal the boxes before voting ends",
+            "Check the ballots handed out, and have two people seal the boxes before voting ends",
         ],
         hint: [
             "交出去了却显示“还没交给业主”的，请到“收票台”补登；截止以后不能补，票就不能计入",
@@ -574,7 +574,7 @@ pub(super) const REVIEW_FILING: Template = Template {
             "没有收到的，请告诉小区；您的答复由小区记下",
             "Tell the community if you have not received it. Its staff will record your reply",
         ],
-        button: ["看材料", "See the ballots"],
+        button: ["看材料", "See the documents"],
         screen: Screen::Poll("filing"),
     },
     ..RECORD_ANSWER

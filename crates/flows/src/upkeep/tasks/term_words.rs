@@ -190,7 +190,7 @@ pub(super) const INVITE_CARETAKER: Template = Template {
         title: ["邀请临时负责人", "Invite a caretaker"],
         hint: [
             "换届、人数不足、无人负责或负责人被提请罢免时，可以由业委会以外的人主持",
-            "Someone else can take charge during an election or a recall, or if too few members are left",
+            "Someone outside the committee can take charge during an election or the chair's recall, or if there is no chair or too few members",
         ],
         button: ["去邀请", "Invite"],
         screen: Screen::Estate("term"),

@@ -84,7 +84,7 @@ fn read_root_certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>, S
     let mut roots =
         pem_certificates.collect::<Result<Vec<_>, _>>().map_err(|error| describe(&error))?;
     if roots.is_empty() {
-        return Err(describe(&"it contains no certificate"));
+        return Err(describe(&"no certificate in it"));
     }
 
     roots.retain(|root| {
@@ -148,7 +148,7 @@ impl CertVerifier {
             return Ok(());
         }
         Err(Error::General(
-            "UnknownIssuer: an X.509 version 1 certificate needs its own issuer in sslrootcert"
+            "UnknownIssuer: a certificate of X.509 version 1 needs its own issuer in sslrootcert"
                 .into(),
         ))
     }

@@ -150,7 +150,7 @@ async fn with_timeout<T>(
     match limit {
         Some(limit) => timeout(limit, future)
             .await
-            .or(Err(io::Error::other("the database did not respond in time"))),
+            .or(Err(io::Error::other("the database does not answer in time"))),
         None => Ok(future.await),
     }
 }
@@ -197,9 +197,9 @@ async fn negotiate_tls(
             Ok((Box::new(tls::connect(socket, url, server).await.map_err(TunnelError::Tls)?), true))
         }
         b'N' if encryption == Encryption::IfOffered => Ok((Box::new(socket), false)),
-        _ => Err(TunnelError::Tls(
-            "the database server does not offer TLS; enable it with ssl = on".into(),
-        )),
+        _ => {
+            Err(TunnelError::Tls("the database offers no TLS; turn it on there (ssl = on)".into()))
+        }
     }
 }
 

@@ -50,7 +50,7 @@ const UNSUPPORTED_VALUES: [(&str, &str); 5] = [
     ("load_balance_hosts", "random"),
 ];
 
-const ENCODING_HINT: &str = "the database URL is invalid; in a password or name, write % as %25, @ as %40, / as %2F and & as %26";
+const ENCODING_HINT: &str = "the database's URL cannot be read; in a password or a name write % as %25, @ as %40, / as %2F and & as %26";
 
 /// The values of `sslmode`, ordered from the least secure to the most secure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -209,9 +209,7 @@ impl ConnectionParams {
         let find =
             |text: String| known.iter().position(|version| version.eq_ignore_ascii_case(&text));
         self.take(name)
-            .map(|text| {
-                find(text).ok_or_else(|| format!("{name}: must be one of {}", known.join(", ")))
-            })
+            .map(|text| find(text).ok_or_else(|| format!("{name}: none of {}", known.join(", "))))
             .transpose()
     }
 
@@ -240,9 +238,10 @@ impl ConnectionParams {
             Some("verify-ca") => SslMode::VerifyCa,
             Some("verify-full") => SslMode::VerifyFull,
             Some(_) => {
-                return Err("sslmode: must be one of disable, allow, prefer, require, verify-ca, \
-                     verify-full"
-                    .into());
+                return Err(
+                    "sslmode: none of disable, allow, prefer, require, verify-ca, verify-full"
+                        .into(),
+                );
             }
         })
     }
@@ -280,7 +279,7 @@ impl ConnectionParams {
             UNSUPPORTED_VALUES.into_iter().find(|(name, value)| self.get(name) == Some(*value));
         match name.or(value.map(|(name, value)| format!("{name}={value}"))) {
             Some(parameter) => Err(format!(
-                "{parameter} is not supported: remove it from the database URL or the environment"
+                "{parameter} is not supported: take it out of the database's URL, or out of the environment"
             )),
             None => Ok(()),
         }
@@ -319,9 +318,10 @@ impl PostgresUrl {
         // `verify-ca` is useless with public web CAs, because anybody can get a certificate from
         // them for their own host name.
         if uses_tls && mode == SslMode::VerifyCa && root_cert_path.is_none() {
-            return Err("sslmode=verify-ca needs a CA file in sslrootcert; set one, or use \
-                 sslmode=verify-full"
-                .into());
+            return Err(
+                "sslmode=verify-ca needs the file of sslrootcert; or use sslmode=verify-full"
+                    .into(),
+            );
         }
 
         let passfile =

@@ -136,8 +136,7 @@ impl ProviderSettings {
             SmsFault::new(
                 format!("--sms-calls 要写 1 到 {MAX_CALLS} 之间的整数；不写就是 {DEFAULT_CALLS}"),
                 format!(
-                    "--sms-calls must be a whole number from 1 to {MAX_CALLS}; the default is \
-                     {DEFAULT_CALLS}"
+                    "--sms-calls has to be a whole number from 1 to {MAX_CALLS}; the default is {DEFAULT_CALLS}"
                 ),
             )
         })
@@ -151,8 +150,7 @@ impl ProviderSettings {
                     "--sms-provider：没有“{word}”，请写 aliyun、aliyun-verify、tencent 或 webhook"
                 ),
                 format!(
-                    "--sms-provider: unknown provider {word:?}; use aliyun, aliyun-verify, \
-                     tencent or webhook"
+                    "--sms-provider: there is no {word:?}; write aliyun, aliyun-verify, tencent or webhook"
                 ),
             )
         })
@@ -193,9 +191,7 @@ fn parse_template_ids<'t>(
             let names = names.join(", ");
             return Err(fault(
                 format!("现在用的这套模板（--sms-templates）里没有 {name}，只有：{names}"),
-                format!(
-                    "the current set (--sms-templates) has no template {name}; available templates: {names}"
-                ),
+                format!("the set in use (--sms-templates) has no template {name}, only: {names}"),
             ));
         }
 
@@ -205,7 +201,7 @@ fn parse_template_ids<'t>(
             let example = if provider == Provider::Aliyun { "SMS_123456789" } else { "100001" };
             return Err(fault(
                 format!("{name} 的编号“{id}”不对，应当像 {example}"),
-                format!("{id:?} is not a valid ID for {name}; an ID looks like {example}"),
+                format!("{id:?} is no id for {name}; an id looks like {example}"),
             ));
         }
 
@@ -279,15 +275,13 @@ impl SmsSender {
         if endpoint.is_empty() && self.is_test {
             return Err(SmsFault::new(
                 "测试用的密钥文件不会连接真的短信公司：请用 --sms-endpoint 指定模拟的地址，或者换用正式的密钥文件",
-                "test secrets cannot be used with a real provider: point --sms-endpoint at a \
-                 mock, or use production secrets",
+                "with secrets for tests no real provider is called: name a mock with --sms-endpoint, or use real secrets",
             ));
         }
         if !endpoint.is_empty() && !urls::is_origin(endpoint, false) {
             return Err(SmsFault::new(
                 "--sms-endpoint 要写成 https://主机名，后面不带路径；只有本机可以用 http://",
-                "--sms-endpoint must be https://HOST, without a path; http:// is allowed only \
-                 for localhost",
+                "--sms-endpoint has to be https://HOST, without a path; http:// is only for this machine",
             ));
         }
 
@@ -350,8 +344,7 @@ fn build_tencent(endpoint: Endpoint, settings: &ProviderSettings) -> Result<Tenc
     if !is_number(&settings.app_id) {
         return Err(SmsFault::new(
             "腾讯云短信要有 --sms-app-id：控制台“应用管理”里的 SDKAppID，是一串数字，像 1400006666",
-            "Tencent Cloud SMS needs --sms-app-id: the application's SDKAppID from the console, \
-             such as 1400006666",
+            "Tencent Cloud SMS needs --sms-app-id: the SDKAppID of the console's application, digits like 1400006666",
         ));
     }
 
@@ -359,7 +352,7 @@ fn build_tencent(endpoint: Endpoint, settings: &ProviderSettings) -> Result<Tenc
     if !is_identifier(region) {
         return Err(SmsFault::new(
             "--sms-region 不对，应当像 ap-guangzhou",
-            "--sms-region is invalid; a region looks like ap-guangzhou",
+            "--sms-region is wrong; a region looks like ap-guangzhou",
         ));
     }
 
