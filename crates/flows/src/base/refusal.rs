@@ -2455,7 +2455,7 @@ refusals! {
             403,
             "not_serving",
             [
-                "您不是本次表决指定的人员。请负责人在“人员与设置 → 计票人和三长”里指定，您再刷新这一页",
+                "您不是本次表决指定的人员。请负责人在“人员与设置 → 计票和上门人员”里指定，您再刷新这一页",
                 "You are not assigned to this vote. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page"
             ]
         ),
