@@ -41,7 +41,7 @@ export const KINDS: readonly Kind[] = [
     optional: true,
     whyOptional: said(
       '筹备组第一次公布名册时一起贴。名册还要等几天的，请先贴这一份。',
-      'It is posted with the group’s first roll. Post it now if the roll will take a few more days.',
+      'This notice is usually posted with the first owner roll. Post it now if the roll will not be ready for a few days.',
     ),
   },
   {
@@ -89,7 +89,7 @@ export const KINDS: readonly Kind[] = [
   {
     kind: 'meeting',
     from: 'announced',
-    why: said('全部贴好并拍了照，投票才能开始', 'Must be posted and photographed everywhere before voting can open'),
+    why: said('全部贴好并拍了照，投票才能开始', 'Must be posted and photographed at every location before voting can open'),
   },
   {
     kind: 'voting_opens',

@@ -13,7 +13,7 @@ const LIST_DETOURS: Readonly<Record<string, Detour>> = {
   nominee_in_doubt: {
     reason: said(
       '有候选人和名册对不上，《候选人公示》先不要贴。',
-      'A candidate is in doubt. Do not post the list yet.',
+      'A candidate’s eligibility is in doubt. Do not post the list yet.',
     ),
     action: said('先核对候选人', 'Check the candidates first'),
     path: 'nominations',

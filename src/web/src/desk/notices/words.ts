@@ -47,7 +47,7 @@ export const T = {
     'The voting dates have changed. Discard this draft and start a new one.',
   ),
   places: said('贴在哪里', 'Posting locations'),
-  placesHint: said('每行一个位置，下一份公告会沿用。', 'One location per line. The next notice will reuse them.'),
+  placesHint: said('每行一个位置，下一份公告会沿用。', 'One location per line. The next notice will reuse these locations.'),
   today: said('改成今天', 'Change to today'),
   save: said('保存草稿', 'Save the draft'),
   saved: said('草稿已经保存', 'Draft saved'),
@@ -86,12 +86,12 @@ export const T = {
   ),
   freezePublic: saidIf(
     hasPublicAddress,
-    said('一定稿，所有人在公开页上就能看到全文。', 'Once it is final, everybody can read it on the public page.'),
-    said('定稿以后，请打印、张贴。', 'Once it is final, print and post it.'),
+    said('一定稿，所有人在公开页上就能看到全文。', 'Once the notice is final, everybody can read it on the public page.'),
+    said('定稿以后，请打印、张贴。', 'Once the notice is final, print and post it.'),
   ),
   freezeRead: said('请从头到尾读一遍：', 'Please read it from beginning to end:'),
   freezeBack: said('再改改', 'Keep editing'),
-  frozenNow: said('已经定稿。现在打印、张贴、拍照。', 'It is final. Now print it, post it and take the photos.'),
+  frozenNow: said('已经定稿。现在打印、张贴、拍照。', 'The notice is final. Now print it, post it and take the photos.'),
 
   print: said('打印', 'Print (in Chinese)'),
   printStep: said('一、打印', '1. Print'),
@@ -127,7 +127,7 @@ export const T = {
   photoOfNotice: said('贴出的公告的照片', 'Photo of the posted notice'),
   album: said('选照片', 'Choose a photo'),
   again: said('再传一次', 'Send it again'),
-  kept: said('照片还在，没有传上去。', 'The photo is still here, but was not sent.'),
+  kept: said('照片还在，没有传上去。', 'The photo has been kept, but was not uploaded.'),
   sending: said('正在上传…', 'Sending…'),
   gone: said('不见了，拍照记下', 'Report it missing with a photo'),
   isGone: said('公告不见了，请重新贴好再拍照', 'The notice is missing. Post it again and take a photo.'),
@@ -138,7 +138,7 @@ export const T = {
   missing: said('还没有照片的位置', 'Locations without a photo'),
   mustHang: said(
     '会议公告贴满规定的天数，投票才能开始。',
-    'Voting begins only after the meeting notice has been posted for its legal period.',
+    'Voting begins only after the meeting notice has been posted for the period required by law.',
   ),
   lateForOpening: said(
     '已经晚了：投票到时间不会自动开始。请马上贴好、拍照；“今天”会告诉您哪天能开始，怎样通知业主。',

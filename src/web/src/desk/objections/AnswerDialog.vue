@@ -42,7 +42,7 @@ const isSupervisor = computed(() => rolesIn(place.community.value).includes('sup
 const FLAT = said('异议针对：', 'Flat concerned: ');
 const ASK_SUPERVISOR = said(
   '这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。',
-  'Only a supervisor can see when and how this flat’s ballot was cast. You can ask one to open this objection before you answer.',
+  'Only a supervisor can see when and by what method this flat voted. You can ask a supervisor to open this objection before you answer.',
 );
 
 /** The latest known version of the objection, which a colleague may have answered in the meantime. */

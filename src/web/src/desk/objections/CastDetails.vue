@@ -15,10 +15,10 @@ const { community, poll, objection } = defineProps<{ community: string; poll: st
 type Ballot = Schema<'ObjectedBallot'>;
 
 const T = {
-  show: said('看这一户的票是怎么来的', 'See how this flat’s ballots were cast'),
+  show: said('看这一户的票是怎么来的', 'See when and by what method this flat voted'),
   logged: said(
     '只有监督人员能看，每次都记入操作记录。看不到选了什么。',
-    'Only supervisors may see it, and each access is logged. The choices are not shown.',
+    'Only supervisors may see these details, and each access is logged. The choices are not shown.',
   ),
   unknown: said(
     '名册上找不到异议里写的房号。请联系提出人，按名册上的房号重新提一条。',

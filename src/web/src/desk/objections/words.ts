@@ -24,7 +24,7 @@ export const T = {
   addedTo: said('有补充', 'details added'),
   holds: said(
     '对公示内容的异议答复完，才能进入下一步、发布会议公告；全部答复完，再公布结果，结果才能生效。投票和计票不用等答复。提出人撤回的，不用答复。',
-    'Objections to published material must be answered before each step up to the announcement. All objections must be answered before the result is published or becomes final. They do not delay voting or counting. A withdrawn objection needs no answer.',
+    'Until the meeting is announced, you must answer objections to published material before taking the next step. All objections must be answered before the result is published or becomes final. They do not delay voting or counting. A withdrawn objection needs no answer.',
   ),
   looks: said(
     '打开一条会看到提出人的姓名和电话，系统会记下是谁、什么时候看的。',
@@ -65,7 +65,7 @@ export const T = {
   ),
   late: said(
     '这条是会议公告以后提的，名册和名单已经不能改。不论是否成立，请写明它最多牵涉多少人、多少面积，让业主看到它会不会影响结果。不牵涉谁的票的，都填 0。',
-    'This objection arrived after the meeting was announced, so the roll and candidates can no longer change. Whether or not you uphold it, enter the maximum number of people and area affected, so that owners can see if it could change the result. If no votes are affected, enter 0.',
+    'This objection arrived after the meeting was announced, so the roll and candidates can no longer change. Whether or not you uphold it, enter the maximum number of voters and the maximum floor area affected, so that owners can see if it could change the result. If no votes are affected, enter 0.',
   ),
   people: said('最多牵涉几个人', 'Maximum number of people affected'),
   area: said('最多牵涉多少平方米', 'Maximum area affected (m²)'),
@@ -81,7 +81,7 @@ export const T = {
   ),
   numbersWrong: said(
     '请写成 5-300，310 这样，一次最多 1000 条。',
-    'Write them as 5-300, 310; at most 1,000 at a time.',
+    'Enter numbers or ranges, such as 5-300, 310, for at most 1,000 at a time.',
   ),
   publish: said('公开答复', 'Publish the answer'),
   replace: said('换成新的答复', 'Replace the answer'),
@@ -92,7 +92,7 @@ export const T = {
   done: said('答复已经公开。', 'The answer is published.'),
   nowShown: said(
     '这一条刚刚在别处答复或改过。您写的还在下面；现在公开的是：',
-    'This one was just answered or changed elsewhere. What you wrote is still below; the published answer is:',
+    'This objection was just answered or changed elsewhere. What you wrote is still below; the published answer is:',
   ),
 } satisfies Record<string, Said>;
 

@@ -88,14 +88,14 @@ function describeErasure({ kind, title = '', count, of_petitions }: Schema<'Upco
   if (of_petitions)
     return said(
       `${count} 份联名的名单（业委会看不到这一条）`,
-      `Signers of petitions (the committee does not see this line): ${count}`,
+      `Signers of petitions (the committee does not see this row): ${count}`,
     );
   if (kind === 'poll') return said(`“${title}”的选举档案和材料`, `The election record and documents for “${title}”`);
   if (kind === 'list')
     return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures in consultations: ${count}`);
   if (kind === 'roll') return said(`${count} 份旧版名册`, `Older versions of the roll: ${count}`);
   if (kind === 'import') return said(`${count} 份没有导入完的名册文件`, `Unfinished roll imports: ${count}`);
-  if (kind === 'issue') return said(`议事厅 ${count} 个问题的原文和照片`, `Texts and photos of issues: ${count}`);
+  if (kind === 'issue') return said(`议事厅 ${count} 个问题的原文和照片`, `Descriptions and photos of reported issues: ${count}`);
   return said(`${count} 份处理过的业主登记`, `Processed registrations: ${count}`);
 }
 

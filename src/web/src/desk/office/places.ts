@@ -56,11 +56,11 @@ export const PLACES: readonly Jurisdiction[] = [
     address: [chineseOnly('上海市')],
     texts: said(
       '《上海市住宅物业管理规定》2023 年的文本；2026 年修正后的条号和网上表决的规定，只见于一份第二手资料',
-      'the municipal regulation of 2023; the article numbers of 2026 and its rule on online voting come from one secondary source',
+      'the municipal regulation of 2023 (the article numbers and online voting rule of the 2026 revision come from a single secondary source)',
     ),
     note: said(
       '据一份第二手资料，从 2026 年 11 月 1 日起，上海的网上表决要通过市里统一的平台（新的第 21 条）。没有查到原文，所以本系统仍然收手机投的票，但这些票可能不被认可。请先问街道；不能用手机的，到“全部规则”把“投票方式”改为“电子投票只在官方平台”，再点“存为本小区的规则”。纸质选票不受影响。',
-      'According to one secondary source, online voting in Shanghai must use the city’s platform from 1 November 2026 (new article 21). The text itself was not found, so this service still takes votes by phone, but they may not be accepted. Ask the subdistrict office first, and if so, choose the official platform under “All rules” and save it as the community’s rules. Paper ballots are not affected.',
+      'According to one secondary source, online voting in Shanghai must use the city’s platform from 1 November 2026 (new article 21). The text itself was not found, so this service still takes votes by phone, but they may not be accepted. Ask the subdistrict office first. If it confirms the requirement, choose the official platform under “All rules” and save it as the community’s rules. Paper ballots are not affected.',
     ),
   },
   {
@@ -90,7 +90,7 @@ export const PLACES: readonly Jurisdiction[] = [
     texts: said('《山东省物业管理条例》2021 年的文本', 'the provincial regulation of 2021'),
     note: said(
       '这是省里的规定，各市可能不同，请问街道。潍坊的网上表决只能用政府的平台：在那里，请到“全部规则”把“投票方式”改为“电子投票只在官方平台”，再点“存为本小区的规则”，本系统只办纸质选票。',
-      'These are the provincial rules, so ask the subdistrict office about your city. Weifang allows electronic votes only on its own platform: there, choose that under “All rules”, save it as the community’s rules, and use this service for paper ballots.',
+      'These are the provincial rules, so ask the subdistrict office about your city. Weifang allows electronic votes only on its own platform. In Weifang, choose the official platform under “All rules”, save it as the community’s rules, and use this service for paper ballots.',
     ),
   },
   {
@@ -124,7 +124,7 @@ export const PLACES: readonly Jurisdiction[] = [
     [chineseOnly('深圳市')],
     said(
       '深圳的网上表决必须用市里的系统，票数的算法也不同。',
-      'Shenzhen requires its own system for online voting, and counts votes differently.',
+      'Shenzhen requires the city’s system for online voting, and counts votes differently.',
     ),
   ),
   unsupported(
@@ -133,7 +133,7 @@ export const PLACES: readonly Jurisdiction[] = [
     [chineseOnly('广州市')],
     said(
       '广州优先用市里的系统，结果还要公布每一户的选择。',
-      'Guangzhou gives its own system priority, and publishes each home’s choice.',
+      'Guangzhou gives priority to the city’s voting system, and publishes each home’s choice.',
     ),
   ),
   unsupported(
@@ -148,7 +148,7 @@ export const PLACES: readonly Jurisdiction[] = [
     [chineseOnly('南京市')],
     said(
       '南京优先用市里的系统，首次会议还要公布每一户的选择。',
-      'Nanjing gives its own system priority, and publishes each home’s choice in a first meeting.',
+      'Nanjing gives priority to the city’s voting system, and publishes each home’s choice at a community’s first owners’ assembly.',
     ),
   ),
   unsupported(

@@ -57,7 +57,7 @@ export const T = {
   messages: said('短信', 'Messages'),
   smsOutage: said(
     '请马上告诉系统管理员，“系统”页写着原因。这段时间，投票的业主可以由工作人员当面确认，或者用纸质选票；签名可以上门或在纸上签。修好以后，没有过期的短信会自动接着发。',
-    'Tell the operator now. The System page shows the cause. In the meantime, staff can confirm voters in person, and owners can vote and sign on paper. Once it is fixed, messages that have not expired will be sent.',
+    'Tell the operator now. The System page shows the cause. In the meantime, staff can check voters’ IDs in person, and owners can vote and sign on paper. Once the problem is fixed, messages that have not expired will be sent.',
   ),
   signatureUnfiled: said(
     '短信签名在有的运营商那里还没有报备好。请告诉系统管理员；报备要 5 到 10 个工作日，赶不上投票的话，请多安排当面确认和纸质选票。',
@@ -69,7 +69,7 @@ export const T = {
   ),
   noNumbers: said(
     '这里只看得到发没发到，看不到号码和内容。验证码不列在这里，免得看出谁在投票。',
-    'This shows whether messages arrive, not their numbers or texts. Verification codes are not listed, because they could reveal who is voting.',
+    'This page shows whether messages were delivered. It does not show phone numbers or message contents. Verification codes are not listed, because they could reveal who is voting.',
   ),
   lostMessages: said(
     '通知单、投票提醒，以及登记、报名和异议的结果，都不发短信。业主也收不到“已收到您的选票”，有人冒名投票时不容易发现：请提醒业主到公开页核对参加名单。要发这些短信，请运营方改用单位的短信账号。',
@@ -78,7 +78,7 @@ export const T = {
   sendTest: said('给我自己发一条测试短信', 'Send a test message to my phone'),
   testSent: said(
     '测试短信已经发出。晚上 9 点到早上 8 点会等到早上。',
-    'The test message is on its way. Between 21:00 and 08:00 it waits until the morning.',
+    'The test message is on its way. Messages sent between 21:00 and 08:00 are held until the morning.',
   ),
   find: said('用途，例如“验证码”', 'Topic, such as “code”'),
   everything: said('全部', 'All'),
@@ -113,17 +113,17 @@ export const T = {
   rehearsalHeading: said('先练一遍，不作数', 'A practice run that does not count'),
   rehearsalIntro: said(
     '正式开始以前，先把整个过程走一遍：同样的房子，编出来的业主，还是这些同事。不用等公示期，一两个小时就能从名册走到结果。',
-    'Practise the whole vote with your real flats and colleagues, and made-up owners. Legal periods are skipped, so it takes only an hour or two.',
+    'Practise the whole vote with your real flats and colleagues, and made-up owners. Statutory waiting periods are skipped, so it takes only an hour or two.',
   ),
   rehearsalFacts: saidIf(
     hasSms,
     said(
       '每一页、每张通知单和公告上都写着“彩排，不作数”。验证码都发到您的手机。一周以后自动删除，什么都不留。',
-      'Every page, slip and notice says that it does not count. All codes go to your phone. After a week everything is deleted.',
+      'Every page, slip and notice is marked as a rehearsal. All verification codes go to your phone. After a week everything is deleted.',
     ),
     said(
       '每一页和每张打印件上都写着“彩排，不作数”。一周以后自动删除，什么都不留。',
-      'Every page and printout says that it does not count. After a week everything is deleted.',
+      'Every page and printout is marked as a rehearsal. After a week everything is deleted.',
     ),
   ),
   startRehearsal: said('开始彩排', 'Start a rehearsal'),
@@ -142,7 +142,7 @@ export const T = {
   formed: said('筹备组哪天成立的？', 'When was the preparatory group formed?'),
   formedHint: said(
     '填了，系统会算出最晚哪天要开首次业主大会。没有筹备组就不填。',
-    'If you enter it, the service works out the last day for the first assembly. Leave it empty if there is no such group.',
+    'If you enter this date, the service calculates the deadline for the first assembly. Leave it empty if there is no such group.',
   ),
   until: said('首次业主大会须在这一天或之前召开：', 'The first assembly has to be held by'),
   saved: said('小区资料已经保存', 'Saved'),

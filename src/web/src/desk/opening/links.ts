@@ -13,7 +13,7 @@ import type { Task } from './trustee-words.ts';
 
 const KEY_FILE_WARNING = said(
   '这是他的钥匙文件，不该发给任何人。请删掉它，让他发以 .json 结尾的那个。',
-  'This is their key file, which nobody else should have. Delete it, and ask for the file that ends in .json.',
+  'This is the trustee’s private key file, which nobody else should have. Delete it, and ask for the file that ends in .json.',
 );
 
 type Links = Readonly<Record<number, string>>;

@@ -10,7 +10,7 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
     name: said('指定钥匙保管人', 'Name the trustees'),
     why: said(
       '他们分开保管电子票箱的钥匙。没有他们，谁也算不出手机票的票数，管系统的人也不行。清点纸质选票的是计票人，另外指定。',
-      'Trustees share the key to the result. Without them, nobody can decrypt the online totals, not even the operator. Paper ballots are counted by tellers, who are appointed separately.',
+      'Trustees share the key that decrypts the result. Without them, nobody can decrypt the online totals, not even the operator. Paper ballots are counted by tellers, who are appointed separately.',
     ),
     act: said('指定保管人', 'Name the trustees'),
   },
@@ -23,7 +23,7 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
     name: said('制作投票资格码', 'Generate the credentials'),
     why: said(
       '把业主名单交给资格码制作方，再把他们做好的文件放进来。',
-      'Give the authority the list of voters, then upload the file they return.',
+      'Give the credential authority the list of voters, then upload the file they return.',
     ),
     act: said('交接文件', 'Exchange the files'),
   },
@@ -52,8 +52,8 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
  * a meeting was held or that the owners agreed.
  */
 export const REASONS = {
-  nobody: said('小区没有合适的独立制作方', 'The community has no suitable independent authority'),
-  time: said('时间紧，来不及另请制作方', 'There is no time to find an authority'),
+  nobody: said('小区没有合适的独立制作方', 'The community has no suitable independent credential authority'),
+  time: said('时间紧，来不及另请制作方', 'There is no time to find a credential authority'),
   simple: said('为了省事，通知单由工作人员统一打印、补发', 'It is simpler for staff to print and replace all slips'),
 };
 
@@ -70,12 +70,12 @@ export const PAPER_ONLY = {
 export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Said>>> = {
   trustees: said(
     '只用纸质选票，一位就够。出结果时要用他的钥匙。',
-    'One is enough for a paper-only poll. Their key is needed for the result.',
+    'One trustee is enough for a paper-only poll. Their key is needed for the result.',
   ),
   voters: said('定下谁能投票，每户一张纸质选票。', 'This finalises who can vote. Each home gets one paper ballot.'),
   keys: said(
     '请收好钥匙文件和口令，丢了就出不了结果。',
-    'Keep the key file and its passphrase safe. There is no result without them.',
+    'Keep the key file and its passphrase safe. The result cannot be produced without them.',
   ),
   opening: said(
     '把保管人、名册和规则锁在一起。锁定了，才能开始投票。',
@@ -127,19 +127,19 @@ export const T = {
 
   who: said(
     '请找互相独立、开票那天一定能来的人，例如街道、居委会和业主代表各一位。候选人、物业公司和管系统的人不合适。',
-    'Choose people who are independent of each other and sure to come on the day of the count, such as one each from the subdistrict, the residents’ committee and the owners. Candidates, the property company and whoever runs the service are a poor choice.',
+    'Choose people who are independent of each other and sure to come on the day of the count, such as one person each from the subdistrict office, the residents’ committee and the owners. Candidates, the property company and whoever runs the service are a poor choice.',
   ),
   trustee: said('保管人', 'Trustee'),
   names: said('保管人的姓名或单位（会公开）', 'Names of people or offices (published)'),
   more: said('再加一位', 'Add another'),
   drop: said('去掉', 'Remove'),
-  threshold: said('开票那天至少要几位到场？', 'How many must attend the count?'),
+  threshold: said('开票那天至少要几位到场？', 'How many trustees must attend the count?'),
   thresholdHint: said(
     '少一些，有人来不了也能开票；多一些，更难串通。',
     'A lower number lets the count go ahead if someone is absent. A higher number makes collusion harder.',
   ),
   advised: said('推荐', 'recommended'),
-  allHint: said('有一位来不了，就永远开不了票', 'if one cannot come, the result can never be decrypted'),
+  allHint: said('有一位来不了，就永远开不了票', 'if any trustee cannot come, the result can never be decrypted'),
   twoNote: said(
     '只有两位时，一位来不了或者丢了钥匙，手机票就无法计票。建议指定三位。',
     'With two trustees, online ballots cannot be counted if either is absent or loses their key. We recommend three.',
@@ -160,7 +160,7 @@ export const T = {
   allDid: said('钥匙做好了。', 'The key is ready.'),
   lastRound: said(
     '钥匙做好以后，请把最新的文件再发给他一次，直到他那边也说做好了。',
-    'Once the key is ready, send them the latest file again so that their page also shows it as finished.',
+    'Once the key is ready, send the trustee the latest file again so that their page also shows it as finished.',
   ),
   words: said('通知、提醒他', 'Invite or remind'),
   linkMissing: said(
@@ -171,7 +171,7 @@ export const T = {
   byFiles: said('有人不联网，用文件来回传', 'Exchange files with an offline trustee'),
   byFilesHow: said(
     '把下面的网页和“给他的文件”发给他，再放进他发回的文件。每一轮都重新存一份发给他。',
-    'Send them the page below and the file for them, and upload what they send back. Save and send a new file in each round.',
+    'Send the trustee the page below and their file, then upload the file they send back. Save and send a new file in each round.',
   ),
   saveBoard: said('存下给他的文件', 'Save the file for them'),
   sendRecord: said(
@@ -184,7 +184,7 @@ export const T = {
   link: said('专用链接', 'Personal links'),
   linkNote: said(
     '链接只发给本人，不要发到群里。生成新链接，旧的就不能用了；钥匙不受影响。',
-    'Send each link only to its trustee, never to a group. A new link replaces the old one and does not affect the key.',
+    'Send each link only to its trustee, never to a group chat. A new link replaces the old one and does not affect the key.',
   ),
   makeLink: said('生成新链接', 'Create a new link'),
   copyLink: said('复制链接', 'Copy the link'),
@@ -209,10 +209,10 @@ export const T = {
   maker: said('通知单上的二维码由谁制作？', 'Who generates the QR codes on the slips?'),
   makerHint: said(
     '制作的一方在技术上能替没投票的业主投票，所以要告诉业主是谁做的。',
-    'Whoever generates them could vote in place of owners who do not take part, so your choice is made public.',
+    'Whoever generates the QR codes could vote in place of owners who do not take part, so your choice is made public.',
   ),
   service: said('本系统', 'This service'),
-  serviceAdvised: said('没有约好制作方，就选这个', 'recommended unless you have arranged an authority'),
+  serviceAdvised: said('没有约好制作方，就选这个', 'recommended unless you have arranged a credential authority'),
   serviceWhy: said(
     '最省事：通知单从这里打印。要选一个理由，理由会向业主公开。',
     'This is the simplest option. You print the slips here and give a reason, which owners can read.',
@@ -222,7 +222,7 @@ export const T = {
     '更让人放心：例如居委会或公证处，用自己的电脑制作并打印通知单，系统里没有这些二维码。要来回交两个文件。',
     'This is more trustworthy. A third party, such as the residents’ committee or a notary, generates and prints the slips on its own computer. You exchange two files with it.',
   ),
-  because: said('为什么由本系统制作？会公开。', 'Why are you using this service? (published)'),
+  because: said('为什么由本系统制作？会公开。', 'Why is this service generating the QR codes? (published)'),
   otherReason: said('别的理由，自己写', 'Another reason, in my own words'),
   ownReason: said('理由', 'Reason'),
   becauseHint: said(
@@ -230,16 +230,16 @@ export const T = {
     'Say who decided this and why. Do not mention a meeting or the owners’ consent unless that is true.',
   ),
   byService: said('二维码由本系统制作', 'The service generates the QR codes'),
-  byAuthority: said('资格码由独立机构制作', 'An authority generates the credentials'),
+  byAuthority: said('资格码由独立机构制作', 'An independent authority generates the credentials'),
 
   export1: said(
     '存下业主名单 voters.json，交给资格码制作方。里面有房号和隐去名字的姓名；每次导出都有记录。',
-    'Save the list of voters, voters.json, and give it to the authority. It has addresses and masked names; each export is logged.',
+    'Save the list of voters, voters.json, and give it to the credential authority. The list contains addresses and masked names. Each export is logged.',
   ),
   export: said('导出 voters.json', 'Save voters.json'),
   export2: said(
     '把下面这个网页也交给他们。他们在自己的电脑上双击打开，照着做，不用联网。',
-    'Give them the page below as well. They open it on their own computer and follow the instructions. It works offline.',
+    'Give the authority the page below as well. They open it on their own computer and follow the instructions. It works offline.',
   ),
   export3: said(
     '资格码制作方只把 points.json 发回来。credentials.age 他们自己留着，用来打印通知单，不能给任何人。',
@@ -270,7 +270,7 @@ export const T = {
 
   authorityPrints: said(
     '通知单由资格码制作方打印，寄给或交给三长。',
-    'The authority prints the slips and gives them to the canvassers.',
+    'The credential authority prints the slips and gives them to the canvassers.',
   ),
 } satisfies Record<string, Said>;
 
@@ -310,7 +310,7 @@ export const S = {
     '本系统没有公开网址，业主的手机扫不开通知单。请改发纸质选票，或者先请系统管理员设置网址。',
     'This service has no public address, so phones could not open the slips. Issue paper ballots, or ask the operator to set an address first.',
   ),
-  none: said('名册锁定以后才有通知单。', 'Slips are available once the voters are locked.'),
+  none: said('名册锁定以后才有通知单。', 'Slips are available once the voter list is locked.'),
   wholePages: said(
     '每户一张 A4 纸，大字，有图示。下面的存根，送到时签字撕下。',
     'Each home gets one illustrated A4 page in large print, in Chinese. The stub at the bottom is signed and torn off on delivery.',

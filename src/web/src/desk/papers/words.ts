@@ -69,7 +69,7 @@ export const T = {
   print: said('印发纸质选票', 'Print paper ballots'),
   printWhen: said(
     '从名册锁定到投票截止，可以印发纸质选票。',
-    'You can print paper ballots once the voters are locked and until voting ends.',
+    'You can print paper ballots once the voter list is locked and until voting ends.',
   ),
   printHow: said(
     '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”选“交给业主的票”登记，否则收不回来；把票交给业主的人，不能再收回这张票。只给一户的，到“名册”里点那一户。',
@@ -105,7 +105,7 @@ export const T = {
   handing: said('交给业主的票', 'ballots handed to owners'),
   voidAfterClose: said(
     '不要拆封。投票已经截止，不能再补领。',
-    'Keep it sealed. Voting has ended, so it cannot be replaced.',
+    'Keep the envelope sealed. Voting has ended, so the ballot cannot be replaced.',
   ),
   sameHand: said(
     '这张票记在您名下发出（没有登记交给业主的，算印票的人），要另一个人来收。如果还没截止，现在是把票交给业主，请把上面的“现在登记”改成“交给业主的票”，再扫一次。',
@@ -154,7 +154,7 @@ export const T = {
   byTotals: said('已经加好了，只填合计', 'totals only'),
   staysHere: said(
     '每张票的内容只留在这个页面里，交上去的只有合计。关闭页面或退出登录，录的就清掉了。两人轮流用一台电脑的，交以前请抄下自己的合计，不给对方看；不一致时只重数有出入的几项，再选“已经加好了，只填合计”。',
-    'Only the totals are sent. Individual ballots stay in this tab and are erased when you close it or sign out. If you share a computer, write down your totals before submitting, and keep them to yourself. If the counts differ, recount only those lines and choose “totals only”.',
+    'Only the totals are sent. Individual ballots stay in this tab and are erased when you close it or sign out. If you share a computer, write down your totals before submitting, and keep them to yourself. If the counts differ, recount only the figures that differ and choose “totals only”.',
   ),
   keys: said(
     '回车到下一格。没有填的写 0，无效的写减号（-）。',
@@ -170,11 +170,11 @@ export const T = {
   badArea: said('请照票上写，例如 89.56', 'Enter the area shown on the ballot, such as 89.56'),
   unknownArea: said(
     '收回的有效票里没有这个面积，请照票上再输一遍',
-    'No valid ballot has this area. Check the ballot and try again',
+    'No valid ballot has this floor area. Check the ballot and try again',
   ),
   areaUsed: said(
     '这个面积的票都录过了。请看是不是输错了，或者在“已录的票”里录重了',
-    'All ballots with this area have been entered. Check for a typo or a duplicate entry',
+    'All ballots with this floor area have been entered. Check for a typo or a duplicate entry',
   ),
   badMarks: said('看不懂，请照上面的说明写', 'Please use the format described above'),
   tooMany: said(
@@ -185,7 +185,7 @@ export const T = {
     '只能选一个。票上真是选了几个，这一项就无效：请写 -',
     'Only one option is allowed. If the ballot has several, type - to mark it invalid',
   ),
-  badNumber: said('人数写整数，面积最多两位小数', 'Use a whole number for people and at most two decimals for areas'),
+  badNumber: said('人数写整数，面积最多两位小数', 'Use a whole number for voters and at most two decimals for areas'),
   add: said('录下这一张', 'Add this ballot'),
   entered: said('已录的票', 'Ballots entered'),
   change: said('改', 'Change'),
@@ -209,7 +209,7 @@ export const T = {
   lookAtScan: said('看上传的计票单', 'View the uploaded sheet'),
   sealHow: said(
     '另一位计票人看过以后封存。封存以后不能再改。',
-    'The other teller reviews and seals it. Nothing can be changed after that.',
+    'The other teller reviews and seals the tally sheet. Nothing can be changed after that.',
   ),
   photosFirst: said(
     '还没有开箱照片，备案要用。请先在下面的“开箱记录”里上传。',
@@ -258,7 +258,7 @@ export const OFFLINE = {
 export const SEALS = {
   sealBefore: said(
     '票箱里的信封，截止后 48 小时内还能登记。截止以前，要登记完交给业主的票，并由两人给票箱贴封条、写时间。截止：',
-    'Envelopes in ballot boxes can be recorded up to 48 hours after voting ends. Before it ends, record every hand-over, and have two tellers seal each box and note the time. Voting ends: ',
+    'Envelopes in ballot boxes can be recorded up to 48 hours after voting ends. Before voting ends, record every ballot handed to an owner, and have two tellers seal each box and note the time. Voting ends: ',
   ),
   heading: said('票箱里的信封：先确认封箱', 'Confirm the ballot box seals first'),
   how: said(
@@ -280,7 +280,7 @@ export const SEALS = {
   from: said('从哪个票箱取出的', 'Ballot box'),
   first: said(
     '打开票箱以后，先登记里面的信封，再填这份开箱记录。按时投进票箱的信封，登记了才能计入。空的票箱不用登记。',
-    'Record the envelopes from the boxes before you record the opening. Even envelopes that arrived on time count only if they are recorded. You can skip empty boxes.',
+    'Record the envelopes from the boxes before you record the box opening. Even envelopes that arrived on time count only if they are recorded. You can skip empty boxes.',
   ),
   unconfirmed: said(
     '请先填好上面的票箱，由两人确认，再扫里面的信封。',
@@ -288,7 +288,7 @@ export const SEALS = {
   ),
   rest: said(
     '票箱里的信封都扫过了，就在下面登记开箱。还有没扫的，请先去登记。',
-    'Once every envelope in the boxes is scanned, record the opening below. Record any others first.',
+    'Once every envelope in the boxes is scanned, record the box opening below. Record any other envelopes first.',
   ),
   unrecorded: (count: number) =>
     said(
@@ -319,11 +319,11 @@ export function describeSeal({ sealed_at: sealed, envelopes, tellers, valid }: S
 
 export const BOXES = {
   heading: said('开箱记录', 'Ballot box opening'),
-  none: said('计票人还没有登记开箱。', 'The tellers have not recorded it yet.'),
+  none: said('计票人还没有登记开箱。', 'The tellers have not recorded the box opening yet.'),
   time: said('开箱时间', 'Opened'),
   asFound: said(
     '公告过开箱时间的，请到那个时间再开箱。时间先填的是现在，请改成打开票箱的时间。封条照打开以前看到的填。',
-    'If an opening time was announced, wait until then. Enter the time when you opened the boxes, and the condition of the seals beforehand.',
+    'If a time for opening the boxes was announced, wait until then. Enter the time when you opened the boxes, and the condition of the seals beforehand.',
   ),
   place: said('开箱地点', 'Place'),
   which: said('哪几个票箱', 'Boxes opened'),
@@ -337,15 +337,15 @@ export const BOXES = {
     'All envelopes, including those from the boxes, have been recorded or explained in the notes. Any found later will be void.',
   ),
   record: said('登记开箱', 'Record the opening'),
-  photos: said('开箱照片', 'Photos of the opening'),
+  photos: said('开箱照片', 'Photos of the box opening'),
   takePhotos: said(
     '开箱以前先给封条拍照，开箱时再拍一张。备案要用。',
-    'Photograph the seals first, then the opening itself. You will need the photos for the filing.',
+    'Photograph the seals first, then the boxes being opened. You will need the photos for the filing.',
   ),
   photosNeeded: withTitles(({ chair, member }) =>
     said(
       `备案要用。计票人、${chair.zh}和${member.zh}都可以上传。`,
-      `These are required for the filing. Tellers, the ${chair.en} and members can upload them.`,
+      `These photos are required for the filing. Tellers, the ${chair.en} and members can upload them.`,
     ),
   ),
   further: said('再记一条：别的票箱，或者更正', 'Add more boxes or a correction'),
@@ -356,7 +356,7 @@ export const PROGRESS = {
   how: said('各用自己的账号登录，打开这一页', 'Each teller signs in and opens this page'),
   open: said(
     '当着见证人开箱，登记箱里的信封，再登记开箱',
-    'Open the boxes in front of witnesses, then record the envelopes and the opening',
+    'Open the boxes in front of witnesses, then record the envelopes and the box opening',
   ),
   count: said('两人各数一遍，数字要一致', 'Count separately until your figures match'),
   seal: said('在计票单上签字，上传并封存', 'Sign, upload and seal the tally sheet'),

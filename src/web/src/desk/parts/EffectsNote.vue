@@ -10,7 +10,7 @@ defineProps<{ effects: Schema<'RollEffects'> }>();
 const describeLapsedResponses = (lines: number) =>
   said(
     `正在进行的记名表决和意见调查里，有 ${count(lines)} 户已经交的回答会不再计入，因为签名的人不再是那套房的业主。`,
-    `Responses to open recorded votes and surveys that will no longer count because the flat has changed hands: ${count(lines)}.`,
+    `When a flat changes hands, its responses to ongoing surveys and recorded votes no longer count. Responses affected: ${count(lines)}.`,
   );
 const describeChangedPhones = (owners: number) =>
   said(

@@ -16,7 +16,7 @@ const SEE_BOARD = chineseOnly('详情请看公告栏。');
 const T = {
   message: said('发到业主群的话', 'Message for the owners’ group (in Chinese)'),
   copyMessage: said('复制，发到微信群', 'Copy for WeChat'),
-  picture: said('发到业主群的图片，带二维码', 'The picture for the owners’ group, with a QR code'),
+  picture: said('发到业主群的图片，带二维码', 'The picture for the owners’ group chat, with a QR code'),
   savePicture: said('保存图片', 'Save the picture'),
   copyPicture: said('复制图片', 'Copy the picture'),
   copied: said('图片已复制，到微信群里粘贴。', 'Picture copied. Paste it into the group.'),

@@ -19,9 +19,9 @@ const HINT = saidIf(
   hasPublicAddress,
   said(
     '复制文字或图片，粘贴到小区的微信群里。',
-    'Copy the text or the picture, and paste it into the community’s group.',
+    'Copy the text or the picture, and paste it into the community’s group chat.',
   ),
-  said('复制文字，粘贴到小区的微信群里。', 'Copy the text, and paste it into the community’s group.'),
+  said('复制文字，粘贴到小区的微信群里。', 'Copy the text, and paste it into the community’s group chat.'),
 );
 </script>
 

@@ -29,7 +29,7 @@ const lines = computed(() => say(words).split('\n').length + 2);
 const T = {
   once: said(
     '链接只显示这一次，只能用一次。请只发给本人，不要发到群里。',
-    'This link is shown only once and can be used only once. Send it privately, not to a group.',
+    'This link is shown only once and can be used only once. Send it privately, not to a group chat.',
   ),
   onlyHere: said(
     '这个链接只能在这台电脑上打开。请复制链接，退出您的账号，再请本人在这里打开。',

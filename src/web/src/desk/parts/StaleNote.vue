@@ -25,7 +25,7 @@ const T = {
   ),
   theirs: said('那边保存的是：', 'The saved version:'),
   mine: said('只有您这边写着：', 'Your version:'),
-  choose: said('再按一次保存，就换成您写的。', 'Save again to replace it with yours.'),
+  choose: said('再按一次保存，就换成您写的。', 'Save again to replace that version with yours.'),
   take: said('用那边的，不要我写的', 'Discard mine and use that version'),
 };
 </script>

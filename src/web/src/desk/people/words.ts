@@ -24,7 +24,7 @@ export const JOBS: Readonly<Record<Exclude<Grant, 'operator'>, Said>> = {
   auditor: said('事后检查，看不到个人信息。', 'Audits the poll afterwards, without access to personal data.'),
   property_company: said(
     '只看得到议事厅里交给物业的问题，并且答复；看不到名册。',
-    'Sees and answers only the issues assigned to it. Cannot see the roll.',
+    'Sees and answers only the issues assigned to the property company. Cannot see the roll.',
   ),
 };
 
@@ -118,7 +118,7 @@ export const T = {
   serving: said('计票和上门人员', 'Tellers and canvassers'),
   servingWhy: said(
     '每次表决单独指定。没有指定的人，这次不能发放、收回、清点选票，也不能送纸质选票；指定过任何人以后，也不能确认业主身份。指定过三长以后，没有指定的三长也不能再送通知单；计票人也一样。',
-    'They are appointed for each vote. Only those appointed can issue, receive or count paper ballots. Once anyone is appointed, only they can confirm owners’ identities. Once a canvasser is appointed, other canvassers cannot deliver slips. The same applies to tellers.',
+    'Tellers and canvassers are appointed for each poll. Only those appointed can issue, receive or count paper ballots. Once anyone is appointed, only appointed staff can confirm owners’ identities. Once a canvasser is appointed, other canvassers cannot deliver slips. The same applies to tellers.',
   ),
   all: said('全部指定', 'Appoint all'),
   few: said(
@@ -128,7 +128,7 @@ export const T = {
   none: said('这个小区还没有这样的人。请先邀请。', 'Nobody has this role yet.'),
   toPeople: said('去邀请人员', 'Invite somebody first'),
   counted: said('已经计票，人员不能再改。', 'Staff cannot be changed after the count.'),
-  chairNames: withTitles(({ chair }) => said(`由${chair.zh}指定。`, `The ${chair.en} appoints them.`)),
+  chairNames: withTitles(({ chair }) => said(`由${chair.zh}指定。`, `The ${chair.en} appoints tellers and canvassers.`)),
   otherRoles: said('其他身份…', 'Other roles…'),
   servingRule: said('没有指定的人，这次不能做什么？', 'Which tasks need an appointment?'),
   servingHint: said(

@@ -12,11 +12,11 @@ export const T = {
   ),
   forSupervisor: said(
     '这里有全部联名，包括还没有递交的。业委会只能看到已递交联名的内容和总数，请不要把名单或没有递交的联名转告他们。',
-    'This list includes petitions that have not been submitted. The committee sees only the text and totals of submitted ones. Do not tell it about signers or unsubmitted petitions.',
+    'This list includes petitions that have not been submitted. The committee sees only the text and totals of submitted ones. Do not tell the committee about signers or unsubmitted petitions.',
   ),
   superviseMeeting: said(
     '街道要做的：核对名单和签名的原件，督促业委会按期开会；到期不开的，责令限期召开。办完以后，在“今天”里点这件事的“详情”，标为已办。',
-    'Check the names against the signed sheets, and make sure the committee calls the assembly on time. If it does not, order it to. Then mark the task as done under Today.',
+    'Check the names against the signed sheets, and make sure the committee calls the assembly on time. If it does not, order the committee to do so. Then mark the task as done under Today.',
   ),
   superviseGroup: said(
     '街道要做的：核对名单和签名的原件，按期组建筹备组。办完以后，在“今天”里点这件事的“详情”，标为已办。',
@@ -41,13 +41,13 @@ export const T = {
   ),
   areaRounded: said(
     '面积向下取到整百分比，免得有人推算出谁签了名；街道看到的是准确的数。',
-    'The area is rounded down to a whole percent, so that nobody can work out who signed. The office sees the exact figure.',
+    'The area is rounded down to a whole percent, so that nobody can work out who signed. The subdistrict office sees the exact figure.',
   ),
   toQuestions: said('小区已经发起表决，核对它的事项', 'Check the resulting poll’s agenda'),
   toPoll: said('已经新建了表决，看进度', 'View the resulting poll'),
   toRecall: said('到“业委会”发起罢免表决', 'Start the recall under “Committee”'),
   readNames: said('查看名单', 'View signers'),
-  readNamesNote: said('发起人会看到您查看过。', 'The initiator will see that you viewed them.'),
+  readNamesNote: said('发起人会看到您查看过。', 'The petition’s initiator will see that you viewed the signatures.'),
   printTable: said('打印签名册', 'Print the signatures (in Chinese)'),
   saveCsv: said('下载电子表格', 'Download the spreadsheet'),
   unit: said('房号', 'Flat'),

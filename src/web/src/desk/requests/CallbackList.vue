@@ -18,7 +18,7 @@ const T = {
   check: withTitles(({ chair }) =>
     said(
       `电话谁都能填，要由${chair.zh}先核对：打名册上的号码；打不通，再打留下的电话，用视频看身份证和房产证。其他人请等${chair.zh}核对好再办。`,
-      `Anyone can leave a number, so wait for the ${chair.en} to verify the request. They should call the number on the roll. If that fails, they should call this number and check the ID card and title deed by video.`,
+      `Anyone can leave a phone number, so wait for the ${chair.en} to verify the request. They should call the number on the roll. If that fails, they should call this number and check the ID card and title deed by video.`,
     ),
   ),
 };
@@ -26,7 +26,7 @@ const STEPS: Readonly<Partial<Record<Callback['way'], Said>>> = {
   sms: withTitles(({ chair }) =>
     said(
       `问清名册上原来的号码还在用，再由${chair.zh}用短信发通知单；新换的号码收不到。`,
-      `If the number on the roll still works, the ${chair.en} can send the slip by SMS. It cannot be sent to a new number.`,
+      `If the phone number on the roll still works, the ${chair.en} can send the slip by SMS. It cannot be sent to a new number.`,
     ),
   ),
   post: said(

@@ -27,13 +27,13 @@ export const TIE = {
   byLot: withTitles(({ chair }) =>
     said(
       `按本次规则抽签决定。公布结果以后，由${chair.zh}公告抽签。`,
-      `The tie is decided by lot. The ${chair.en} announces it once the result is published.`,
+      `The tie is decided by lot. The ${chair.en} announces the draw once the result is published.`,
     ),
   ),
   byRevote: withTitles(({ chair }) =>
     said(
       `按本次规则，在这几位之间再次表决。公布结果以后，由${chair.zh}发起。`,
-      `The rules require a revote between these candidates. The ${chair.en} starts it once the result is published.`,
+      `The rules require a revote between these candidates. The ${chair.en} starts the revote once the result is published.`,
     ),
   ),
   onlyAlternates: said('只关系到候补，不用再次表决。', 'The tie affects only alternates, so no revote is needed.'),
@@ -49,9 +49,9 @@ export const RUN_OFF = {
   heading: said('没有选出，可以进行第二轮表决', 'No option won. You can hold a run-off'),
   among: said('进入第二轮的：', 'In the run-off: '),
   afterPublishing: withTitles(({ chair }) =>
-    said(`先公布这一轮的结果，再由${chair.zh}发起。`, `The ${chair.en} can start it once this result is published.`),
+    said(`先公布这一轮的结果，再由${chair.zh}发起。`, `The ${chair.en} can start the run-off once this result is published.`),
   ),
-  chairOnly: withTitles(({ chair }) => said(`由${chair.zh}发起。`, `The ${chair.en} can start it.`)),
+  chairOnly: withTitles(({ chair }) => said(`由${chair.zh}发起。`, `The ${chair.en} can start the run-off.`)),
   begin: said('发起第二轮表决', 'Start the run-off'),
   note: said(
     '会新建一次表决，只有领先的方案，内容不能修改。名册和会议公告要重新公示，通知单要重新发，仍要三分之二以上参加。第二轮是最后一轮。',

@@ -45,7 +45,7 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
     ),
     fixes: said(
       '表决规则从现在起锁定，要改只能退回、重新公示。公示天数从公告全部贴好的第二天算起。之后逐户更正的，会在公开页上标明；换一份名册文件，要重新公示满天数。',
-      'The rules will be locked. To change them, you must go back and publish again. The display period begins the day after the notice is posted everywhere, and restarts if you import another file. Corrections to individual flats are marked on the public page.',
+      'The rules will be locked. To change them, you must go back and publish again. The display period begins the day after the notice is posted at every location, and restarts if you import another file. Corrections to individual flats are marked on the public page.',
     ),
   },
   open_nomination: {
@@ -119,7 +119,7 @@ export const T = {
   notOpenYet: said('还没有到投票开始的时间。', 'It is not yet time for voting to begin.'),
   periodAwaitsNotice: said(
     '公告还没有贴齐。贴好并传上照片以后，才知道公示期哪天满。',
-    'The notice has not been posted everywhere yet. The end date will be known once all photos are uploaded.',
+    'The notice has not been posted at every location yet. The end date will be known once all photos are uploaded.',
   ),
   missing: said('还差这些', 'Still missing'),
   handle: said('去处理', 'Resolve'),
@@ -142,7 +142,7 @@ export const T = {
   repeatOpen: said('没有定下来的，重新表决', 'Vote again on undecided items'),
   groupLimitUnchecked: said(
     '筹备期限只按“小区资料”里的成立日期检查，那里还空着；有没有超期，请自己核对。',
-    'The date the group was formed is missing from the settings, so check its time limit yourself.',
+    'The settings do not say when the preparatory group was formed, so check its deadline yourself.',
   ),
   electAgain: said('新建一次选举', 'Create the new election'),
   repeatNote: said(
@@ -151,7 +151,7 @@ export const T = {
   ),
   repeatBegun: said(
     '新的表决已经建好。请核对内容；有报名抄过来的，换了新编号，请问问他们是不是还参选。',
-    'The new vote has been created. Check its contents. Copied nominations have new numbers. Ask the nominees whether they still want to stand.',
+    'The new vote has been created. Check its contents. Copied nominations have new reference numbers. Ask the nominees whether they still want to stand.',
   ),
   toRepeat: said('去看重新发起的表决', 'Open the new vote'),
   ended: said('结束', 'Ended'),
@@ -181,7 +181,7 @@ export const T = {
   ),
   cancelPetitionNote: said(
     '这次表决是按业主的联名发起的。取消以后还要重新发起，联名的期限不会重算；重新发起以前，业主在联名的页面上看得到取消了。',
-    'This vote was requested by petition, so you will have to start another. The petition’s deadline is unchanged, and its page will show the cancellation.',
+    'This vote was requested by petition, so you will have to start another poll. The petition’s deadline is unchanged, and its page will show the cancellation.',
   ),
   otherSteps: said('退回或取消', 'Go back or cancel'),
   done: said('已完成', 'Done'),
@@ -297,11 +297,11 @@ export const NEXT = {
   reached: said('人数和面积都够了，等投票截止', 'Turnout has reached two thirds'),
   reachedHow: said(
     '截止以前业主还可以投票。多一些人参加，结果更稳妥。',
-    'Owners can vote until the close. A higher turnout makes the result harder to dispute.',
+    'Owners can vote until voting closes. A higher turnout makes the result harder to dispute.',
   ),
   orInvalid: said(
     '到截止时不够三分之二，就不能形成有效决定。',
-    'If turnout is below two thirds at the close, nothing is decided.',
+    'If turnout is below two thirds when voting closes, nothing is decided.',
   ),
   papersOut: said(
     '发出去的纸质选票，登记收回以后才算进来；请提醒业主在截止以前交回。',
@@ -315,12 +315,12 @@ export const NEXT = {
   counting: said('等计票完成', 'Waiting for the count'),
   emptyBoxesHow: said(
     '两位计票人在“收票台”确认每个票箱，逐个扫信封；扫完以后，到“计票”登记开箱。',
-    'Two tellers confirm each box and scan its envelopes. Then they record the opening under “Count paper ballots”.',
+    'Two tellers confirm each box and scan its envelopes. Then they record the box opening under “Count paper ballots”.',
   ),
   toOpening: said('扫完了，去登记开箱', 'Record the box opening'),
   papersHow: said(
     '两位计票人各数一遍，数字一致以后封存。',
-    'Two tellers count separately, and seal the sheet once they agree.',
+    'Two tellers count separately, and seal the tally sheet once their counts match.',
   ),
   waitsForTellers: said('等计票人清点纸质选票', 'Waiting for the tellers to count the paper ballots'),
   demoCounts: said(
@@ -343,5 +343,5 @@ export const NEXT = {
 export const warnOfPeriods = (names: Said): Said =>
   said(
     `不合规定的有：${names.zh}。写明原因可以继续，但业主可以因为程序不对，请求法院撤销决定。`,
-    `These do not meet the rules: ${names.en}. You can proceed with a reason, but owners can ask a court to overturn the decision.`,
+    `These periods do not meet the rules: ${names.en}. You can proceed with a reason, but owners can ask a court to overturn the decision.`,
   );

@@ -27,13 +27,13 @@ const T = {
   heading: said('更正名册上的这一户', 'Correct this flat on the roll'),
   hint: said(
     '面积或业主不改的，那一栏空着。名册已经公示的，公开页上马上标明更正，不用重新公示。已经发出会议公告的表决，业主和面积不变；不记名表决锁定名册以后，还用原来的手机号。',
-    'Leave the area or owners blank to keep them. A published roll shows the correction immediately and does not need to be published again. Polls that have been announced keep their roll, and secret ballots with a locked roll keep their phone numbers.',
+    'Leave the area or owners blank to keep the current values. A published roll shows the correction immediately and does not need to be published again. Polls that have been announced keep their roll, and polls whose voter list is locked keep their phone numbers.',
   ),
   area: said('专有面积（平方米）', 'Area (m²)'),
   owners: said('业主，一行一位', 'Owners, one per line'),
   ownersHint: said(
     '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；名册上已有的人，只写姓名就行。系统会和现在的业主核对，记作您看过一次。',
-    'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. For people already on the roll, the name is enough. Comparing with the current owners is logged as an access.',
+    'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. For people already on the roll, the name is enough. Your list is compared with the current owners, which is logged as access to personal data.',
   ),
   leaveOut: said('这一户不该在名册上，去掉', 'Remove this flat from the roll'),
   reason: said('依据', 'Supporting document'),

@@ -27,7 +27,7 @@ const T = {
   phone: said('新的手机号', 'New number'),
   hint: said(
     '新号码换掉原来的手机号，座机不变。只有已经锁定名册的不记名表决换不了，那一次还用原来的手机号。',
-    'This replaces the old mobile numbers but not landlines. Secret ballots with a locked roll still use the old numbers.',
+    'This replaces the old mobile numbers but not landlines. Polls whose voter list is already locked still use the old numbers.',
   ),
   reason: said('依据', 'Supporting document'),
   reasonHint: said('例：业主本人带身份证来更改', 'For example: the owner came with their ID card'),

@@ -26,7 +26,7 @@ const T = {
   restore: said('恢复', 'Restore'),
   means: said(
     '名册回到这一版的内容，成为新的一版。后来的版本都还在，也可以再恢复。手机号不分版本，每位业主仍用最后登记的号码；名册上的业主换了，手机号就跟着人换。已经发出会议公告的表决不受影响。',
-    'This creates a new version with the same contents. Later versions are kept and can also be restored. Owners keep their most recent phone number, so a flat’s number changes with its owner. Polls that have already been announced are not affected.',
+    'This creates a new version with the same contents. Later versions are kept and can also be restored. Owners keep their most recent phone number, so if a flat’s owner changes, its contact number changes too. Polls that have already been announced are not affected.',
   ),
   reason: said('为什么', 'Reason'),
 };

@@ -85,9 +85,9 @@ export const ORIGINS: Readonly<Record<RollOrigin, Said>> = {
 export const USUAL_REASONS: readonly Said[] = [
   said(
     '已核对权证：一套单独所有，一套和别人共有',
-    'Certificates checked: one flat has a sole owner and the other is jointly owned',
+    'Title deeds checked: one flat has a sole owner and the other is jointly owned',
   ),
-  said('已核对权证：两套的共有人不同', 'Certificates checked: the co-owners differ'),
+  said('已核对权证：两套的共有人不同', 'Title deeds checked: the co-owners differ'),
 ];
 
 /** The name of a version. */
@@ -150,7 +150,7 @@ export const T = {
   why: said('原因', 'Reason'),
   overlapsNote: said(
     '这些业主有一部分人相同，但不是完全相同，所以各算各的票。请核对权证，写下为什么是两票；如果其实是同一批人，请改名册。同一位共有人超过十户的，每户只和下一户核对。',
-    'These voters share some owners but not all, so each has a separate vote. Check the certificates and record the reason. If the owners are actually the same, correct the roll. When more than ten voters share an owner, each is compared only with the next.',
+    'These voters share some owners but not all, so each has a separate vote. Check the title deeds and record the reason. If the owners are actually the same, correct the roll. When more than ten voters share an owner, each is compared only with the next voter in the list.',
   ),
   inBoth: said('两边都有', 'Shared owners:'),
   noOverlap: said('没有这样的业主，不用核对。', 'There is no overlapping ownership to check.'),
@@ -178,7 +178,7 @@ export const F = {
       `The slip goes to this owner’s other flat, which is outside your buildings. Ask the ${chair.en}.`,
     ),
   ),
-  home: said('业主有几套房，只有一张通知单，发到', 'The owner has several units and one slip. It goes to'),
+  home: said('业主有几套房，只有一张通知单，发到', 'The owner has several units and one slip. The slip goes to'),
   chairOnly: withTitles(({ chair }) =>
     said(`通知单丢了？请${chair.zh}在这里补一张。`, `Is the slip lost? The ${chair.en} can replace it here.`),
   ),
@@ -236,10 +236,10 @@ export const F = {
   names: said('姓名', 'Names'),
   purpose: said(
     '您为什么要看？点一下就显示。谁、什么时候、为什么看，都会记下来。',
-    'Choose a reason to see them. Your name, the time and the reason are logged.',
+    'Choose a reason to see the names and phone numbers. Your name, the time and the reason are logged.',
   ),
   noPhone: said('名册上没有电话', 'no phone on the roll'),
-  phoneChanged: said('工作人员登记或更改手机号：', 'number added or changed by staff on'),
+  phoneChanged: said('工作人员登记或更改手机号：', 'phone number added or changed by staff on'),
   lastFour: said('证件尾号', 'ID ends in'),
   guardian: said('监护人', 'guardian'),
   representative: said('表决代表', 'Voting representative:'),

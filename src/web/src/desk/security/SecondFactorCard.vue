@@ -39,7 +39,7 @@ async function setEnabled(on: boolean): Promise<void> {
 const describePhones = (count: number): Said =>
   said(
     `有 ${count} 个账号没有手机号。开启期间，他们下次登录时自己登记。`,
-    `Accounts without a phone number: ${count}. While codes are on, they will be asked to add one when they next sign in.`,
+    `Accounts without a phone number: ${count}. While sign-in codes are on, these users will be asked to add one when they next sign in.`,
   );
 
 const describeApiClients = (logins: readonly string[]): Said =>

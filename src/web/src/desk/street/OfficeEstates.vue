@@ -36,12 +36,12 @@ function describeMove(community: Schema<'Community'>): Said {
   if (findOfficeId(community) === office)
     return said(
       `划出以后，它不属于任何街道，${to}的人马上就看不到它了。`,
-      `The community will have no office, and staff at ${to} will lose access immediately.`,
+      `The community will have no supervising office, and staff at ${to} will lose access immediately.`,
     );
   if (!from)
     return said(
       `${to}的人以后能看到它的业主资料和联名。`,
-      `Staff at ${to} will be able to see its owners’ data and petitions.`,
+      `Staff at ${to} will be able to see this community’s owners’ data and petitions.`,
     );
   return said(
     `从${from}划到${to}。${from}的人马上就看不到它了。`,

@@ -24,7 +24,7 @@ export const T = {
   noEstate: said('还没有小区。', 'No communities yet.'),
   leftOut: said(
     '总览里的公告只有会议公告。其他公告和上门送达有没有逾期，要进小区看。',
-    'This overview does not track deliveries or any notice except the meeting notice. Open a community to see whether those are overdue.',
+    'This overview tracks the meeting notice, but not other notices or slip deliveries. Open a community to see whether those are overdue.',
   ),
   noMatch: said('没有符合的小区。', 'No matching communities.'),
   estate: said('小区', 'Community'),
@@ -45,7 +45,7 @@ export const T = {
   offices: said('街道和区', 'Subdistrict offices and districts'),
   officesHint: said(
     '街道的工作人员只要邀请一次，就是它所有小区的监督人，以后新建的小区也算。区的工作人员监督区里所有街道的小区。',
-    'Subdistrict office staff need only one invitation to supervise all its current and future communities. District staff supervise every community in the district.',
+    'Subdistrict office staff need only one invitation to supervise all of the office’s current and future communities. District staff supervise every community in the district.',
   ),
   newOffice: said('新建街道或区', 'New office'),
   kind: said('是街道还是区？', 'Type of office'),
@@ -62,7 +62,7 @@ export const T = {
   staffHint: withTitles(({ chair }) =>
     said(
       `他们能看到业主的资料和联名的名单。请不要邀请小区的${chair.zh}、业委会委员或物业的人。`,
-      `They can read owners’ data and the names on petitions. Do not invite a community’s ${chair.en}, its committee or its property company.`,
+      `Office staff can read owners’ data and the names on petitions. Do not invite a community’s ${chair.en}, its committee or its property company.`,
     ),
   ),
   invitee: said('邀请谁？', 'Who are you inviting?'),

@@ -9,7 +9,7 @@ export type Scope = 'files' | 'text' | 'everything';
 
 export const SUBJECTS: Readonly<Record<Subject, Said>> = {
   entry: said('公告栏的公告', 'Notice board entry'),
-  list: said('调查、草案或记名表决', 'Survey, draft or recorded vote'),
+  list: said('调查、草案或记名表决', 'Survey, request for comments or recorded vote'),
   comment: said('对草案的意见', 'Comment on a draft'),
   petition: said('联名', 'Petition'),
   issue: said('议事厅的摘要或答复', 'An issue’s summary or reply'),
@@ -34,7 +34,7 @@ export function nameTakeDown({ subject, title, number = 0, kind = 'notice', part
 export const REMAINS: Readonly<Record<Subject, Said>> = {
   entry: said(
     '公告的编号和日期仍然公开。只是写错了的，请发更正。更正前后的几份公告要分别撤下，贴出去的纸请自己收回。',
-    'Its number and date stay public. If it just contains a mistake, post a correction instead. Take down each version separately, and remove any printed copies.',
+    'The notice’s number and date stay public. If it just contains a mistake, post a correction instead. Take down each version separately, and remove any printed copies.',
   ),
   list: said(
     '撤下的是说明的正文和附件。人数、面积和结果仍然公开，还没结束的照常进行。标题和问题只有街道、社区或系统管理员能撤下。',
@@ -42,7 +42,7 @@ export const REMAINS: Readonly<Record<Subject, Said>> = {
   ),
   comment: said(
     '意见和答复的理由都撤下；是否采纳仍然公开。',
-    'The comment and the explanation in the reply are removed. Whether it was adopted stays public.',
+    'The comment and the explanation in the reply are removed. Whether the comment was adopted stays public.',
   ),
   petition: said(
     '只撤下发起人写的话。联名的种类和签名不变，业主可以接着签。这一步不写进操作记录。',
@@ -55,7 +55,7 @@ export const REMAINS: Readonly<Record<Subject, Said>> = {
 export function describeEntryRemains({ origin, content }: BoardEntry): Said {
   const figures = [
     content?.accounts && said('账目的四个数仍然公开。', 'The four figures stay public. '),
-    content?.settlement && said('结算金额和各户的分摊仍然公开。', 'The final sum and its shares stay public. '),
+    content?.settlement && said('结算金额和各户的分摊仍然公开。', 'The final cost and how it is shared stay public. '),
     origin === 'meeting' &&
       said('会议的标题、出席人数和票数仍然公开。', 'The meeting’s title, attendance and votes stay public. '),
   ].find((sentence): sentence is Said => Boolean(sentence));

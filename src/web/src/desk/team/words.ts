@@ -30,7 +30,7 @@ export const T = {
   getsInvitation: said('定下以后，请对方加入', 'You will invite them next'),
   oneSide: said(
     '三个人都来自同一方，难以互相监督。建议换一位。',
-    'All three come from the same side. Consider replacing one, so that they keep each other in check.',
+    'All three people represent the same group. Consider replacing one of them, so that they keep each other in check.',
   ),
   published: said(
     '三人的姓名和分工会写进会议公告。其他成员不用开账号。',
@@ -56,7 +56,7 @@ export const T = {
 
   teamRisk: said(
     '三人中如有两人串通，就可能冒充没参加的业主投票，也能解开单张选票，看到选了谁。',
-    'If two of the three collude, they could vote for absent owners and decrypt individual ballots.',
+    'If two of the three team members collude, they could vote for absent owners and decrypt individual ballots.',
   ),
   teamAdvice: said(
     '想让选票更保密，可以请这三人以外的人（比如律师）保管钥匙。',
@@ -64,7 +64,7 @@ export const T = {
   ),
   votingRisk: said(
     '三人中如有两人串通，就可能冒充没参加的业主投票。',
-    'If two of the three collude, they could vote for absent owners.',
+    'If two of the three team members collude, they could vote for absent owners.',
   ),
   othersAdvice: said(
     '钥匙另请别人保管。业主超过 100 位的小区，建议这样做。',
@@ -72,7 +72,7 @@ export const T = {
   ),
   chairAdvice: said(
     '只用纸质选票，一个人保管钥匙就够了。但他不来，或者丢了钥匙，系统就出不了结果。',
-    'A paper-only poll needs only one key. However, the service cannot produce a result if its holder stays away or loses it.',
+    'A paper-only poll needs only one key. However, the service cannot produce a result if the key holder is absent or loses the key.',
   ),
   soleKeyRisk: said(
     '这次可以用手机投票，钥匙却只由一个人保管：他自己就能解开每一张选票。请改分工。',
@@ -88,7 +88,7 @@ export const T = {
     '请这几位各自登录工作台，照“今天”的提示做：',
     'Ask these people to sign in and follow the task under Today: ',
   ),
-  noKey: said('按这次的分工，您不保管钥匙。', 'You do not keep a key as a member of this poll’s team.'),
+  noKey: said('按这次的分工，您不保管钥匙。', 'You are not one of the key holders on this poll’s team.'),
   openingKey: said('正在打开您的钥匙页面……', 'Opening your trustee page…'),
 } satisfies Record<string, Said>;
 

@@ -17,7 +17,7 @@ export const T = {
   enterNextHint: withTitles(({ chair }) =>
     said(
       `${chair.zh}登记的，要街道/社区确认才生效；街道/社区登记的，业委会还在履职时要${chair.zh}确认。不用确认的马上发布到小区主页，请先核对姓名。`,
-      `A supervisor must confirm the ${chair.en}’s entries. While the committee is active, the ${chair.en} must confirm a supervisor’s. Other entries are published immediately, so check the names first.`,
+      `A supervisor must confirm the ${chair.en}’s entries. While the committee is active, the ${chair.en} must confirm a supervisor’s entries. Other entries are published immediately, so check the names first.`,
     ),
   ),
   replaceWarning: said(
@@ -29,7 +29,7 @@ export const T = {
   officesMayWait: withTitles(({ chair }) =>
     said(
       `延长任期，要街道/社区确认才生效。街道/社区改任期或换主任，业委会还在履职时要${chair.zh}确认。`,
-      `A supervisor must confirm any extension of the term. While the committee is active, the ${chair.en} must confirm a supervisor’s changes to the dates or director.`,
+      `A supervisor must confirm any extension of the term. While the committee is active, the ${chair.en} must confirm a supervisor’s changes to the term dates or to who leads the committee.`,
     ),
   ),
   enterAndPost: said('登记并公告', 'Enter and post'),
@@ -79,7 +79,7 @@ export const T = {
   stair: said('单元', 'Stairwell'),
   flatHint: said(
     '房号可以不填，系统会按姓名在名册里找。名册上对不上的，卖房不会自动发现。',
-    'If you leave the flat blank, the name is looked up on the roll. Without a match, a sale of the flat cannot be detected.',
+    'If you leave the flat blank, the name is looked up on the roll. Without a match, the service cannot detect when the member sells their flat.',
   ),
   save: said('保存', 'Save'),
   addMember: said('登记别处补选的委员', 'Enter the winner of a by-election held elsewhere'),
@@ -88,12 +88,12 @@ export const T = {
   day: said('从哪天起', 'Effective date'),
   leaveBackdated: said(
     '从那天到昨天开过的业委会会议，仍把这位委员算在内，公告会写明。少了这一票就通不过的决定，建议下次开会重新表决。',
-    'Meetings from that day until yesterday still count this member, and the notice says so. Vote again on any resolution that needed their vote.',
+    'This person still counts as a member at meetings held between that date and yesterday, and the notice will explain this. Vote again on any resolution that needed their vote.',
   ),
   leaveEffect: withTitles(({ chair }) =>
     said(
       `变动会马上发布到小区主页，不影响今天以前开过的会。别人替${chair.zh}登记离任的，要等${chair.zh}本人确认；街道、社区登记以后委员不够数的，也要等${chair.zh}确认。`,
-      `The change is published immediately and does not affect past meetings. The ${chair.en} must confirm it first if someone else records their departure, or if a supervisor’s entry would leave too few members.`,
+      `The change is published immediately and does not affect past meetings. The ${chair.en} must confirm it first if someone else records the ${chair.en}’s departure, or if a supervisor’s entry would leave too few members.`,
     ),
   ),
   leaveLinked: said(
@@ -139,7 +139,7 @@ export const T = {
   recallHint: withTitles(({ chair }) =>
     said(
       `罢免要由业主大会表决，每位委员单独一项。被提请罢免的委员不能参与办理。请在 30 天内公示名册，过期本人就可以取消草稿；罢免${chair.zh}的，请街道/社区邀请临时负责人来办。`,
-      `The assembly votes on each member’s recall separately, and that member cannot help run the poll. Publish the roll within 30 days, or they can cancel the draft. To recall the ${chair.en}, ask a supervisor to invite a caretaker.`,
+      `The assembly votes on each member’s recall separately, and that member cannot help run the poll. Publish the roll within 30 days, or that member can cancel the draft poll. To recall the ${chair.en}, ask a supervisor to invite a caretaker.`,
     ),
   ),
   recallWhom: said('提请罢免谁', 'Members to recall'),
@@ -151,7 +151,7 @@ export const T = {
   defence: said('本人的申辩', 'The member’s defence'),
   defenceHint: said(
     '请先通知本人。申辩作为附件和理由一起公开，会议公告以前都可以补上。',
-    'Tell the member first. The defence is published with the grounds, and can be added until the announcement.',
+    'Tell the member first. Their defence is published with the grounds for recall, and can be added until the meeting is announced.',
   ),
   makeDraft: said('建好草稿', 'Create the draft'),
   byElection: said('发起补选', 'Start a by-election'),
@@ -173,7 +173,7 @@ export const T = {
   printNotice: said('打印公告', 'Print the notice (in Chinese)'),
   eventWithdrawn: said(
     '已经公告更正。请到“公告栏”里打印出来张贴。',
-    'The correction is published. Print it from the board and post it.',
+    'The correction is published. Print it from the online notice board and post it.',
   ),
   listNotice: said('任期和分工的公告', 'Notice of term and officers (in Chinese)'),
   withdrawEvent: said('撤销', 'Undo'),
@@ -204,7 +204,7 @@ export const T = {
   toFiling: said('先去备案', 'File it first'),
   saveBundle: said('下载备案包', 'Download the bundle'),
   bundleName: said('备案包.zip', 'filing.zip'),
-  signSheet: said('照着交接单逐项核对，双方签字。', 'Go through the sheet together, and both sign it.'),
+  signSheet: said('照着交接单逐项核对，双方签字。', 'Go through the hand-over sheet together. Both parties then sign it.'),
   printFirstHandOver: said('打印本届上任时的交接单', 'Print this term’s original hand-over sheet (in Chinese)'),
   printHandOver: said('打印交接单', 'Print the hand-over sheet (in Chinese)'),
   handedOver: said('交接完成了，谢谢您。', 'The hand-over is complete. Thank you.'),

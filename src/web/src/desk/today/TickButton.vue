@@ -25,7 +25,7 @@ const T = {
   ),
   petitionNote: said(
     '发出了业主大会的会议通知，才算办完。标为已办只是不再提醒，业主仍然看得到这份联名和期限。',
-    'This is done once the meeting notice has been issued. Marking it only stops the reminder, and owners will still see the petition and its deadline.',
+    'This task is complete once the meeting notice has been issued. Marking it as done only stops the reminder, and owners will still see the petition and its deadline.',
   ),
 };
 const note = computed(() => (line.task.tickable_duty === 'answer_petition' ? T.petitionNote : T.note));

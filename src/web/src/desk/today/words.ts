@@ -36,7 +36,7 @@ export const T = {
   toFiled: said('看以往的表决', 'See past votes'),
   onlyOperator: said(
     '这个小区由它的负责人办理。您是系统管理员，看不到其中的表决。设置街道，请到“系统”。',
-    'This community is managed by its chair. As the operator, you cannot see its votes. To set up subdistrict offices, go to System.',
+    'This community is managed by its chair. As the operator, you cannot see its polls. To set up subdistrict offices, go to System.',
   ),
   newCommunity: said('新建小区', 'New community'),
   noRole: said(

@@ -28,7 +28,7 @@ export const SHARES: Readonly<Record<Usage['today'][number]['share'], Said>> = {
   petitions: said('联名的短信', 'Petition messages'),
   typed_codes: said(
     '发给自填手机号的验证码（联名时自填的也在内）',
-    'Codes to self-entered numbers (including petitions)',
+    'Codes sent to phone numbers that users enter (including petitions)',
   ),
   sign_in: said('工作人员的验证码', 'Codes for staff'),
   operator: said('报警、测试和系统管理员的验证码', 'Alerts, tests and operators’ codes'),

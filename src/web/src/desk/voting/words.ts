@@ -56,7 +56,7 @@ export const T = {
     'The shortfall is for the whole community. The other figures are for your buildings.',
   ),
   mostOpen: said('未投最多的单元', 'Most outstanding votes'),
-  allVoted: said('每个单元都投完了。', 'Every stairwell has voted.'),
+  allVoted: said('每个单元都投完了。', 'Everyone in every stairwell has voted.'),
   canvasser: said('谁上门', 'Canvasser'),
   open: said('未投', 'Left'),
   area: said('面积', 'Area'),
@@ -84,7 +84,7 @@ export const T = {
   remind: said('短信提醒', 'Remind by SMS'),
   remindNote: said(
     '只发给这个单元还没有投、留了手机号的业主，您看不到是谁。三天最多一次；晚上 9 点以后的，早上 8 点发。',
-    'The reminder goes to owners in this stairwell who have a mobile number and have not voted. You cannot see who they are. You can send one every three days. Messages are held between 21:00 and 08:00.',
+    'The reminder goes to owners in this stairwell who have a mobile number and have not voted. You cannot see who they are. You can send a reminder every three days. Messages are held between 21:00 and 08:00.',
   ),
   remindInstead: said(
     '发不了提醒；请张贴投票提醒，或请人上门。',
@@ -96,7 +96,7 @@ export const T = {
   extend: said('延长投票', 'Extend voting'),
   extendNote: said(
     '只能延长一次，不能撤回，所有人都看得到。延长以后请贴出公告。',
-    'You can extend only once. This is public and cannot be undone. Post a notice afterwards.',
+    'You can extend voting only once. The extension is public and cannot be undone. Post a notice afterwards.',
   ),
   newEnd: said('新的截止时间', 'New closing time'),
   extended: said('已经延长。', 'Voting has been extended.'),
@@ -105,7 +105,7 @@ export const T = {
   onlyThisVote: said('业主的手机上是两个号码？', 'Does the phone show two numbers instead?'),
   witnessHow: said(
     '请填业主手机上的两个号码。送通知单的人不能核验同一户。',
-    'Enter the two numbers from the owner’s phone. If you delivered the slip, somebody else has to do this.',
+    'Enter the two numbers shown on the owner’s phone. If you delivered the slip, somebody else has to do this.',
   ),
   showName: said('查看业主姓名', 'Show the owner’s name'),
   compareName: said(
@@ -146,7 +146,7 @@ export function describeForecast(days: number, people: number, missing: number):
   const gap = missing > 0 ? said(`，仍少 ${missing} 人`, `, still ${missing} short`) : said('', '');
   return said(
     `照前 ${days} 天的速度，到截止时约 ${people} 人${gap.zh}。这只是推算，也没有算面积。`,
-    `At the pace of the last ${days} days, about ${people} will vote${gap.en}. This is only an estimate and does not consider area.`,
+    `At the pace of the last ${days} days, about ${people} people will vote${gap.en}. This is only an estimate and does not consider floor area.`,
   );
 }
 
@@ -170,8 +170,8 @@ export const mapSummary = (stairs: number, people: number): Said =>
 export const endsAt = (end: Said): Said => said(`${end.zh} 截止`, `ends ${end.en}`);
 export const enoughStairs = (stairs: number): Said =>
   stairs === 1
-    ? said('这个单元都投了就够', 'This stairwell would be enough')
-    : said(`这 ${stairs} 个单元都投了就够`, `These ${stairs} stairwells would be enough`);
+    ? said('这个单元都投了就够', 'This stairwell would be enough for a quorum')
+    : said(`这 ${stairs} 个单元都投了就够`, `These ${stairs} stairwells would be enough for a quorum`);
 export const otherStairs = (stairs: number): Said => said(`另 ${stairs} 个单元`, `${stairs} more`);
 export const requestedReminders = (people: number): Said =>
   said(
@@ -194,7 +194,7 @@ export const D = {
   ),
   open: said('打开“我的楼栋”', 'Open “My stairwells”'),
   rule: said('要不要在送达时拍照', 'Photos of deliveries'),
-  ruleHint: said('议事规则或街道有要求的才改。', 'Change this only if your rules or the office ask for them.'),
+  ruleHint: said('议事规则或街道有要求的才改。', 'Change this only if your rules or the subdistrict office require photos.'),
   ruleSet: said('已保存。手机下次联网后生效。', 'Saved. Phones update when they next connect.'),
   which: said('查看和打印哪个单元', 'Stairwell to show and print'),
   lists: said('上门名单', 'Visit lists (in Chinese)'),

@@ -11,7 +11,7 @@ export const T = {
   next: said('看下一步做什么', 'See what is next'),
   frozen: said(
     '已经发布会议公告的表决，仍按公告时的名册计算。',
-    'A poll that is already announced keeps the roll that it was announced with.',
+    'Changes to the roll do not affect polls that have already been announced.',
   ),
   question: said('是同一个人吗？', 'Are they the same person?'),
   same: said('是同一个人', 'The same person'),
@@ -19,7 +19,7 @@ export const T = {
   partly: said('有的是同一个人', 'Some are the same person'),
   howToGroup: said(
     '请在上面给同一个人的几套房选同一个组。',
-    'Above, choose the same group for the flats of one person.',
+    'In the list above, put flats that belong to the same person in the same group.',
   ),
   alone: said('单独一人', 'A separate person'),
   samePhone: said('电话相同', 'Same phone'),
@@ -42,5 +42,5 @@ export const describeResult = (people: number): Said =>
 export const chooseRest = (count: number): Said =>
   said(
     `没有相同电话的 ${count} 组，都选“只是同名”`,
-    `Choose “Different people” for the ${count} without a shared phone`,
+    `Choose “Different people” for the ${count} without a shared phone number`,
   );
