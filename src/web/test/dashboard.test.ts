@@ -10,7 +10,7 @@ import { findNextStep } from '../src/desk/road/next-step.ts';
 import type { Progress } from '../src/desk/road/progress.ts';
 import { findRemovedBlocker } from '../src/desk/road/remedies.ts';
 import { isTermTask, type Term } from '../src/desk/term/term.ts';
-import { toLine } from '../src/desk/today/task-line.ts';
+import { toTaskLine } from '../src/desk/today/task-line.ts';
 import { forecastTotals, listDays } from '../src/desk/voting/days.ts';
 import { listLevels } from '../src/desk/voting/heat.ts';
 import { nameBuilding, nameStair } from '../src/desk/words.ts';
@@ -113,7 +113,7 @@ it('a task links to its screen and is coloured by urgency', () => {
     createTask('check_roll', { screen: 'roll/import', poll: 'p', urgency: 'overdue' }),
     createTask('fill_seat', { key: 'fill_seat:e1', screen: 'term' }),
   ];
-  expect(tasks.map((task) => toLine(task, 'c')).map(({ to, tone }) => [to, tone])).toEqual([
+  expect(tasks.map((task) => toTaskLine(task, 'c')).map(({ to, tone }) => [to, tone])).toEqual([
     ['/c/c/p/p/opening', 'warn'],
     ['/c/c/p/p/opening', 'bad'],
     ['/c/c/roll/import', 'bad'],

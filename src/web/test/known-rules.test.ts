@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'smol-toml';
 import { expect, it } from 'vitest';
 import { sourceSaid } from '../src/base/known-rules.ts';
-import { describeTexts, listNotes, PLACES, ruleSetFor } from '../src/desk/office/places.ts';
+import { describeLegalSources, listNotes, PLACES, ruleSetFor } from '../src/desk/office/places.ts';
 import { valueSaid } from '../src/public/items/value.ts';
 
 const FOLDER = new URL('../../../crates/election/src/rules/', import.meta.url);
@@ -64,12 +64,12 @@ it.each(FILES.filter((file) => file !== 'national.toml'))(
     const [head = ''] = readFileSync(new URL(file, FOLDER), 'utf8').split('\nschema');
     const findYears = (text: string): Set<string> => new Set(text.match(/20\d\d/g));
     const { id } = readSet(file) as { id?: string };
-    const texts = describeTexts(id ?? '');
+    const texts = describeLegalSources(id ?? '');
     expect([texts?.zh ?? '', texts?.en ?? ''].map(findYears)).toEqual([findYears(head), findYears(head)]);
   },
 );
 
 it('a jurisdiction whose local rules are withheld uses the national rules', () => {
-  expect(describeTexts('shenzhen')?.zh).toContain('《民法典》2020 年');
-  expect(describeTexts('')).toBeUndefined();
+  expect(describeLegalSources('shenzhen')?.zh).toContain('《民法典》2020 年');
+  expect(describeLegalSources('')).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { nameItem, type BoardItem } from '../src/base/board.ts';
 import { listLines, type NoticeLine, type NoticePart } from '../src/base/notice.ts';
-import { listDoubts } from '../src/desk/notices/doubts.ts';
+import { listLikelyMistakes } from '../src/desk/notices/doubts.ts';
 
 // The real modules read the browser's language and URL.
 vi.mock('../src/base/lang.ts', () => ({}));
@@ -34,7 +34,7 @@ it('warns about a past deadline and a mistyped mobile number, but not about vali
   vi.setSystemTime('2026-03-01T17:00:00Z');
   onTestFinished(() => void vi.useRealTimers());
   const listWarnings = (...texts: string[]): string[] =>
-    listDoubts(texts.map((text) => ({ part: 'body', text }))).map(({ zh }) => zh);
+    listLikelyMistakes(texts.map((text) => ({ part: 'body', text }))).map(({ zh }) => zh);
   expect(listWarnings('请在 2026年3月1日前报名。', '电话：1380431999')).toEqual([
     expect.stringMatching(/3月1日.*已经过了/),
     expect.stringContaining('1380431999 位数不对'),

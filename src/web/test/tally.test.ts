@@ -1,6 +1,6 @@
 /** Tests the staff console's calculations for tellers and the chair. */
 import { expect, it } from 'vitest';
-import { addPapers, findAreaFault, readArea, readMarks, readTotals, type Item } from '../src/desk/papers/tally.ts';
+import { addPapers, findAreaError, readArea, readMarks, readTotals, type Item } from '../src/desk/papers/tally.ts';
 import { rankStairs } from '../src/desk/voting/gap.ts';
 
 const MATTER: Item = { type: 'matter', title: '', text: '', subject: 'other_major', majority: 'ordinary' };
@@ -121,7 +121,7 @@ it('ranks stairwells by whichever is short of the quorum, people or area', () =>
 
 it('an area can be entered only as often as it occurs on valid paper ballots', () => {
   const areas = [8956, 8956, 10219];
-  expect([10291, 10219, 8956].map((area) => findAreaFault(area, areas, [['102.19'], ['89.56']]))).toEqual([
+  expect([10291, 10219, 8956].map((area) => findAreaError(area, areas, [['102.19'], ['89.56']]))).toEqual([
     'unknown',
     'used',
     undefined,

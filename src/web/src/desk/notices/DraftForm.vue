@@ -24,11 +24,11 @@ import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import { W } from '../words.ts';
 import { shareAnswers } from './answers.ts';
-import { listDoubts } from './doubts.ts';
+import { listLikelyMistakes } from './doubts.ts';
 import { freeze } from './freeze.ts';
 import FreezeDialog from './FreezeDialog.vue';
 import GapFields from './GapFields.vue';
-import { fillGaps, listGaps } from './gaps.ts';
+import { fillPlaceholders, listPlaceholders } from './gaps.ts';
 import { GAP, listWarnings, replaceDates, formatToday, splitPlaces } from './known.ts';
 import { PARTS, T } from './words.ts';
 
@@ -103,11 +103,11 @@ watch(
 );
 const today = computed(formatToday);
 
-const gaps = computed(() => listGaps(fields.value.parts));
-const parts = computed(() => fillGaps(fields.value.parts, localDraft.fields.values));
-const doubts = computed(() => listDoubts(parts.value));
-const isUnfilled = computed(() => listGaps(parts.value).length > 0);
-const listLines = (texts: Fields['parts'], { places, from, until }: Fields): string[] =>
+const gaps = computed(() => listPlaceholders(fields.value.parts));
+const parts = computed(() => fillPlaceholders(fields.value.parts, localDraft.fields.values));
+const doubts = computed(() => listLikelyMistakes(parts.value));
+const isUnfilled = computed(() => listPlaceholders(parts.value).length > 0);
+const toTextLines = (texts: Fields['parts'], { places, from, until }: Fields): string[] =>
   [...texts.flatMap(({ text }) => text.split('\n')), ...places.split('\n'), from && `${from} – ${until}`].filter(
     Boolean,
   );
@@ -262,8 +262,8 @@ const discard = (): Promise<void> =>
       <p v-if="gaps.length > 0" class="soft">{{ say(T.draftNote) }}</p>
       <StaleNote
         v-if="theirs"
-        :theirs="listLines(theirs.fields.parts, theirs.fields)"
-        :mine="listLines(parts, fields)"
+        :theirs="toTextLines(theirs.fields.parts, theirs.fields)"
+        :mine="toTextLines(parts, fields)"
         @take="take"
       />
       <FormProblem v-if="problem?.code !== 'stale'" :problem="problem" />

@@ -7,7 +7,7 @@ import type { Versioned } from '../client.ts';
 import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import NoticeText from '../parts/NoticeText.vue';
-import { listDoubts } from './doubts.ts';
+import { listLikelyMistakes } from './doubts.ts';
 import { freeze } from './freeze.ts';
 import { listWarnings } from './known.ts';
 import { T } from './words.ts';
@@ -37,7 +37,7 @@ async function confirm(): Promise<void> {
   >
     <p class="panel warn"><strong>{{ say(T.freezeForever) }}</strong></p>
     <p v-for="warning in listWarnings(own.value)" :key="warning" class="panel warn">{{ warning }}</p>
-    <p v-for="doubt in listDoubts(own.value.parts)" :key="doubt.en" class="panel warn">{{ say(doubt) }}</p>
+    <p v-for="doubt in listLikelyMistakes(own.value.parts)" :key="doubt.en" class="panel warn">{{ say(doubt) }}</p>
     <p v-if="own.value.kind === 'group_formed'" class="panel">{{ say(T.checkGroup) }}</p>
     <p v-else-if="namesPreparatoryGroup({ convener, contact: own.value.parts })" class="panel warn">{{
       say(T.staleContact)

@@ -13,18 +13,18 @@ import NoticeText from '../parts/NoticeText.vue';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import DetourPanel from './DetourPanel.vue';
 import DraftForm from './DraftForm.vue';
-import { findMeetingDue } from './due.ts';
+import { findMeetingNoticeDeadline } from './due.ts';
 import PostingPart from './PostingPart.vue';
 import './notices.css';
-import { findListDetour, REPLACED } from './outdated.ts';
+import { findCandidateListProblem, REPLACED } from './outdated.ts';
 import { mayPost } from './posting.ts';
 import { T } from './words.ts';
 
 const { community, poll, notice } = defineProps<{ community: string; poll: string; notice: string }>();
 const path = { community, poll };
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
-const canEdit = computed(() => isInGroup(place.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
+const canEdit = computed(() => isInGroup(context.community.value));
 
 const noticeQuery = ask(async () => {
   const [versionedNotice, pollDetails] = await Promise.all([
@@ -43,7 +43,12 @@ const noticeQuery = ask(async () => {
   if (!isCurrentMeeting && !isCurrentList) return { versionedNotice, pollDetails, due: undefined, detour: undefined };
 
   const road = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params: { path } }));
-  return { versionedNotice, pollDetails, due: findMeetingDue(pollDetails, road), detour: findListDetour(road) };
+  return {
+    versionedNotice,
+    pollDetails,
+    due: findMeetingNoticeDeadline(pollDetails, road),
+    detour: findCandidateListProblem(road),
+  };
 });
 
 /**

@@ -21,18 +21,18 @@ import { isUnposted } from '../road/warnings.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
 import DetourPanel from './DetourPanel.vue';
-import { findMeetingDue } from './due.ts';
-import { KINDS, timeOf, type Kind } from './kinds.ts';
+import { findMeetingNoticeDeadline } from './due.ts';
+import { KINDS, getNoticeTiming, type Kind } from './kinds.ts';
 import './notices.css';
-import { findListDetour, REPLACED } from './outdated.ts';
+import { findCandidateListProblem, REPLACED } from './outdated.ts';
 import { describePostingDeadline, missingParts, missingPlaces, postedAt, T } from './words.ts';
 
 type Notice = Schema<'Notice'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const place = usePlace();
-const canEdit = computed(() => isInGroup(place.community.value));
+const context = usePlace();
+const canEdit = computed(() => isInGroup(context.community.value));
 const router = useRouter();
 
 const screenQuery = ask(async () => {
@@ -56,8 +56,8 @@ const screenQuery = ask(async () => {
     pollDetails,
     notices,
     warnings: road.warnings,
-    due: findMeetingDue(pollDetails, road),
-    detour: findListDetour(road),
+    due: findMeetingNoticeDeadline(pollDetails, road),
+    detour: findCandidateListProblem(road),
   };
 });
 
@@ -66,7 +66,7 @@ interface NoticeRow {
   readonly kind: Kind | undefined;
   readonly name: Said;
   readonly notice?: Notice;
-  readonly time: ReturnType<typeof timeOf>;
+  readonly time: ReturnType<typeof getNoticeTiming>;
 }
 
 const rows = computed((): readonly NoticeRow[] => {
@@ -78,7 +78,7 @@ const rows = computed((): readonly NoticeRow[] => {
   );
 
   const standardRows = KINDS.filter((kind) => hasElection || !kind.election).flatMap((kind): NoticeRow[] => {
-    const row = { kind, name: nameKind(kind.kind), time: timeOf(kind, pollDetails.state) };
+    const row = { kind, name: nameKind(kind.kind), time: getNoticeTiming(kind, pollDetails.state) };
     const written = notices.filter((notice) => notice.kind === kind.kind);
     // A first assembly may ask for comments on its rules before they are among the questions.
     const isIrrelevant =

@@ -18,10 +18,10 @@ import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import { shareAnswers } from './answers.ts';
-import { listDoubts } from './doubts.ts';
+import { listLikelyMistakes } from './doubts.ts';
 import { freeze } from './freeze.ts';
 import GapFields from './GapFields.vue';
-import { fillGaps, listGaps, type Gap } from './gaps.ts';
+import { fillPlaceholders, listPlaceholders, type Gap } from './gaps.ts';
 import { listWarnings, formatToday, splitPlaces } from './known.ts';
 import { T } from './words.ts';
 
@@ -43,13 +43,15 @@ const { fields } = useDraft(`round/${drafts.map(({ value }) => value.id).join()}
 const places = computed(() => splitPlaces(fields.places));
 
 /** Returns the text to show and save. Notices that are posted together all get today's date. */
-const complete = ({ parts }: Notice): Notice['parts'] =>
-  fillGaps(parts, fields.values).map((part) => (part.part === 'date' ? { ...part, text: formatToday() } : part));
+const fillInParts = ({ parts }: Notice): Notice['parts'] =>
+  fillPlaceholders(parts, fields.values).map((part) =>
+    part.part === 'date' ? { ...part, text: formatToday() } : part,
+  );
 
 /** Each placeholder's field appears next to the first notice that contains it. */
 function listOwnGaps(notice: Notice, index: number): Gap[] {
-  const earlier = listGaps(drafts.slice(0, index).flatMap(({ value }) => value.parts));
-  return listGaps(notice.parts).filter(({ key }) => earlier.every((gap) => gap.key !== key));
+  const earlier = listPlaceholders(drafts.slice(0, index).flatMap(({ value }) => value.parts));
+  return listPlaceholders(notice.parts).filter(({ key }) => earlier.every((gap) => gap.key !== key));
 }
 
 /** Lists the errors that cannot be fixed with the fields on this screen. */
@@ -58,9 +60,9 @@ const listFaults = ({ missing }: Notice): string[] =>
     .filter(({ code, pointer }) => code !== 'part_unfinished' && pointer !== '/places')
     .map(({ text, english }) => say({ zh: text, en: english }));
 
-function listCautions(notice: Notice): string[] {
-  const parts = complete(notice);
-  const cautions = listDoubts(parts);
+function listNoticeWarnings(notice: Notice): string[] {
+  const parts = fillInParts(notice);
+  const cautions = listLikelyMistakes(parts);
   if (notice.kind === 'group_formed') cautions.push(T.checkGroup);
   else if (namesPreparatoryGroup({ convener: poll.convener, contact: parts })) cautions.push(T.staleContact);
   return [...listWarnings(notice), ...cautions.map((caution) => say(caution))];
@@ -70,7 +72,7 @@ async function store(): Promise<Versioned<Notice>[]> {
   const saved: Versioned<Notice>[] = [];
   for (const { value, version } of drafts) {
     const params = { path: { ...path, notice: value.id }, header: { 'If-Match': version } };
-    const body = { parts: complete(value), places: places.value, ...(value.window && { window: value.window }) };
+    const body = { parts: fillInParts(value), places: places.value, ...(value.window && { window: value.window }) };
     saved.push(
       await readVersion(api.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body })),
     );
@@ -91,12 +93,12 @@ const save = (): Promise<void> =>
   });
 
 const form = useTemplateRef<HTMLFormElement>('form');
-const marksEmpty = ref(false);
+const highlightsEmptyFields = ref(false);
 const isRejected = ref(false);
 
 async function finalise(): Promise<void> {
-  marksEmpty.value = true;
-  if (places.value.length === 0 || drafts.some(({ value }) => listGaps(complete(value)).length > 0)) {
+  highlightsEmptyFields.value = true;
+  if (places.value.length === 0 || drafts.some(({ value }) => listPlaceholders(fillInParts(value)).length > 0)) {
     await nextTick();
     form.value?.querySelector<HTMLElement>('.field.wrong input, .field.wrong textarea')?.focus();
     return;
@@ -126,16 +128,16 @@ async function finalise(): Promise<void> {
         :hint="say(T.placesHint)"
         :lines="Math.min(6, places.length + 2)"
         :most="30000"
-        :wrong="marksEmpty && places.length === 0 ? say(T.unfilled) : ''"
+        :wrong="highlightsEmptyFields && places.length === 0 ? say(T.unfilled) : ''"
       />
     </div>
 
     <section v-for="({ value: notice }, index) in drafts" :key="notice.id" class="card">
       <h2>{{ say(nameKind(notice.kind)) }}</h2>
       <p v-for="fault in listFaults(notice)" :key="fault" class="panel bad">{{ fault }}</p>
-      <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="marksEmpty" />
-      <p v-for="caution in listCautions(notice)" :key="caution" class="panel warn">{{ caution }}</p>
-      <NoticeText :kind="notice.kind" :parts="complete(notice)" :relayed-by="notice.relayed_by" />
+      <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="highlightsEmptyFields" />
+      <p v-for="caution in listNoticeWarnings(notice)" :key="caution" class="panel warn">{{ caution }}</p>
+      <NoticeText :kind="notice.kind" :parts="fillInParts(notice)" :relayed-by="notice.relayed_by" />
       <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">{{ say(T.editAlone) }}</RouterLink>
     </section>
 

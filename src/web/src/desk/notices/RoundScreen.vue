@@ -8,7 +8,7 @@ import { api, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { readProgress } from '../road/progress.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
-import { findMeetingDue } from './due.ts';
+import { findMeetingNoticeDeadline } from './due.ts';
 import PostingPart from './PostingPart.vue';
 import './notices.css';
 import { mayPost } from './posting.ts';
@@ -22,9 +22,9 @@ const { community, poll, notices } = defineProps<{
   notices: string;
 }>();
 const ids = notices.split(',');
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
-const canEdit = computed(() => isInGroup(place.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
+const canEdit = computed(() => isInGroup(context.community.value));
 
 const screenQuery = ask(async () => {
   const requests = ids.map((notice) =>
@@ -38,7 +38,7 @@ const screenQuery = ask(async () => {
 
   return {
     pollDetails: progress.poll,
-    due: findMeetingDue(progress.poll, progress.road),
+    due: findMeetingNoticeDeadline(progress.poll, progress.road),
     drafts: all.filter(({ value }) => !value.digest),
     finals: all.map(({ value }) => value).filter(({ digest }) => digest),
   };

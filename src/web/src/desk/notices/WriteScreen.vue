@@ -24,7 +24,7 @@ const {
   kind: string;
 }>();
 const path = { community, poll };
-const place = usePlace();
+const context = usePlace();
 const router = useRouter();
 
 /** Leaves out drafts and notices that were written for an earlier list of candidates. */
@@ -60,7 +60,7 @@ async function findNotice(kind: string): Promise<string | undefined> {
     warnings.some((warning) => warning.notice === kind && warning.code === code);
 
   if (final && hasWarning('notice_unposted')) return final.id;
-  if (!isInGroup(place.community.value)) return final?.id;
+  if (!isInGroup(context.community.value)) return final?.id;
   // A list that was published again needs a new notice.
   return (draft ?? (hasWarning('notice_unwritten') ? undefined : final) ?? (await draftNotice(path, { kind }))).id;
 }

@@ -25,7 +25,7 @@ function findMistypedMobile(text: string): Said[] {
     : [];
 }
 
-export function listDoubts(parts: readonly NoticePart[]): Said[] {
+export function listLikelyMistakes(parts: readonly NoticePart[]): Said[] {
   const text = parts.map((part) => part.text).join('\n');
   return [...findPastDeadline(text), ...findMistypedMobile(text)];
 }

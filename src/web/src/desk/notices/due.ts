@@ -8,7 +8,7 @@ export interface Due {
 }
 
 /** Returns the server's deadline for posting the meeting notice everywhere, so that voting can open as announced. */
-export function findMeetingDue(
+export function findMeetingNoticeDeadline(
   { overrides }: Schema<'Poll'>,
   { state, warnings, plan }: Schema<'PollRoad'>,
 ): Due | undefined {

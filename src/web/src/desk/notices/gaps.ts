@@ -106,16 +106,16 @@ const KNOWN_PLACEHOLDERS: readonly (Gap & { readonly after: string })[] = [
 /** Matches an unnamed placeholder from the server, or a named one from a template. */
 const GAP = /【请填写(?:：([^】]*))?】/g;
 
-function identify(part: string, before: string, name: string | undefined): Gap {
+function identifyPlaceholder(part: string, before: string, name: string | undefined): Gap {
   if (name) return { key: `named/${name}`, label: said(name, name) };
   const known = KNOWN_PLACEHOLDERS.find(({ after }) => after.split('|').some((words) => before.endsWith(words)));
   return known ?? { key: `${part}/${before.length}`, label: PARTS[part] ?? T.text, lines: 3 };
 }
 
 /** Returns the distinct placeholders of a draft, in order of appearance. */
-export function listGaps(parts: readonly NoticePart[]): Gap[] {
+export function listPlaceholders(parts: readonly NoticePart[]): Gap[] {
   const all = parts.flatMap(({ part, text }) =>
-    Array.from(text.matchAll(GAP), (match) => identify(part, text.slice(0, match.index), match[1])),
+    Array.from(text.matchAll(GAP), (match) => identifyPlaceholder(part, text.slice(0, match.index), match[1])),
   );
   return [...new Map(all.map((gap) => [gap.key, gap])).values()];
 }
@@ -127,7 +127,7 @@ function formatValue({ key, isDate }: Gap, values: Readonly<Record<string, strin
 }
 
 /** Fills in the placeholders from `values`. Placeholders without a value are left in place. */
-export function fillGaps<Part extends NoticePart>(
+export function fillPlaceholders<Part extends NoticePart>(
   parts: readonly Part[],
   values: Readonly<Record<string, string>>,
 ): Part[] {
@@ -135,7 +135,7 @@ export function fillGaps<Part extends NoticePart>(
     text.replace(
       GAP,
       (gap: string, name: string | undefined, offset: number) =>
-        formatValue(identify(part, text.slice(0, offset), name), values) || gap,
+        formatValue(identifyPlaceholder(part, text.slice(0, offset), name), values) || gap,
     );
   return parts.map((part) => ({ ...part, text: fill(part) }));
 }

@@ -89,7 +89,10 @@ export const KINDS: readonly Kind[] = [
   {
     kind: 'meeting',
     from: 'announced',
-    why: said('全部贴好并拍了照，投票才能开始', 'Must be posted and photographed at every location before voting can open'),
+    why: said(
+      '全部贴好并拍了照，投票才能开始',
+      'Must be posted and photographed at every location before voting can open',
+    ),
   },
   {
     kind: 'voting_opens',
@@ -136,7 +139,7 @@ export const KINDS: readonly Kind[] = [
 ];
 
 /** Returns whether a notice is due later, is due now, or was due at an earlier stage of the poll. */
-export function timeOf({ from, until = from }: Kind, state: string): 'later' | 'now' | 'past' {
+export function getNoticeTiming({ from, until = from }: Kind, state: string): 'later' | 'now' | 'past' {
   const stateIndex = STATES.indexOf(state);
   if (stateIndex < STATES.indexOf(from)) return 'later';
   return stateIndex <= STATES.indexOf(until) ? 'now' : 'past';

@@ -9,7 +9,7 @@ import { toLocal } from '../local-time.ts';
 export const GAP = chineseOnly('【请填写】');
 
 /** Counts the unfilled placeholders in a text. */
-export const gapsIn = (text: string): number => text.split(GAP).length - 1;
+export const countPlaceholders = (text: string): number => text.split(GAP).length - 1;
 
 /** The service gives each warning twice: in Chinese, then in English. */
 export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>

@@ -9,8 +9,11 @@ const toLocationKey = (name: string): string => toBuildingKey(name.replace(/\.\w
  * empty string for photos that are left over.
  */
 export function matchPlaces(files: readonly string[], places: readonly string[]): string[] {
-  const free = new Set(places);
-  const take = (place: string | undefined): string => (place !== undefined && free.delete(place) ? place : '');
-  const named = files.map(toLocationKey).map((file) => take(places.find((place) => toLocationKey(place) === file)));
-  return named.map((place) => place || take([...free][0]));
+  const unusedLocations = new Set(places);
+  const claimLocation = (place: string | undefined): string =>
+    place !== undefined && unusedLocations.delete(place) ? place : '';
+  const matchedByName = files
+    .map(toLocationKey)
+    .map((file) => claimLocation(places.find((place) => toLocationKey(place) === file)));
+  return matchedByName.map((place) => place || claimLocation([...unusedLocations][0]));
 }

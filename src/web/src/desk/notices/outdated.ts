@@ -9,7 +9,7 @@ export interface Detour {
   readonly path: string;
 }
 
-const LIST_DETOURS: Readonly<Record<string, Detour>> = {
+const CANDIDATE_LIST_PROBLEMS: Readonly<Record<string, Detour>> = {
   nominee_in_doubt: {
     reason: said(
       '有候选人和名册对不上，《候选人公示》先不要贴。',
@@ -32,7 +32,7 @@ export const REPLACED: Detour = {
 };
 
 /** Returns what has to be done before the published candidates can be posted. */
-export function findListDetour({ state, next }: Schema<'PollRoad'>): Detour | undefined {
+export function findCandidateListProblem({ state, next }: Schema<'PollRoad'>): Detour | undefined {
   if (state !== 'candidates_published') return undefined;
-  return next?.blockers.map(({ code }) => LIST_DETOURS[code]).find((detour) => detour !== undefined);
+  return next?.blockers.map(({ code }) => CANDIDATE_LIST_PROBLEMS[code]).find((detour) => detour !== undefined);
 }

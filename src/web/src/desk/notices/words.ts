@@ -47,7 +47,10 @@ export const T = {
     'The voting dates have changed. Discard this draft and start a new one.',
   ),
   places: said('贴在哪里', 'Posting locations'),
-  placesHint: said('每行一个位置，下一份公告会沿用。', 'One location per line. The next notice will reuse these locations.'),
+  placesHint: said(
+    '每行一个位置，下一份公告会沿用。',
+    'One location per line. The next notice will reuse these locations.',
+  ),
   today: said('改成今天', 'Change to today'),
   save: said('保存草稿', 'Save the draft'),
   saved: said('草稿已经保存', 'Draft saved'),
@@ -86,12 +89,18 @@ export const T = {
   ),
   freezePublic: saidIf(
     hasPublicAddress,
-    said('一定稿，所有人在公开页上就能看到全文。', 'Once the notice is final, everybody can read it on the public page.'),
+    said(
+      '一定稿，所有人在公开页上就能看到全文。',
+      'Once the notice is final, everybody can read it on the public page.',
+    ),
     said('定稿以后，请打印、张贴。', 'Once the notice is final, print and post it.'),
   ),
   freezeRead: said('请从头到尾读一遍：', 'Please read it from beginning to end:'),
   freezeBack: said('再改改', 'Keep editing'),
-  frozenNow: said('已经定稿。现在打印、张贴、拍照。', 'The notice is final. Now print it, post it and take the photos.'),
+  frozenNow: said(
+    '已经定稿。现在打印、张贴、拍照。',
+    'The notice is final. Now print it, post it and take the photos.',
+  ),
 
   print: said('打印', 'Print (in Chinese)'),
   printStep: said('一、打印', '1. Print'),

@@ -37,8 +37,8 @@ const detailsQuery = ask(() =>
   read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } })),
 );
 
-const place = usePlace();
-const isSupervisor = computed(() => rolesIn(place.community.value).includes('supervisor'));
+const context = usePlace();
+const isSupervisor = computed(() => rolesIn(context.community.value).includes('supervisor'));
 const FLAT = said('异议针对：', 'Flat concerned: ');
 const ASK_SUPERVISOR = said(
   '这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。',

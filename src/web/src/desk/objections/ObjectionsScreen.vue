@@ -21,12 +21,12 @@ import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const place = usePlace();
-const canAnswer = computed(() => isInGroup(place.community.value));
+const context = usePlace();
+const canAnswer = computed(() => isInGroup(context.community.value));
 
 /** The task from the Today screen provides the deadline and explains which step the open objections block. */
 const task = computed(() =>
-  tasksOf(place.community.value)?.tasks.find((entry) => entry.kind === 'objections' && entry.poll === poll),
+  tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'objections' && entry.poll === poll),
 );
 const states = computed(() => [
   { value: 'open', name: say(T.waiting) },

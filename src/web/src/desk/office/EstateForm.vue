@@ -5,13 +5,13 @@ import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { EstateFields } from './estate.ts';
-import { describeTexts, listNotes, PLACES } from './places.ts';
+import { describeLegalSources, listNotes, PLACES } from './places.ts';
 import { T } from './words.ts';
 
 defineProps<{ wrong: Readonly<Record<string, string>> }>();
 const fields = defineModel<EstateFields>({ required: true });
 const id = useId();
-const legalSources = computed(() => describeTexts(fields.value.rules));
+const legalSources = computed(() => describeLegalSources(fields.value.rules));
 </script>
 
 <template>

@@ -14,8 +14,8 @@ import { T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const router = useRouter();
 const path = { community };
-const place = usePlace();
-const isRehearsal = computed(() => place.community.value?.rehearsal_until !== undefined);
+const context = usePlace();
+const isRehearsal = computed(() => context.community.value?.rehearsal_until !== undefined);
 const runningRehearsal = computed(() => work.value?.communities.find((estate) => estate.rehearsal_of === community));
 
 const { sending, problem, key, send } = useForm();

@@ -22,9 +22,9 @@ import { loadWork, rolesIn, usePlace } from '../work.ts';
 const { community } = defineProps<{ community: string }>();
 const path = { community };
 const retentionQuery = ask(() => read(api.GET('/api/v1/communities/{community}/retention', { params: { path } })));
-const place = usePlace();
+const context = usePlace();
 const mayHold = computed(() =>
-  rolesIn(place.community.value).some((role) => role === 'chair' || role === 'supervisor'),
+  rolesIn(context.community.value).some((role) => role === 'chair' || role === 'supervisor'),
 );
 
 const W = {
@@ -95,7 +95,8 @@ function describeErasure({ kind, title = '', count, of_petitions }: Schema<'Upco
     return said(`${count} 份意见征集、记名表决里的姓名和签名`, `Names and signatures in consultations: ${count}`);
   if (kind === 'roll') return said(`${count} 份旧版名册`, `Older versions of the roll: ${count}`);
   if (kind === 'import') return said(`${count} 份没有导入完的名册文件`, `Unfinished roll imports: ${count}`);
-  if (kind === 'issue') return said(`议事厅 ${count} 个问题的原文和照片`, `Descriptions and photos of reported issues: ${count}`);
+  if (kind === 'issue')
+    return said(`议事厅 ${count} 个问题的原文和照片`, `Descriptions and photos of reported issues: ${count}`);
   return said(`${count} 份处理过的业主登记`, `Processed registrations: ${count}`);
 }
 

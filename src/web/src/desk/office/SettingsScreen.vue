@@ -11,13 +11,13 @@ import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const asked = ask(() => readVersion(api.GET('/api/v1/communities/{community}', { params: { path: { community } } })));
-const place = usePlace();
+const context = usePlace();
 </script>
 
 <template>
   <h1 class="unseen">{{ say(T.settings) }}</h1>
-  <p v-if="place.community.value?.group_until" class="panel"
-    >{{ say(T.until) }} <strong>{{ say(dayNamed(place.community.value.group_until)) }}</strong></p
+  <p v-if="context.community.value?.group_until" class="panel"
+    >{{ say(T.until) }} <strong>{{ say(dayNamed(context.community.value.group_until)) }}</strong></p
   >
   <AskedPart v-slot="{ value }" :asked="asked"><SettingsForm :community="community" :own="value" /></AskedPart>
 </template>

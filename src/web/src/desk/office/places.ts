@@ -182,7 +182,7 @@ const findJurisdiction = (chosen: string): Jurisdiction | undefined => PLACES.fi
 export const ruleSetFor = (chosen: string): string => (findJurisdiction(chosen)?.isHeldBack ? NATIONAL : chosen);
 
 /** Describes the laws behind a jurisdiction's rule set. Returns undefined if none is chosen. */
-export function describeTexts(chosen: string): Said | undefined {
+export function describeLegalSources(chosen: string): Said | undefined {
   const texts = findJurisdiction(ruleSetFor(chosen))?.texts;
   return (
     texts &&
@@ -195,13 +195,15 @@ export function describeTexts(chosen: string): Said | undefined {
 
 /** Lists the notes for the chosen jurisdiction, and for the one in the address if it differs. */
 export function listNotes(chosen: string, address: string): Said[] {
-  const named = PLACES.find((place) => place.value !== chosen && place.address?.some((name) => address.includes(name)));
-  const other = named?.isHeldBack
-    ? named.note
-    : named && chosen
+  const addressJurisdiction = PLACES.find(
+    (place) => place.value !== chosen && place.address?.some((name) => address.includes(name)),
+  );
+  const other = addressJurisdiction?.isHeldBack
+    ? addressJurisdiction.note
+    : addressJurisdiction && chosen
       ? said(
-          `地址像是在${named.name.zh}，请看是不是该选它。`,
-          `The address seems to be in ${named.name.en}; check your choice.`,
+          `地址像是在${addressJurisdiction.name.zh}，请看是不是该选它。`,
+          `The address seems to be in ${addressJurisdiction.name.en}; check your choice.`,
         )
       : undefined;
   return [findJurisdiction(chosen)?.note, other].filter((note) => note !== undefined);

@@ -11,14 +11,14 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { serviceNow } from '../../base/service.ts';
 import { moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
-import { readServing } from '../people/staff.ts';
+import { readAppointedStaff } from '../people/staff.ts';
 import { tell } from '../told.ts';
 import { COLON } from '../words.ts';
 import { hasLapsedIn, loadWork, rolesIn, usePlace } from '../work.ts';
-import { keepLinks } from './links.ts';
+import { rememberTrusteeLinks } from './links.ts';
 import OpeningDialog from './OpeningDialog.vue';
 import PointsPart from './PointsPart.vue';
-import { onPaper, readPreparation, stepsOf, type StepName } from './steps.ts';
+import { countPaperSlips, readPreparation, listPreparationSteps, type StepName } from './steps.ts';
 import TrusteesDialog from './TrusteesDialog.vue';
 import TrusteesPart from './TrusteesPart.vue';
 import VotersDialog from './VotersDialog.vue';
@@ -28,9 +28,9 @@ import './opening.css';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const router = useRouter();
 const preparation = ask(() => readPreparation(community, poll));
-const steps = computed(() => (preparation.value ? stepsOf(preparation.value) : []));
-const place = usePlace();
-const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
+const steps = computed(() => (preparation.value ? listPreparationSteps(preparation.value) : []));
+const context = usePlace();
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 
 /** Once voting has begun, the only remaining action is printing slips. */
 const isBeforeVoting = computed(() =>
@@ -38,8 +38,8 @@ const isBeforeVoting = computed(() =>
     preparation.value?.poll.state ?? '',
   ),
 );
-const hasLapsed = computed(() => hasLapsedIn(place.community.value, poll));
-const tellers = ask(async () => (await readServing(community, poll)).filter(({ role }) => role === 'teller'));
+const hasLapsed = computed(() => hasLapsedIn(context.community.value, poll));
+const tellers = ask(async () => (await readAppointedStaff(community, poll)).filter(({ role }) => role === 'teller'));
 const needsTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
 
 const openDialog = ref<StepName>();
@@ -60,7 +60,7 @@ async function finishStep(step: StepName): Promise<void> {
 }
 
 function saveTrusteeLinks(links: readonly Schema<'TrusteeLink'>[]): void {
-  keepLinks(poll, links);
+  rememberTrusteeLinks(poll, links);
   void finishStep('trustees');
 }
 
@@ -169,8 +169,8 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
           <p>{{
             say(
               N.slips(
-                sum(value.stairs, onPaper),
-                sum(value.stairs, (stair) => onPaper(stair) - stair.waiting),
+                sum(value.stairs, countPaperSlips),
+                sum(value.stairs, (stair) => countPaperSlips(stair) - stair.waiting),
               ),
             )
           }}</p>

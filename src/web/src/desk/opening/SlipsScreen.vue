@@ -14,7 +14,7 @@ import SheetView from '../parts/SheetView.vue';
 import TestPage from '../parts/TestPage.vue';
 import { nameStair } from '../words.ts';
 import ReprintDialog from './ReprintDialog.vue';
-import { onPaper, readStairs } from './steps.ts';
+import { countPaperSlips, readStairs } from './steps.ts';
 import { S } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
@@ -24,7 +24,7 @@ const slipsQuery = ask(async () => {
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     readStairs(community, poll),
   ]);
-  return { contact: details.contact, stairs: stairs.filter((stair) => onPaper(stair) > 0) };
+  return { contact: details.contact, stairs: stairs.filter((stair) => countPaperSlips(stair) > 0) };
 });
 
 /** The service does not track which stairwells have been printed, so the browser tab remembers them. */
@@ -109,8 +109,8 @@ function reprint(numbers: number[]): Promise<void> {
             <tbody>
               <tr v-for="stair in stairs" :key="nameOf(stair)">
                 <td>{{ say(nameStair(stair)) }}</td>
-                <td class="number">{{ onPaper(stair) }}</td>
-                <td class="number">{{ onPaper(stair) - stair.waiting }}</td>
+                <td class="number">{{ countPaperSlips(stair) }}</td>
+                <td class="number">{{ countPaperSlips(stair) - stair.waiting }}</td>
                 <td>
                   <button
                     type="button"

@@ -60,7 +60,7 @@ const namesakes = computed(() =>
     candidates.value?.some((candidate) => removeSpaces(candidate) === removeSpaces(typed)),
   ),
 );
-const warnOfCandidates = (names: readonly string[]): Said =>
+const formatCandidateWarning = (names: readonly string[]): Said =>
   said(
     `“${names.join('、')}”和候选人同名。是同一个人的，请换一位：候选人不应保管开票的钥匙。`,
     'A trustee has the same name as a candidate. If they are the same person, choose someone else. Candidates should not hold a key.',
@@ -145,7 +145,7 @@ const describeThreshold = (count: number) => said(`${count} 位`, `${count} of t
         }}</button
       >
     </fieldset>
-    <p v-if="namesakes.length > 0" class="panel warn" role="alert">{{ say(warnOfCandidates(namesakes)) }}</p>
+    <p v-if="namesakes.length > 0" class="panel warn" role="alert">{{ say(formatCandidateWarning(namesakes)) }}</p>
     <p v-if="enteredNames.length === 1 || enteredNames.length === 2" class="panel warn">{{
       say(enteredNames.length === 1 ? T.oneNote : T.twoNote)
     }}</p>

@@ -21,7 +21,7 @@ import { session } from '../session.ts';
 import { readTeam } from '../team/team.ts';
 import { T as TEAM } from '../team/words.ts';
 import { tell } from '../told.ts';
-import { handIn, linkOf, makeLink } from './links.ts';
+import { uploadTrusteeFile, linkOf, makeLink } from './links.ts';
 import type { Trustees } from './steps.ts';
 import { askTrustee, type Task } from './trustee-words.ts';
 import { T } from './words.ts';
@@ -44,7 +44,7 @@ const emit = defineEmits<{ changed: [] }>();
 /** Trustees on the team open their page from their own account, so they need no link. */
 const team = ask(async () => (await readTeam(community, poll)).filter((member) => member.is_trustee));
 const isTeam = computed(() => Boolean(team.value?.length));
-const ownPlace = computed(() => team.value?.find(({ account }) => account === session.me?.id)?.place);
+const ownTrusteeNumber = computed(() => team.value?.find(({ account }) => account === session.me?.id)?.place);
 watch(
   () => table,
   () => team.again(),
@@ -53,7 +53,7 @@ watch(
 const boardFor = (place: number) => boardOf({ poll, title, place, table }, count);
 const board = computed(() => boardFor(0));
 
-function taskOf(trustee: Colleague): Task | undefined {
+function findPendingTask(trustee: Colleague): Task | undefined {
   if (count?.stage === 'signing') return trustee.signature ? undefined : count.stage;
   if (count?.stage === 'decrypting') return trustee.shared ? undefined : count.stage;
   return ([1, 2, 3] as const)[owedRound(board.value, trustee) - 1];
@@ -61,7 +61,7 @@ function taskOf(trustee: Colleague): Task | undefined {
 
 const rows = computed(() =>
   board.value.trustees.map((trustee) => {
-    const task = taskOf(trustee);
+    const task = findPendingTask(trustee);
     const completedLabel = trustee.shared
       ? STANDINGS.shared
       : trustee.signature
@@ -99,17 +99,17 @@ useRepeat(
 );
 
 /** The position of the trustee whose reminder is expanded, or 0 for none. */
-const expandedPlace = ref(0);
+const expandedTrusteeNumber = ref(0);
 const { sending, problem, wrong, send } = useForm();
 const uploadFile = (trustee: Colleague, input: HTMLInputElement): Promise<void> =>
   send(async () => {
     const [file] = input.files ?? [];
-    const task = taskOf(trustee);
+    const task = findPendingTask(trustee);
     // The same file can be chosen again after a mistake.
     input.value = '';
     if (!file || !task) return;
 
-    await handIn(community, poll, trustee.place, task, file);
+    await uploadTrusteeFile(community, poll, trustee.place, task, file);
     tell(said(`收下了${trustee.name}的文件`, `Received ${trustee.name}’s file`));
     emit('changed');
   });
@@ -162,7 +162,7 @@ const saveRoundLabel = computed(() =>
       <strong lang="zh-CN">{{ trustee.name }}</strong>
       <span :class="trustee.task ? 'tag' : 'is-good'">{{ say(trustee.status) }}</span>
       <RouterLink
-        v-if="trustee.task && trustee.place === ownPlace"
+        v-if="trustee.task && trustee.place === ownTrusteeNumber"
         class="small-button"
         :to="linkTo('team/key', community, poll)"
         >{{
@@ -173,13 +173,13 @@ const saveRoundLabel = computed(() =>
         <button
           type="button"
           class="small-button"
-          :aria-expanded="expandedPlace === trustee.place"
-          @click="expandedPlace = expandedPlace === trustee.place ? 0 : trustee.place"
+          :aria-expanded="expandedTrusteeNumber === trustee.place"
+          @click="expandedTrusteeNumber = expandedTrusteeNumber === trustee.place ? 0 : trustee.place"
           >{{
-            say(expandedPlace === trustee.place ? T.hide : T.words)
+            say(expandedTrusteeNumber === trustee.place ? T.hide : T.words)
           }}</button
         >
-        <div v-if="expandedPlace === trustee.place" class="panel">
+        <div v-if="expandedTrusteeNumber === trustee.place" class="panel">
           <p v-if="!trustee.hasLink" class="panel warn">{{ say(T.linkMissing) }}</p>
           <p class="words">{{ trustee.words }}</p>
           <CopyButton class="button" :class="{ main: trustee.hasLink || trustee.task !== 1 }" :text="trustee.words">{{

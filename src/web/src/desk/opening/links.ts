@@ -31,7 +31,7 @@ function storeLinks(poll: string, links: Links): void {
 export const linkOf = (poll: string, place: number): string | undefined => listLinks(poll)[place];
 
 /** Stores the links of newly appointed trustees, replacing any earlier links. */
-export function keepLinks(poll: string, links: readonly Schema<'TrusteeLink'>[]): void {
+export function rememberTrusteeLinks(poll: string, links: readonly Schema<'TrusteeLink'>[]): void {
   storeLinks(poll, Object.fromEntries(links.map(({ place, link }) => [place, link])));
 }
 
@@ -47,7 +47,13 @@ export async function makeLink(community: string, poll: string, place: number): 
 }
 
 /** Submits a file produced by the trustee page or the command-line tool. */
-export async function handIn(community: string, poll: string, place: number, task: Task, file: File): Promise<void> {
+export async function uploadTrusteeFile(
+  community: string,
+  poll: string,
+  place: number,
+  task: Task,
+  file: File,
+): Promise<void> {
   // Email clients may append a newline, which is not part of the message.
   const text = (await file.text()).trimEnd();
   if (text.startsWith('age-encryption')) throw new Refused('key_file', say(KEY_FILE_WARNING));

@@ -67,7 +67,7 @@ export async function readStairs(community: string, poll: string): Promise<reado
 }
 
 /** Counts the slips that need printing, which excludes those sent by SMS. */
-export const onPaper = (stair: Schema<'SlipsOfStair'>): number =>
+export const countPaperSlips = (stair: Schema<'SlipsOfStair'>): number =>
   stair.in_person + stair.household + stair.letterbox + stair.post + stair.waiting;
 
 export type StepName = 'trustees' | 'voters' | 'points' | 'keys' | 'opening' | 'slips';
@@ -79,7 +79,7 @@ export interface Step {
   readonly status: StepStatus;
 }
 
-export function stepsOf({ poll, trustees, voters, opening, stairs }: Preparation): readonly Step[] {
+export function listPreparationSteps({ poll, trustees, voters, opening, stairs }: Preparation): readonly Step[] {
   const announced = poll.state === 'announced';
   const steps: Step[] = [
     { name: 'trustees', status: trustees ? 'done' : 'now' },

@@ -19,7 +19,7 @@ const { isOpened, isAgreed } = defineProps<{
   isAgreed: boolean;
 }>();
 defineEmits<{ refresh: [] }>();
-const place = usePlace();
+const context = usePlace();
 const stages = computed(() => [
   { name: T.open, isDone: isOpened },
   { name: T.count, isDone: isAgreed },
@@ -44,7 +44,7 @@ const OTHER_TASKS = [
         ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
       >
     </section>
-    <section v-if="rolesIn(place.community.value).includes('chair')" class="card">
+    <section v-if="rolesIn(context.community.value).includes('chair')" class="card">
       <header><h2>{{ say(T.meanwhile) }}</h2></header>
       <ul class="lines">
         <li>{{ say(T.trustees) }}</li>

@@ -36,7 +36,7 @@ async function findOnlyBox(): Promise<string | undefined> {
   return confirmedSeals.value.length === 1 ? confirmedSeals.value[0]?.box : undefined;
 }
 
-const { verdicts, unsent, sendWaiting, add } = useScans(params.path, reload, findOnlyBox);
+const { verdicts, unsent, sendQueuedScans, add } = useScans(params.path, reload, findOnlyBox);
 
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
@@ -136,7 +136,7 @@ function record(): void {
     </form>
     <p v-if="unsent.length > 0" class="panel bad" role="alert">
       {{ say(isClockDoubted ? T.awaitsClock : T.unsent) }}{{ unsent.join(', ') }}
-      <button type="button" class="small-button" @click="sendWaiting().then(() => input?.focus())">{{
+      <button type="button" class="small-button" @click="sendQueuedScans().then(() => input?.focus())">{{
         say(T.retry)
       }}</button>
     </p>

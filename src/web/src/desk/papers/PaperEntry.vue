@@ -8,7 +8,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { service } from '../../base/service.ts';
 import { NEXT } from '../road/words.ts';
 import { playVerdict } from './sound.ts';
-import { findAreaFault, listQuestions, readArea, readMarks, type Item, type Paper } from './tally.ts';
+import { findAreaError, listQuestions, readArea, readMarks, type Item, type Paper } from './tally.ts';
 import { allEntered, answersHint, candidatesHint, paperNumber, T } from './words.ts';
 
 const { items, areas } = defineProps<{
@@ -41,7 +41,7 @@ function checkArea(text: string): Said | undefined {
   const area = readArea(text);
   if (!area) return T.badArea;
 
-  const found = findAreaFault(
+  const found = findAreaError(
     area,
     areas,
     papers.value.filter((_, index) => index !== position.value),

@@ -8,7 +8,7 @@ import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read } from '../client.ts';
-import { onPaper } from '../opening/steps.ts';
+import { countPaperSlips } from '../opening/steps.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import SheetView from '../parts/SheetView.vue';
@@ -31,7 +31,7 @@ const stairs = ask(async () => {
   const unknown = doors.filter((door) => door.is_owner_unknown);
   return slips.map((stair) => {
     const skipped = unknown.filter((door) => door.building === stair.building && door.stair === stair.stair);
-    return { ...stair, voters: onPaper(stair) + stair.sent + stair.not_sent + stair.without - skipped.length };
+    return { ...stair, voters: countPaperSlips(stair) + stair.sent + stair.not_sent + stair.without - skipped.length };
   });
 });
 const sheet = shallowRef<string>();

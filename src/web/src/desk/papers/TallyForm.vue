@@ -12,7 +12,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
 import type { Draft } from '../draft.ts';
 import type { CountFields } from './count-draft.ts';
-import { listLines } from './lines.ts';
+import { listTallyRows } from './lines.ts';
 import PaperEntry from './PaperEntry.vue';
 import { addPapers, readCount, readTotals, type Item } from './tally.ts';
 import { askForUnused, BALANCE, explainUnused, T } from './words.ts';
@@ -47,7 +47,7 @@ const counted = computed(() =>
     ? { totals: addPapers(items, fields.papers), unreadable: [] as string[] }
     : readTotals(items, fields.totals),
 );
-const questions = computed(() => listLines(items, counted.value.totals));
+const questions = computed(() => listTallyRows(items, counted.value.totals));
 const differs = (pointer: string): boolean =>
   papers.differences.some((difference) => `${difference}/`.startsWith(`${pointer}/`));
 const differing = computed(() =>

@@ -4,11 +4,11 @@ import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { withTitles } from '../../base/titles.ts';
-import { readServing } from '../people/staff.ts';
+import { readAppointedStaff } from '../people/staff.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const names = ask(async () =>
-  (await readServing(community, poll)).filter(({ role }) => role === 'teller').map(({ name }) => name),
+  (await readAppointedStaff(community, poll)).filter(({ role }) => role === 'teller').map(({ name }) => name),
 );
 const TELLERS = said('计票人：', 'Tellers: ');
 const TOO_FEW = withTitles(({ chair }) =>

@@ -11,7 +11,7 @@ interface Line {
 }
 
 /** Lists the lines for each question: the valid, blank and invalid totals, followed by the options. */
-export function listLines(items: readonly Item[], totals: readonly Counted[]): { title: string; lines: Line[] }[] {
+export function listTallyRows(items: readonly Item[], totals: readonly Counted[]): { title: string; lines: Line[] }[] {
   const questions = items.flatMap(listQuestions);
   return totals.map(({ valid, blank, invalid, options }, index) => {
     const { title = '', names } = questions[index] ?? {};

@@ -15,6 +15,6 @@ export function usePapers(community: string, poll: string) {
     return { details, papers };
   });
 
-  const place = usePlace();
-  return { params, asked, isTeller: computed(() => rolesIn(place.community.value).includes('teller')) };
+  const context = usePlace();
+  return { params, asked, isTeller: computed(() => rolesIn(context.community.value).includes('teller')) };
 }

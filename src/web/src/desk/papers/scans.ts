@@ -89,7 +89,7 @@ export function useScans(
     }
   }
 
-  async function sendWaiting(): Promise<void> {
+  async function sendQueuedScans(): Promise<void> {
     if (sending.value) return;
 
     sending.value = true;
@@ -106,16 +106,16 @@ export function useScans(
     if (fields.waiting.length === 0) await onRecorded();
   }
 
-  watch(isClockDoubted, (isDoubted) => isDoubted || sendWaiting());
+  watch(isClockDoubted, (isDoubted) => isDoubted || sendQueuedScans());
 
   return {
     verdicts,
     /** Serials that could not be sent. */
     unsent: computed(() => (sending.value ? [] : fields.waiting.map(({ serial }) => serial))),
-    sendWaiting,
+    sendQueuedScans,
     add: (scan: Omit<Scan, 'key'>): void => {
       fields.waiting.push({ ...scan, key: randomKey() });
-      void sendWaiting();
+      void sendQueuedScans();
     },
   };
 }

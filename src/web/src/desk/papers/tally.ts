@@ -19,14 +19,14 @@ export interface Question {
   readonly names: readonly string[] | undefined;
 }
 
-const numbered = (names: readonly string[]): string[] => names.map((name, index) => `${index + 1} ${name}`);
+const prefixWithNumbers = (names: readonly string[]): string[] => names.map((name, index) => `${index + 1} ${name}`);
 
 export function listQuestions(item: Item): Question[] {
   if (item.type === 'matter') return [{ title: item.title, names: undefined }];
   if (item.type === 'choice')
-    return [{ title: item.title, names: numbered([...item.offers.map(({ name }) => name), ...NONE_ABSTAIN]) }];
+    return [{ title: item.title, names: prefixWithNumbers([...item.offers.map(({ name }) => name), ...NONE_ABSTAIN]) }];
 
-  const names = numbered(item.candidates.map(({ name }) => name));
+  const names = prefixWithNumbers(item.candidates.map(({ name }) => name));
   return item.vote === 'each'
     ? names.map((name) => ({ title: `${item.title} ${name}`, names: undefined }))
     : [{ title: item.title, names }];
@@ -47,7 +47,7 @@ export function readArea(text: string): number | undefined {
  * Checks an entered area against the `areas` of the valid ballots. Returns `unknown` if no ballot has that area, and
  * `used` if all such ballots are already among the `others` entered.
  */
-export function findAreaFault(
+export function findAreaError(
   area: number,
   areas: readonly number[],
   others: readonly Paper[],

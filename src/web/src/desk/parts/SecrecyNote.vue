@@ -25,11 +25,11 @@ watch(
   () => emit('ready'),
 );
 
-const SMALL_ESTATE = said(
+const SMALL_COMMUNITY_WARNING = said(
   '业主人数少，依法公布的合计可能显示出部分住户的选择。',
   'With so few owners, the legally required totals may reveal how some households voted.',
 );
-const MAY_SHOW = said('从合计可能推算出个别住户的选择。', 'The totals may reveal how some households voted.');
+const DISCLOSURE_WARNING = said('从合计可能推算出个别住户的选择。', 'The totals may reveal how some households voted.');
 const ADVICE = {
   before: said('请不要向业主保证“绝对保密”。', 'Do not promise owners complete secrecy.'),
   voting: said(
@@ -57,7 +57,7 @@ function describe(secrecy: Answer<'/api/v1/communities/{community}/polls/{poll}/
       `${entitled.voters} 位业主中，${unique} 位的面积与别人都不同。`,
       `${unique} of ${entitled.voters} owners have a unique floor area.`,
     );
-    return [entitled.few ? SMALL_ESTATE : TOTALS_MAY_SHOW, ...(unique > 0 ? [areas] : [])];
+    return [entitled.few ? SMALL_COMMUNITY_WARNING : TOTALS_MAY_SHOW, ...(unique > 0 ? [areas] : [])];
   }
 
   const exposed = (secrecy.electronic.exposed ?? 0) + (secrecy.paper.exposed ?? 0);
@@ -68,12 +68,12 @@ function describe(secrecy: Answer<'/api/v1/communities/{community}/polls/{poll}/
         `The totals reveal how at least ${exposed} of the voters voted on an item, for example because it was unanimous.`,
       ),
     ];
-  return describeChannels(secrecy).length > 0 ? [MAY_SHOW] : [];
+  return describeChannels(secrecy).length > 0 ? [DISCLOSURE_WARNING] : [];
 }
 
 const sentences = computed((): Said[] => {
   if (secrecyQuery.value) return describe(secrecyQuery.value);
-  return secrecyQuery.problem && stage !== 'voting' ? [stage === 'before' ? TOTALS_MAY_SHOW : MAY_SHOW] : [];
+  return secrecyQuery.problem && stage !== 'voting' ? [stage === 'before' ? TOTALS_MAY_SHOW : DISCLOSURE_WARNING] : [];
 });
 const text = computed(() => {
   const all = [...sentences.value, isPaperOnly ? PAPER_ONLY_ADVICE[stage] : ADVICE[stage]];

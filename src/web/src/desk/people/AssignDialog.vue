@@ -8,7 +8,7 @@ import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
 import { labelled, W } from '../words.ts';
 import BuildingTicks from './BuildingTicks.vue';
-import { assign, buildingsInWords, isSame, readStaff, type Colleague } from './staff.ts';
+import { assign, formatBuildingList, isSame, readStaff, type Colleague } from './staff.ts';
 import { T } from './words.ts';
 
 const { community, colleague, buildings, others } = defineProps<{
@@ -66,7 +66,7 @@ async function save(): Promise<void> {
   >
     <p v-if="conflictingBuildings" class="panel warn" role="alert"
       >{{ say(T.stale) }} {{ say(T.now) }}{{
-        conflictingBuildings.length > 0 ? say(buildingsInWords(conflictingBuildings)) : say(T.alone)
+        conflictingBuildings.length > 0 ? say(formatBuildingList(conflictingBuildings)) : say(T.alone)
       }}</p
     >
     <BuildingTicks v-model="selectedBuildings" :label="say(T.where)" :buildings="buildings" :others="others" />

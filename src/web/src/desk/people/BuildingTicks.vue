@@ -4,7 +4,7 @@ import { computed, useId } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { nameBuilding } from '../words.ts';
-import { buildingsInWords, canvassersOf, isSame, unassigned, type Colleague } from './staff.ts';
+import { formatBuildingList, canvassersOf, isSame, unassigned, type Colleague } from './staff.ts';
 import { T } from './words.ts';
 
 const {
@@ -59,7 +59,7 @@ const listCanvassers = (name: string): string =>
     >
       <template v-if="unassignedBuildings.length > 0"
         >{{ say(T.unassigned)
-        }}<strong>{{ say(buildingsInWords(unassignedBuildings.map((building) => building.name))) }}</strong></template
+        }}<strong>{{ say(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong></template
       >
       <template v-else>✓ {{ say(T.allAssigned) }}</template>
     </p>

@@ -25,7 +25,7 @@ import InviteDialog from './InviteDialog.vue';
 import PersonDialog from './PersonDialog.vue';
 import {
   becomeChair,
-  buildingsInWords,
+  formatBuildingList,
   grantable,
   readCompany,
   readInvitations,
@@ -38,13 +38,13 @@ import { JOBS, T } from './words.ts';
 import './people.css';
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
-const ownRoles = computed(() => rolesIn(place.community.value));
+const context = usePlace();
+const ownRoles = computed(() => rolesIn(context.community.value));
 const hasRole = (...roles: readonly Role[]): boolean => roles.some((role) => ownRoles.value.includes(role));
 const grantableRoles = computed(() => grantable(ownRoles.value));
 /** Subdistrict office staff can invite chairs but cannot revoke roles. */
 const invitableRoles = computed(() =>
-  place.community.value?.office_staff
+  context.community.value?.office_staff
     ? [...new Set(['chair' as const, ...grantableRoles.value])]
     : grantableRoles.value,
 );
@@ -171,7 +171,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
     </div>
     <p v-if="unassignedBuildings.length > 0" class="panel warn"
       >{{ say(T.unassigned)
-      }}<strong>{{ say(buildingsInWords(unassignedBuildings.map((building) => building.name))) }}</strong></p
+      }}<strong>{{ say(formatBuildingList(unassignedBuildings.map((building) => building.name))) }}</strong></p
     >
 
     <section v-if="open.length > 0" class="card job">
@@ -182,7 +182,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
             <strong v-if="invitation.name" lang="zh-CN">{{ invitation.name }}</strong>
             <span v-else class="soft">{{ say(T.unnamed) }}</span>
             <p
-              >{{ say(ROLES[invitation.role as Role]) }} {{ say(buildingsInWords(invitation.buildings)) }} ·
+              >{{ say(ROLES[invitation.role as Role]) }} {{ say(formatBuildingList(invitation.buildings)) }} ·
               {{ say(T.until) }}
               {{ say(moment(invitation.expires_at)) }}</p
             >
@@ -214,7 +214,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
               <strong lang="zh-CN">{{ person.name }}</strong> <small>{{ person.login }}</small>
               <p v-if="person.property_staff">{{ say(T.property) }}</p>
               <template v-if="role === 'canvasser'">
-                <p v-if="person.buildings.length > 0">{{ say(buildingsInWords(person.buildings)) }}</p>
+                <p v-if="person.buildings.length > 0">{{ say(formatBuildingList(person.buildings)) }}</p>
                 <div v-else class="complaint">{{ say(T.noBuildings) }}</div>
               </template>
             </div>
@@ -257,7 +257,7 @@ const withdraw = ({ id }: Invitation): Promise<void> =>
     <InviteDialog
       v-if="isInviting"
       :community="community"
-      :community-name="place.community.value?.name ?? ''"
+      :community-name="context.community.value?.name ?? ''"
       :roles="invitableRoles"
       :buildings="buildings"
       :staff="staff"

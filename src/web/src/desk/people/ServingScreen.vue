@@ -16,14 +16,14 @@ import VerdictCard from '../term/VerdictCard.vue';
 import { tell } from '../told.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import { ROLES } from '../words.ts';
-import { buildingsInWords, readServing, readStaff, type Colleague } from './staff.ts';
+import { formatBuildingList, readAppointedStaff, readStaff, type Colleague } from './staff.ts';
 import { JOBS, T } from './words.ts';
 import './people.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const place = usePlace();
+const context = usePlace();
 const staffQuery = ask(async () => {
-  const [staff, serving] = await Promise.all([readStaff(community), readServing(community, poll)]);
+  const [staff, serving] = await Promise.all([readStaff(community), readAppointedStaff(community, poll)]);
   const barred = new Set(staff.filter((person) => person.property_staff).map((person) => person.account));
   const appointed = new Set(serving.map((person) => `${person.account} ${person.role}`));
   return { staff, barred, appointed };
@@ -49,9 +49,9 @@ const roleGroups = computed((): readonly RoleGroup[] => {
   });
 });
 
-const COUNTED = ['counted', 'published', 'final', 'filed', 'cancelled'];
-const hasEnded = computed(() => COUNTED.includes(place.poll.value?.state ?? ''));
-const mayAppoint = computed(() => rolesIn(place.community.value).includes('chair') && !hasEnded.value);
+const ENDED_STATES = ['counted', 'published', 'final', 'filed', 'cancelled'];
+const hasEnded = computed(() => ENDED_STATES.includes(context.poll.value?.state ?? ''));
+const mayAppoint = computed(() => rolesIn(context.community.value).includes('chair') && !hasEnded.value);
 /** The error message for each failed change, keyed by account and role. */
 const errors = reactive(new Map<string, string>());
 const busy = ref(false);
@@ -144,7 +144,7 @@ const summary = computed(() => {
             />
             <span><strong lang="zh-CN">{{ person.name }}</strong> <small>{{ person.login }}</small></span>
           </label>
-          <span v-if="role === 'canvasser'" class="soft apart">{{ say(buildingsInWords(person.buildings)) }}</span>
+          <span v-if="role === 'canvasser'" class="soft apart">{{ say(formatBuildingList(person.buildings)) }}</span>
           <span v-if="barred.has(person.account)" class="complaint apart">{{ say(T.property) }}</span>
           <span v-if="errors.has(keyOf(person))" class="complaint apart" role="alert"
             >✗ {{ errors.get(keyOf(person)) }}</span

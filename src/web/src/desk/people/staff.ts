@@ -89,7 +89,7 @@ export const unassigned = (
 /** Shortens a numbered building's name to its number, and leaves other names unchanged. */
 const toShortName = (name: string): string =>
   /^[0-9a-z]+$/.test(toBuildingKey(name)) ? toBuildingKey(name).toUpperCase() : name.trim();
-export const buildingsInWords = (names: readonly string[]): Said =>
+export const formatBuildingList = (names: readonly string[]): Said =>
   listed(names.map((name) => nameBuilding(toShortName(name))));
 
 /** Assigns buildings to a canvasser and returns the assignment's new version. */
@@ -110,7 +110,7 @@ export async function assign(
 }
 
 /** Loads the tellers and canvassers appointed for a poll. */
-export const readServing = (community: string, poll: string) =>
+export const readAppointedStaff = (community: string, poll: string) =>
   readWhole((cursor) =>
     read(
       api.GET('/api/v1/communities/{community}/polls/{poll}/staff', {

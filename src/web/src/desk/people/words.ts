@@ -128,7 +128,9 @@ export const T = {
   none: said('这个小区还没有这样的人。请先邀请。', 'Nobody has this role yet.'),
   toPeople: said('去邀请人员', 'Invite somebody first'),
   counted: said('已经计票，人员不能再改。', 'Staff cannot be changed after the count.'),
-  chairNames: withTitles(({ chair }) => said(`由${chair.zh}指定。`, `The ${chair.en} appoints tellers and canvassers.`)),
+  chairNames: withTitles(({ chair }) =>
+    said(`由${chair.zh}指定。`, `The ${chair.en} appoints tellers and canvassers.`),
+  ),
   otherRoles: said('其他身份…', 'Other roles…'),
   servingRule: said('没有指定的人，这次不能做什么？', 'Which tasks need an appointment?'),
   servingHint: said(

@@ -21,7 +21,7 @@ import SignatureTable from './SignatureTable.vue';
 import { citePetition, POLL_TITLE, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
+const context = usePlace();
 const petitionsQuery = ask(() =>
   read(api.GET('/api/v1/communities/{community}/petitions', { params: { path: { community } } })),
 );
@@ -32,11 +32,11 @@ const handedInCount = computed(
 
 /** Returns the id of the active poll that was started in response to a petition. */
 const findPoll = ({ id }: Petition): string | undefined =>
-  tasksOf(place.community.value)?.polls.find(({ petition }) => petition === id)?.id;
+  tasksOf(context.community.value)?.polls.find(({ petition }) => petition === id)?.id;
 
 /** Finds the tasks that remind the committee to start a poll, which is due weeks before the petition's deadline. */
 const findTasks = ({ id }: Petition): Task[] =>
-  tasksOf(place.community.value)?.tasks.filter(
+  tasksOf(context.community.value)?.tasks.filter(
     ({ kind, subject }) => kind === 'begin_for_petition' && subject === id,
   ) ?? [];
 
@@ -74,7 +74,7 @@ function callAssembly(petition: Petition): void {
             say(may_read_names ? T.toQuestions : T.toPoll)
           }}</RouterLink
         >
-        <template v-else-if="!may_read_names && isInGroup(place.community.value)">
+        <template v-else-if="!may_read_names && isInGroup(context.community.value)">
           <RouterLink
             v-if="petition.cancelled_poll"
             class="button"

@@ -5,9 +5,9 @@ import { said, type Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import { moment } from '../calendar.ts';
-import { readServing } from '../people/staff.ts';
+import { readAppointedStaff } from '../people/staff.ts';
 import CallbackList from './CallbackList.vue';
-import { describeDue, UNPROVEN, WAYS, type VoterRequest } from './words.ts';
+import { describeDue, UNVERIFIED_REQUEST_WARNING, REQUEST_LABELS, type VoterRequest } from './words.ts';
 
 const { community, poll, request, isOpen, needsDelivery, isTeller, seesStaff } = defineProps<{
   community: string;
@@ -51,7 +51,7 @@ const T = {
 };
 
 const servingQuery = ask(async () =>
-  request.wants === 'paper' && !isTeller && seesStaff ? await readServing(community, poll) : [],
+  request.wants === 'paper' && !isTeller && seesStaff ? await readAppointedStaff(community, poll) : [],
 );
 const tellers = computed(() =>
   (servingQuery.value ?? []).filter(({ role }) => role === 'teller').map(({ name }) => name),
@@ -69,10 +69,10 @@ const lastStep = computed(() =>
   </div>
   <div v-else class="panel warn">
     <p>
-      <strong>{{ say(T.asked) }}{{ request.ways.map((way) => say(WAYS[way])).join(' · ') }}</strong>
+      <strong>{{ say(T.asked) }}{{ request.ways.map((way) => say(REQUEST_LABELS[way])).join(' · ') }}</strong>
     </p>
     <p>{{ say(describeDue(moment(request.due))) }}</p>
-    <p v-if="!request.with_slip">{{ say(UNPROVEN) }}</p>
+    <p v-if="!request.with_slip">{{ say(UNVERIFIED_REQUEST_WARNING) }}</p>
     <p v-if="request.ways.includes('slip')">{{ say(T.slip) }}</p>
     <p v-if="request.wants === 'paper'">{{ say(isTeller ? T.issue : T.onlyTellers) }}</p>
     <p v-if="tellers.length > 0">{{ say(T.tellers(tellers)) }}</p>

@@ -19,15 +19,15 @@ import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { loadWork, usePlace } from '../work.ts';
 import CallbackList from './CallbackList.vue';
-import { describeDue, UNPROVEN, WAYS, type VoterRequest } from './words.ts';
+import { describeDue, UNVERIFIED_REQUEST_WARNING, REQUEST_LABELS, type VoterRequest } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
 const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/voter-requests', { params: { path, query } }));
 
-const place = usePlace();
-const acceptsRequests = computed(() => ['announced', 'open'].includes(place.poll.value?.state ?? ''));
+const context = usePlace();
+const acceptsRequests = computed(() => ['announced', 'open'].includes(context.poll.value?.state ?? ''));
 
 /** Incremented to reload the list. */
 const reloadCount = ref(0);
@@ -91,7 +91,10 @@ const T = {
           <span class="tile warn minor"><AppIcon :icon="request.wants === 'paper' ? Mail : QrCode" /></span>
           <div class="grow">
             <strong>{{ say(room(request)) }} <span lang="zh-CN">{{ request.name }}</span></strong>
-            <p>{{ request.ways.map((way) => say(WAYS[way])).join(' · ') }} · {{ say(moment(request.since)) }}</p>
+            <p
+              >{{ request.ways.map((way) => say(REQUEST_LABELS[way])).join(' · ') }} ·
+              {{ say(moment(request.since)) }}</p
+            >
             <p>{{ say(describeDue(moment(request.due))) }}</p>
             <CallbackList
               v-if="request.ways.some((way) => way !== request.wants)"
@@ -99,7 +102,7 @@ const T = {
               :poll="poll"
               :request="request.id"
             />
-            <strong v-if="!request.with_slip" class="is-warn small">{{ say(UNPROVEN) }}</strong>
+            <strong v-if="!request.with_slip" class="is-warn small">{{ say(UNVERIFIED_REQUEST_WARNING) }}</strong>
             <div v-if="closingId === request.id" class="panel warn" role="alert">
               <p>{{ say(T.finishWarning) }}</p>
               <button type="button" class="small-button" :disabled="sending" @click="closeRequest(request)">{{

@@ -3,7 +3,7 @@ import type { RowOf } from '../../base/asked.ts';
 
 export type VoterRequest = RowOf<'/api/v1/communities/{community}/polls/{poll}/voter-requests'>;
 
-export const WAYS: Readonly<Record<VoterRequest['ways'][number], Said>> = {
+export const REQUEST_LABELS: Readonly<Record<VoterRequest['ways'][number], Said>> = {
   slip: said('要补一张通知单', 'requested a new slip'),
   paper: said('要纸质选票', 'requested a paper ballot'),
   sms: said('人在外地，要短信通知单', 'is away and requested a slip by SMS'),
@@ -11,7 +11,7 @@ export const WAYS: Readonly<Record<VoterRequest['ways'][number], Said>> = {
   proxy: said('人在外地，要委托别人', 'is away and wants to appoint a proxy'),
 };
 
-export const UNPROVEN = said(
+export const UNVERIFIED_REQUEST_WARNING = said(
   '这种申请谁都能填，不一定是本人。请先向业主核实。',
   'Anyone can submit this kind of request. Check with the owner first.',
 );

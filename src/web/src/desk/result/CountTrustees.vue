@@ -9,8 +9,8 @@ import { rolesIn, usePlace } from '../work.ts';
 
 const { community, count } = defineProps<{ community: string; count: Schema<'CountShown'> }>();
 defineEmits<{ changed: [] }>();
-const place = usePlace();
-const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
+const context = usePlace();
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const trustees = ask(() =>
   read(
     api.GET('/api/v1/communities/{community}/polls/{poll}/trustees', {

@@ -43,8 +43,8 @@ const resultQuery = ask(async () => {
   return { progress, count, counted: isCounted(state) ? await readResult(poll) : undefined };
 });
 
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
 const tiedItem = computed(() => resultQuery.value?.counted && tiedElection(resultQuery.value.counted.result));
 
 const resultLines = computed(() => {

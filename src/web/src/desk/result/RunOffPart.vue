@@ -16,8 +16,8 @@ const { poll, result } = defineProps<{ poll: Schema<'Poll'>; result: Result }>()
 const undecided = computed(() =>
   result.certified.items.flatMap((item) => (item.type === 'choice' && item.run_off.length > 0 ? [item] : [])),
 );
-const place = usePlace();
-const mayStart = computed(() => poll.state !== 'counted' && rolesIn(place.community.value).includes('chair'));
+const context = usePlace();
+const mayStart = computed(() => poll.state !== 'counted' && rolesIn(context.community.value).includes('chair'));
 const isOpen = ref(false);
 
 const router = useRouter();

@@ -50,8 +50,8 @@ const tieBreak = ask(async () => {
 });
 
 const { ties } = item.readings.by_rule;
-const place = usePlace();
-const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
+const context = usePlace();
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const openDialog = ref<'announce' | 'seed' | 'revote'>();
 
 function showLot(): void {

@@ -49,7 +49,10 @@ export const RUN_OFF = {
   heading: said('没有选出，可以进行第二轮表决', 'No option won. You can hold a run-off'),
   among: said('进入第二轮的：', 'In the run-off: '),
   afterPublishing: withTitles(({ chair }) =>
-    said(`先公布这一轮的结果，再由${chair.zh}发起。`, `The ${chair.en} can start the run-off once this result is published.`),
+    said(
+      `先公布这一轮的结果，再由${chair.zh}发起。`,
+      `The ${chair.en} can start the run-off once this result is published.`,
+    ),
   ),
   chairOnly: withTitles(({ chair }) => said(`由${chair.zh}发起。`, `The ${chair.en} can start the run-off.`)),
   begin: said('发起第二轮表决', 'Start the run-off'),

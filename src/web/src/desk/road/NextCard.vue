@@ -27,9 +27,9 @@ const { progress, line } = defineProps<{
 defineEmits<{ done: [] }>();
 defineSlots<{ /** Additional text. */ default?(): unknown; buttons?(): unknown; beside?(): unknown }>();
 
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
-const communityTasks = computed(() => tasksOf(place.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
+const communityTasks = computed(() => tasksOf(context.community.value));
 const next = computed(() =>
   findNextStep(
     progress,

@@ -42,15 +42,15 @@ import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const progressQuery = ask(async () => (await Promise.all([readProgress(community, poll), loadTasks(community)]))[0]);
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
 const isChair = computed(() => roles.value.includes('chair'));
 const state = computed(() => progressQuery.value?.road.state ?? '');
 
-const tasks = computed(() => listTasks(place.community.value, (task) => task.poll === poll));
+const tasks = computed(() => listTasks(context.community.value, (task) => task.poll === poll));
 const topTask = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const otherTasks = computed(() => tasks.value.filter((line) => line !== topTask.value));
-const hasLapsed = computed(() => hasLapsedIn(place.community.value, poll));
+const hasLapsed = computed(() => hasLapsedIn(context.community.value, poll));
 const awaitsNotice = computed(() => topTask.value?.task.kind === 'post_cancellation');
 
 /** The next step's blockers, except those already covered by a task on this screen. */
@@ -89,7 +89,7 @@ const earlyStep = computed(() => {
 const milestones = computed(() => {
   const pollTasks = tasks.value.map(({ task }) => task);
   return progressQuery.value
-    ? listDates(progressQuery.value.poll, progressQuery.value.road, pollTasks, place.community.value?.group_until)
+    ? listDates(progressQuery.value.poll, progressQuery.value.road, pollTasks, context.community.value?.group_until)
         .milestones
     : [];
 });
@@ -100,17 +100,17 @@ const petitionWarning = computed(() =>
 );
 
 const answersPetition = computed(
-  () => tasksOf(place.community.value)?.polls.find(({ id }) => id === poll)?.petition !== undefined,
+  () => tasksOf(context.community.value)?.polls.find(({ id }) => id === poll)?.petition !== undefined,
 );
 
-const EARLIER = ['draft', 'roll_published', 'nominating'] as const;
+const REVERTIBLE_STATES = ['draft', 'roll_published', 'nominating'] as const;
 const earlier = computed(() => {
   const stops: string[] = progressQuery.value?.road.stops.map((stop) => stop.state) ?? [];
   const currentIndex = stops.indexOf(state.value);
   const announced = stops.indexOf('announced');
   return currentIndex >= announced
     ? []
-    : EARLIER.filter((stage) => stops.includes(stage) && stops.indexOf(stage) < currentIndex);
+    : REVERTIBLE_STATES.filter((stage) => stops.includes(stage) && stops.indexOf(stage) < currentIndex);
 });
 const cancellable = computed(() => isCancellable(state.value));
 
@@ -134,7 +134,7 @@ function findRemedyLink(code: string): string | undefined {
 /** The time of the next scheduled event: nominations closing, or voting opening or closing. */
 const nextEventAt = computed(() => {
   const details = progressQuery.value?.poll;
-  if (state.value === 'nominating') return place.poll.value?.until;
+  if (state.value === 'nominating') return context.poll.value?.until;
   return state.value === 'announced'
     ? details?.meeting?.opens
     : details && state.value === 'open'
@@ -173,7 +173,7 @@ async function finishDialog(): Promise<void> {
     <h1 class="unseen" lang="zh-CN">{{ progress.poll.title }}</h1>
     <PageActions
       ><GroupPostButton
-        :post="writePollPost(progress, { tasks: tasksOf(place.community.value)?.tasks })"
+        :post="writePollPost(progress, { tasks: tasksOf(context.community.value)?.tasks })"
       /></PageActions
     >
     <div class="card road-card"><RoadStrip :progress="progress" /></div>

@@ -13,14 +13,14 @@ import { tasksOf, usePlace } from '../work.ts';
 import { dayFrom, findFilingDay, findPeriodStart, nameDay } from './dates.ts';
 import { isCounted, type Progress } from './progress.ts';
 import './road.css';
-import { aboutDay, STOPS, T } from './words.ts';
+import { formatApproximateDay, STOPS, T } from './words.ts';
 
 const { progress, brief = false } = defineProps<{
   progress: Progress;
   /** Hides the minor stages, unless the poll is currently in one. */
   brief?: boolean;
 }>();
-const place = usePlace();
+const context = usePlace();
 const MINOR_STAGES = ['draft', 'closed', 'final'];
 /** Old dates include the year so that they are not mistaken for this year's. */
 const isOld = (at: string | undefined): boolean => at !== undefined && serviceNow() - Date.parse(at) > 300 * DAY;
@@ -39,7 +39,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
     (state === 'open' && progress.road.state !== 'cancelled' ? meeting?.opens : undefined);
 
   if (state === 'open' && progress.road.expected_start)
-    return aboutDay(short(nameDay(dayFrom(progress.road.expected_start))));
+    return formatApproximateDay(short(nameDay(dayFrom(progress.road.expected_start))));
   if (at && state === 'open' && progress.road.start_delayed)
     return said(`原定${short(day(at)).zh}`, `was ${short(day(at)).en}`);
   if (at) return isOld(at) ? day(at) : short(day(at));
@@ -47,7 +47,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
   const stage = progress.road.plan.find((planned) => planned.state === (state === 'closed' ? 'open' : state));
   // After the count, the filing deadline comes from the filing task, if it exists yet.
   const filingDay = isCounted(progress.road.state)
-    ? findFilingDay(id, tasksOf(place.community.value)?.tasks ?? [])
+    ? findFilingDay(id, tasksOf(context.community.value)?.tasks ?? [])
     : stage?.until;
   const plannedDay = state === 'closed' ? stage?.until : stage?.from;
   const date = state === 'filed' ? filingDay : plannedDay;
@@ -63,7 +63,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
 
   const label = short(nameDay(dayFrom(date)));
   if (stage?.provisional) return said(`暂定${label.zh}`, `${label.en}?`);
-  if (state !== 'filed') return aboutDay(label);
+  if (state !== 'filed') return formatApproximateDay(label);
 
   // The filing deadline depends on the date of the count, so it is an estimate until then.
   const limit = said(`${label.zh}前`, `by ${label.en}`);

@@ -24,7 +24,7 @@ const next = computed(() => progress.road.next);
 const name = computed(() => (next.value && findStepWords(next.value)?.name) ?? T.next);
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
 const isOpen = ref(false);
-const place = usePlace();
+const context = usePlace();
 
 /**
  * The service cannot check the preparatory group's deadline without its formation date. In that case, show a reminder
@@ -32,7 +32,7 @@ const place = usePlace();
  */
 const reminder = computed(() => {
   const isUnchecked =
-    progress.poll.convener === 'preparatory_group' && place.community.value?.group_until === undefined;
+    progress.poll.convener === 'preparatory_group' && context.community.value?.group_until === undefined;
   const reminders = [describeModels(progress.poll.items), isUnchecked ? T.groupLimitUnchecked : undefined].flatMap(
     (words) => words ?? [],
   );

@@ -9,7 +9,7 @@ import { listed } from '../words.ts';
 import { withShortDays } from './dates.ts';
 import './road.css';
 import { describeWarning, type Warning } from './warnings.ts';
-import { T, warnOfPeriods } from './words.ts';
+import { T, formatShortPeriodsWarning } from './words.ts';
 
 const {
   warnings,
@@ -43,7 +43,7 @@ const otherWarnings = computed(() => warnings.filter((warning) => !against.inclu
         ><AppIcon :icon="TriangleAlert" /><b>{{ say(withShortDays(said(refusal, refusal))) }}</b></li
       >
       <li v-if="shortened.length > 0" class="is-warn"
-        ><AppIcon :icon="TriangleAlert" />{{ say(warnOfPeriods(listed(shortened))) }}</li
+        ><AppIcon :icon="TriangleAlert" />{{ say(formatShortPeriodsWarning(listed(shortened))) }}</li
       >
       <li v-if="reminder" class="is-warn"><AppIcon :icon="Info" />{{ say(reminder) }}</li>
       <li v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0" class="passed"

@@ -15,7 +15,7 @@ import { dayNamed } from '../calendar.ts';
 import { METHOD, explainMethod } from '../items/voting-method.ts';
 import { linkTo } from '../link.ts';
 import { toLocal } from '../local-time.ts';
-import { gapsIn } from '../notices/known.ts';
+import { countPlaceholders } from '../notices/known.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
@@ -252,7 +252,7 @@ const submit = (): Promise<void> =>
           <template v-if="hasNotice(next.action)">
             <h3>{{ say(T.noticeLater) }}</h3>
             <ol class="checklist">
-              <li v-if="notice?.some(({ text }) => gapsIn(text) > 0)">{{ say(T.noticeGaps) }}</li>
+              <li v-if="notice?.some(({ text }) => countPlaceholders(text) > 0)">{{ say(T.noticeGaps) }}</li>
               <li>{{ say(T.noticeFinal) }}</li>
               <li>{{ say(T.noticeHang) }}</li>
             </ol>

@@ -7,7 +7,7 @@ import type { Schema } from '../../base/asked.ts';
 import { area, people } from '../../base/figures.ts';
 import { service } from '../../base/service.ts';
 import type { Role } from '../screen.ts';
-import { nameDoers } from '../today/words.ts';
+import { formatResponsibleRoles } from '../today/words.ts';
 import { subtract } from '../voting/gap.ts';
 import type { Task } from '../work.ts';
 import { withShortDays } from './dates.ts';
@@ -85,15 +85,17 @@ function describePendingStep(next: Schema<'NextStep'>, poll: Schema<'Poll'>, rol
       next.action === 'make_final'
         ? NEXT.waitsForFinal
         : said(`等公示期满，再${name.zh}`, `After the period: ${name.en.toLowerCase()}`);
-    const onlyWaits = blockers.every(({ until }) => until) && next.action !== 'open';
-    const heading = onlyWaits ? waitingHeading : said(`还不能${name.zh}`, `Not yet: ${name.en.toLowerCase()}`);
-    const lines = onlyWaits
+    const isBlockedOnlyByTime = blockers.every(({ until }) => until) && next.action !== 'open';
+    const heading = isBlockedOnlyByTime
+      ? waitingHeading
+      : said(`还不能${name.zh}`, `Not yet: ${name.en.toLowerCase()}`);
+    const lines = isBlockedOnlyByTime
       ? [NEXT.mayObject, ...(step ? [NEXT.early] : []), T.howDaysCount]
       : blockers.map(({ words }) => toSentence(words));
-    const stepName = onlyWaits ? said(`提前${name.zh}`, `${name.en} early`) : overrideLabel;
+    const stepName = isBlockedOnlyByTime ? said(`提前${name.zh}`, `${name.en} early`) : overrideLabel;
     const links =
       next.action === 'make_final' ? [TO_RESULT] : toList.map((link) => ({ ...link, name: stepName ?? link.name }));
-    return { heading, lines, links, step, stepName, isWait: onlyWaits || !isInGroup };
+    return { heading, lines, links, step, stepName, isWait: isBlockedOnlyByTime || !isInGroup };
   }
 
   if (next.action === 'open') {
@@ -234,7 +236,7 @@ export function findNextStep(
   if (awaited)
     return {
       heading: awaited.title,
-      lines: [toSentence(awaited.hint), toSentence(nameDoers(awaited.roles))],
+      lines: [toSentence(awaited.hint), toSentence(formatResponsibleRoles(awaited.roles))],
       links: [],
       isWait: true,
       ...secondaryStep,

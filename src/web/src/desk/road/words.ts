@@ -227,7 +227,7 @@ export const T = {
 } satisfies Record<string, Said>;
 
 /** Marks a date as an estimate. */
-export const aboutDay = ({ zh, en }: Said): Said => said(`约${zh}`, `c. ${en}`);
+export const formatApproximateDay = ({ zh, en }: Said): Said => said(`约${zh}`, `c. ${en}`);
 export const votingEnds = (time: Said): Said => said(`投票 ${time.zh} 截止`, `Voting ends ${time.en}`);
 export const postBy = (day: Said): Said =>
   said(
@@ -340,7 +340,7 @@ export const NEXT = {
 } satisfies Record<string, Said>;
 
 // 最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释, article 12.
-export const warnOfPeriods = (names: Said): Said =>
+export const formatShortPeriodsWarning = (names: Said): Said =>
   said(
     `不合规定的有：${names.zh}。写明原因可以继续，但业主可以因为程序不对，请求法院撤销决定。`,
     `These periods do not meet the rules: ${names.en}. You can proceed with a reason, but owners can ask a court to overturn the decision.`,

@@ -13,7 +13,7 @@ import ListFrame from '../parts/ListFrame.vue';
 import { readWhole } from '../whole.ts';
 import { linkToFlat } from './flats.ts';
 import RollTabs from './RollTabs.vue';
-import { FACETS, T, USES, versionName } from './words.ts';
+import { CHANGED_FIELD_LABELS, T, USES, versionName } from './words.ts';
 
 const { community, version } = defineProps<{ community: string; version: string }>();
 const route = useRoute();
@@ -97,7 +97,7 @@ const describeUnit = (unit: Schema<'UnitShown'>): string =>
                       ? say(T.added)
                       : !change.after
                         ? say(T.removed)
-                        : change.facets.map((facet) => say(FACETS[facet])).join(' · ')
+                        : change.facets.map((facet) => say(CHANGED_FIELD_LABELS[facet])).join(' · ')
                   }}</td>
                   <td>{{ change.before ? describeUnit(change.before) : '–' }}</td>
                   <td>{{ change.after ? describeUnit(change.after) : '–' }}</td>

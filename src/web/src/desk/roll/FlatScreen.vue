@@ -43,8 +43,8 @@ async function showCorrection(): Promise<void> {
   revision.value += 1;
 }
 
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
 const hasRole = (...wanted: readonly Role[]): boolean => wanted.some((role) => roles.value.includes(role));
 </script>
 

@@ -7,9 +7,9 @@ import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
-const mayImport = computed(() => isInGroup(place.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
+const mayImport = computed(() => isInGroup(context.community.value));
 </script>
 
 <template>

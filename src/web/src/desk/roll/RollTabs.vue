@@ -9,7 +9,7 @@ import { T } from './words.ts';
 import './roll.css';
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
+const context = usePlace();
 
 const TABS = [
   { path: '', name: T.flats, hiddenFrom: ['auditor'] },
@@ -21,7 +21,7 @@ const TABS = [
 ] as const;
 
 const tabs = computed(() => {
-  const roles = rolesIn(place.community.value);
+  const roles = rolesIn(context.community.value);
   return TABS.filter(({ hiddenFrom }) =>
     roles.some((role) => role !== 'operator' && !(hiddenFrom as readonly Role[]).includes(role)),
   );

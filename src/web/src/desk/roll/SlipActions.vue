@@ -14,7 +14,7 @@ import CodesOnlyNote from '../parts/CodesOnlyNote.vue';
 import SheetView from '../parts/SheetView.vue';
 import { tell } from '../told.ts';
 import ReasonDialog from './ReasonDialog.vue';
-import { printSlip, takeBack, type PrintedSlip, type Slip } from './slips.ts';
+import { printSlip, retractDelivery, type PrintedSlip, type Slip } from './slips.ts';
 import { F, LOSSES } from './words.ts';
 
 const { community, poll, slip } = defineProps<{
@@ -125,7 +125,7 @@ const recordHandOver = (serial: string): Promise<void> =>
     isSheetOpen.value = false;
     sheet.value = undefined;
     tell(F.handedTold, async () => {
-      await takeBack(path, id, 'other');
+      await retractDelivery(path, id, 'other');
       emit('changed');
     });
     emit('changed');

@@ -7,9 +7,9 @@ import { moment } from '../calendar.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
 import ReasonDialog from './ReasonDialog.vue';
-import { takeBack } from './slips.ts';
+import { retractDelivery } from './slips.ts';
 import { staffNames } from './staff.ts';
-import { F, HANDED, MISTAKES } from './words.ts';
+import { F, DELIVERY_METHOD_LABELS, MISTAKES } from './words.ts';
 
 const { community, poll, deliveries, isChair } = defineProps<{
   community: string;
@@ -36,7 +36,7 @@ function finishCorrection(): void {
   <ul class="lines">
     <li v-for="delivery in deliveries" :key="delivery.id">
       {{ say(moment(delivery.handed_at)) }} <span lang="zh-CN">{{ names.value?.get(delivery.handed_by) }}</span>
-      {{ say(HANDED[delivery.how]) }}
+      {{ say(DELIVERY_METHOD_LABELS[delivery.how]) }}
       <small v-if="delivery.taken_back">{{ say(F.wasWrong) }}</small>
       <small v-else-if="!delivery.current">{{ say(F.oldSlip) }}</small>
       <button
@@ -57,7 +57,7 @@ function finishCorrection(): void {
     :why="F.wrongWhy"
     :reasons="MISTAKES"
     :name="F.wrongRecord"
-    :act="(why, headers) => takeBack({ community, poll }, deliveryToCorrect, why, headers)"
+    :act="(why, headers) => retractDelivery({ community, poll }, deliveryToCorrect, why, headers)"
     @close="deliveryToCorrect = ''"
     @done="finishCorrection"
   />

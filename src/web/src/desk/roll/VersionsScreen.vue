@@ -31,8 +31,8 @@ async function loadPage({ cursor }: ListQuery) {
   return rows;
 }
 
-const place = usePlace();
-const mayRestore = computed(() => isInGroup(place.community.value));
+const context = usePlace();
+const mayRestore = computed(() => isInGroup(context.community.value));
 const versionToRestore = shallowRef<Schema<'RollVersion'>>();
 /** Incremented to reload the list. */
 const reloadCount = ref(0);

@@ -17,8 +17,8 @@ import { RULE, T, versionName, weight } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const newest = ask(async () => ({ version: await newestVersion(community) }));
-const place = usePlace();
-const mayViewFlats = rolesIn(place.community.value).some((role) => role !== 'auditor' && role !== 'operator');
+const context = usePlace();
+const mayViewFlats = rolesIn(context.community.value).some((role) => role !== 'auditor' && role !== 'operator');
 
 const path = (version: string): string => `/api/v1/communities/${community}/roll/versions/${version}/voters`;
 const loadPage = (version: string, query: ListQuery) =>

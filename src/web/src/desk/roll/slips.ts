@@ -26,7 +26,7 @@ export async function printSlip(community: string, poll: string, number: number)
 }
 
 /** Marks the record of a delivery as wrong. */
-export async function takeBack(
+export async function retractDelivery(
   poll: { readonly community: string; readonly poll: string },
   delivery: string,
   because: Schema<'WhyTakenBack'>,

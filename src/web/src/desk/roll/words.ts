@@ -10,7 +10,7 @@ export const USES: Readonly<Record<UnitUse, Said>> = {
 };
 
 /** Labels for the properties of a flat that can change between versions. */
-export const FACETS: Readonly<Record<Facet, Said>> = {
+export const CHANGED_FIELD_LABELS: Readonly<Record<Facet, Said>> = {
   use: said('用途', 'use'),
   area: said('面积', 'area'),
   area_basis: said('面积的依据', 'source of the area'),
@@ -40,7 +40,7 @@ export const SLIPS: Readonly<Record<SlipState, Said>> = {
   void: said('已经作废，还没有补', 'Voided, not yet replaced'),
 };
 
-export const HANDED: Readonly<Record<DeliveryMethod, Said>> = {
+export const DELIVERY_METHOD_LABELS: Readonly<Record<DeliveryMethod, Said>> = {
   in_person: said('交给本人', 'to the owner'),
   household: said('交给同住的成年家人', 'to an adult in the household'),
   letterbox: said('放进信箱或者门缝', 'into the letterbox or under the door'),

@@ -14,7 +14,7 @@ import { nameState } from '../words.ts';
 import { choosePlace } from '../work.ts';
 import ChairPhone from './ChairPhone.vue';
 import { describeStatus, type EstateRow } from './status.ts';
-import { countFurther, T } from './words.ts';
+import { describeRemainingTasks, T } from './words.ts';
 
 const { rows } = defineProps<{ rows: readonly EstateRow[]; withStreet: boolean }>();
 
@@ -107,7 +107,7 @@ const shortTitle = (title: string, communityName: string): string =>
                   :aria-current="undefined"
                   @click="choosePlace(community, poll?.id)"
                   >{{
-                    say(countFurther(tasks.length - 1))
+                    say(describeRemainingTasks(tasks.length - 1))
                   }}</RouterLink
                 ></small
               >

@@ -4,7 +4,7 @@ import { said, type Said } from '../../audit/said.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
 import type { RowOf } from '../../base/asked.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
-import { toLine, type TaskLine } from '../today/task-line.ts';
+import { toTaskLine, type TaskLine } from '../today/task-line.ts';
 
 export type EstateRow = RowOf<'/api/v1/offices/{office}/overview'>;
 
@@ -33,7 +33,7 @@ const ATTENTION_LABELS: Readonly<Record<string, Said>> = {
 };
 
 export function describeStatus({ community, tasks, poll, chair_invited: isChairInvited }: EstateRow): Status {
-  const lines = tasks.map((task) => toLine(task, community));
+  const lines = tasks.map((task) => toTaskLine(task, community));
   const urgent = lines.filter(({ tone }) => tone === 'bad');
   // As on the Today screen, the office's own tasks take priority.
   const late = urgent.find(({ task }) => task.mine) ?? urgent[0];

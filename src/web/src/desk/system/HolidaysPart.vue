@@ -23,8 +23,8 @@ const T = {
     'Deadlines that fall on a holiday are extended. Copy the dates from the State Council’s notice, published each November at gov.cn (in Chinese).',
   ),
 };
-const nameForm = (year: number): Said => said(`录入 ${year} 年的放假安排`, `Enter holidays for ${year}`);
-const nameCorrection = (year: number): Said => said(`更正 ${year} 年的放假安排`, `Edit holidays for ${year}`);
+const formatEntryLabel = (year: number): Said => said(`录入 ${year} 年的放假安排`, `Enter holidays for ${year}`);
+const formatEditLabel = (year: number): Said => said(`更正 ${year} 年的放假安排`, `Edit holidays for ${year}`);
 const describeCoverage = (missing: number): Said =>
   said(`已有到 ${missing - 1} 年的`, `available through ${missing - 1}`);
 
@@ -39,7 +39,7 @@ async function finish(year: number): Promise<void> {
 <template>
   <template v-if="years.value">
     <section v-if="formYear !== undefined" class="card holidays">
-      <h2>{{ say(entered ? nameCorrection(formYear) : nameForm(formYear)) }}</h2>
+      <h2>{{ say(entered ? formatEditLabel(formYear) : formatEntryLabel(formYear)) }}</h2>
       <p class="soft">{{ say(T.why) }}</p>
       <HolidaysForm
         :key="formYear"
@@ -64,11 +64,11 @@ async function finish(year: number): Promise<void> {
         class="button"
         @click="chosenYear = year"
         >{{
-          say(nameCorrection(year))
+          say(formatEditLabel(year))
         }}</button
       >
       <button v-if="!years.value.is_due" type="button" class="button" @click="chosenYear = years.value.missing_year">{{
-        say(nameForm(years.value.missing_year))
+        say(formatEntryLabel(years.value.missing_year))
       }}</button>
     </FoldPart>
   </template>

@@ -17,7 +17,7 @@ import { listed } from '../words.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
 import OriginalDialog from './OriginalDialog.vue';
 import UndoButton from './UndoButton.vue';
-import { REMAINS, SCOPES, T, type Scope, type Subject } from './words.ts';
+import { STILL_PUBLIC_NOTES, SCOPES, T, type Scope, type Subject } from './words.ts';
 
 const {
   subject,
@@ -144,7 +144,7 @@ async function takeDown(key: Form['key']): Promise<void> {
     @close="isOpen = false"
   >
     <p class="panel warn">{{ say(isInGroup(community) ? T.warning : T.supervisorWarning) }}</p>
-    <p>{{ say(remains ?? REMAINS[subject]) }}</p>
+    <p>{{ say(remains ?? STILL_PUBLIC_NOTES[subject]) }}</p>
     <ChoiceField
       v-if="asksScope"
       v-model="fields.scope"

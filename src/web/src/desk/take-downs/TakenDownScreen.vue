@@ -20,8 +20,8 @@ import UndoButton from './UndoButton.vue';
 import { nameTakeDown, T, type Subject, type TakeDownItem } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
-const isSupervisor = computed(() => rolesIn(place.community.value).includes('supervisor'));
+const context = usePlace();
+const isSupervisor = computed(() => rolesIn(context.community.value).includes('supervisor'));
 const loadPage = (cursor: string | undefined): Promise<Page<TakeDownItem>> =>
   read(
     api.GET('/api/v1/communities/{community}/take-downs', {
@@ -82,7 +82,7 @@ function resetAndReload(): void {
       <template #none><p class="soft">{{ say(T.nothing) }}</p></template>
     </MoreRows>
   </section>
-  <FoldPart v-if="!isInGroup(place.community.value)" :title="say(T.byLink)" :open="!isSupervisor">
+  <FoldPart v-if="!isInGroup(context.community.value)" :title="say(T.byLink)" :open="!isSupervisor">
     <TextField
       v-model="address"
       :label="say(T.address)"

@@ -31,7 +31,7 @@ export function nameTakeDown({ subject, title, number = 0, kind = 'notice', part
 }
 
 /** Explains, for each kind of content, what stays public after a take-down. */
-export const REMAINS: Readonly<Record<Subject, Said>> = {
+export const STILL_PUBLIC_NOTES: Readonly<Record<Subject, Said>> = {
   entry: said(
     '公告的编号和日期仍然公开。只是写错了的，请发更正。更正前后的几份公告要分别撤下，贴出去的纸请自己收回。',
     'The notice’s number and date stay public. If it just contains a mistake, post a correction instead. Take down each version separately, and remove any printed copies.',
@@ -51,7 +51,7 @@ export const REMAINS: Readonly<Record<Subject, Said>> = {
   issue: said('答复的日期和答复方仍然公开。', 'The date of the reply and who replied stay public.'),
 };
 
-/** Extends the {@link REMAINS} text of a notice board entry with the figures that also stay public. */
+/** Extends the {@link STILL_PUBLIC_NOTES} text of a notice board entry with the figures that also stay public. */
 export function describeEntryRemains({ origin, content }: BoardEntry): Said {
   const figures = [
     content?.accounts && said('账目的四个数仍然公开。', 'The four figures stay public. '),
@@ -59,7 +59,9 @@ export function describeEntryRemains({ origin, content }: BoardEntry): Said {
     origin === 'meeting' &&
       said('会议的标题、出席人数和票数仍然公开。', 'The meeting’s title, attendance and votes stay public. '),
   ].find((sentence): sentence is Said => Boolean(sentence));
-  return figures ? said(`${figures.zh}${REMAINS.entry.zh}`, `${figures.en}${REMAINS.entry.en}`) : REMAINS.entry;
+  return figures
+    ? said(`${figures.zh}${STILL_PUBLIC_NOTES.entry.zh}`, `${figures.en}${STILL_PUBLIC_NOTES.entry.en}`)
+    : STILL_PUBLIC_NOTES.entry;
 }
 
 export const SCOPES: Readonly<Record<Scope, Said>> = {

@@ -7,7 +7,7 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read } from '../client.ts';
-import { keepLinks } from '../opening/links.ts';
+import { rememberTrusteeLinks } from '../opening/links.ts';
 import { session } from '../session.ts';
 import { ROLES, W } from '../words.ts';
 import { listDuties } from './duties.ts';
@@ -86,7 +86,7 @@ const submit = (): Promise<void> =>
         body,
       }),
     );
-    if (keyHolders.value !== 'others') keepLinks(poll, []);
+    if (keyHolders.value !== 'others') rememberTrusteeLinks(poll, []);
     emit('named', invitations);
   });
 </script>

@@ -22,13 +22,13 @@ import { SIDES, STATES, T } from './words.ts';
 import './team.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const place = usePlace();
+const context = usePlace();
 const teamQuery = ask(() => readTeamFacts(community, poll));
 const { sending, problem, send } = useForm();
 
 const members = computed(() => teamQuery.value?.members ?? []);
 const keyHolders = computed(() => findKeyHolders(members.value));
-const isChair = computed(() => rolesIn(place.community.value).includes('chair'));
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const mayChange = computed(
   () => isChair.value && !teamQuery.value?.opening && teamQuery.value?.poll.state !== 'cancelled',
 );

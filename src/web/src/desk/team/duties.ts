@@ -16,7 +16,10 @@ const REVIEW: Duty = { icon: ClipboardCheck, text: said('审查候选人的报�
 const CHECK: Duty = { icon: IdCard, text: said('当面看业主的证件', 'Checks owners’ ID in person') };
 const PAPERS: Duty = { icon: Printer, text: said('印发、收回纸质选票', 'Issues and collects paper ballots') };
 const COUNT: Duty = { icon: Vote, text: said('清点纸质选票', 'Counts the paper ballots') };
-const BOX_KEY: Duty = { icon: KeyRound, text: said('保管一把电子票箱的钥匙', 'Keeps a key to the electronic ballot box') };
+const BOX_KEY: Duty = {
+  icon: KeyRound,
+  text: said('保管一把电子票箱的钥匙', 'Keeps a key to the electronic ballot box'),
+};
 const RESULT_KEY: Duty = { icon: KeyRound, text: said('保管签署结果的钥匙', 'Keeps a key to sign the count') };
 
 export function listDuties(role: 'chair' | 'member', poll: Schema<'Poll'>, keyHolders: KeyHolders): Duty[] {

@@ -5,7 +5,7 @@ import { say } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';
 import { dayNamed } from '../calendar.ts';
 import { dayAt, dayFrom } from '../road/dates.ts';
-import { T, warnOfPastEnd } from './words.ts';
+import { T, formatPastEndDateWarning } from './words.ts';
 
 const { endsOn } = defineProps<{ endsOn: string }>();
 const hasEnded = computed(() => endsOn !== '' && dayFrom(endsOn) < dayAt(serviceNow()));
@@ -13,7 +13,7 @@ const hasEnded = computed(() => endsOn !== '' && dayFrom(endsOn) < dayAt(service
 
 <template>
   <div v-if="hasEnded" :key="endsOn" class="panel warn">
-    <p role="status">{{ say(warnOfPastEnd(dayNamed(endsOn))) }}</p>
+    <p role="status">{{ say(formatPastEndDateWarning(dayNamed(endsOn))) }}</p>
     <label class="tick"><input type="checkbox" required />{{ say(T.hasReallyEnded) }}</label>
   </div>
 </template>

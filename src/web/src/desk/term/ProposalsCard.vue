@@ -23,7 +23,7 @@ function describeState({ until, may_confirm: mayConfirm, waits_for: role }: Prop
   return role === 'chair' ? PROPOSALS.waitsForChair : PROPOSALS.waitsForSupervisor;
 }
 
-function nameButton(proposal: Proposal, verb: Verb): Said {
+function getButtonLabel(proposal: Proposal, verb: Verb): Said {
   if (verb === 'confirm') return PROPOSALS.confirm;
   return proposal.may_confirm ? PROPOSALS.reject : PROPOSALS.withdraw;
 }
@@ -71,7 +71,7 @@ function finish(): void {
             say(PROPOSALS.confirm)
           }}</button>
           <button v-if="proposal.may_reject" type="button" class="button" @click="choose(proposal, 'reject')">{{
-            say(nameButton(proposal, 'reject'))
+            say(getButtonLabel(proposal, 'reject'))
           }}</button>
         </div>
       </li>
@@ -79,8 +79,8 @@ function finish(): void {
   </section>
   <FormDialog
     v-if="decision"
-    :heading="say(nameButton(decision.proposal, decision.verb))"
-    :button="say(nameButton(decision.proposal, decision.verb))"
+    :heading="say(getButtonLabel(decision.proposal, decision.verb))"
+    :button="say(getButtonLabel(decision.proposal, decision.verb))"
     :submit="submit"
     @close="decision = undefined"
     @done="finish"

@@ -14,10 +14,10 @@ const INITIAL_TASK_COUNT = 3;
 
 const { term, isAllowed } = defineProps<{ term: Term; isAllowed: IsAllowed }>();
 const emit = defineEmits<{ act: [Action] }>();
-const place = usePlace();
+const context = usePlace();
 const route = useRoute();
 const router = useRouter();
-const lines = computed(() => listTasks(place.community.value, (task) => isTermTask(task, term)));
+const lines = computed(() => listTasks(context.community.value, (task) => isTermTask(task, term)));
 const showsAll = ref(false);
 
 function findAction(task: Schema<'EstateTask'>): Action | undefined {

@@ -27,14 +27,14 @@ import TermVerdict from './TermVerdict.vue';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
+const context = usePlace();
 const router = useRouter();
 /** An operator with no role in the community can confirm changes but cannot view the term. */
 const isOnlyOperator = computed(
   () =>
     session.me?.operator === true &&
-    !isInGroup(place.community.value) &&
-    !rolesIn(place.community.value).includes('supervisor'),
+    !isInGroup(context.community.value) &&
+    !rolesIn(context.community.value).includes('supervisor'),
 );
 
 const termsQuery = ask(async () =>
@@ -59,7 +59,8 @@ const listNotices = (): (string | undefined)[] => [
 ];
 
 function isAllowed(kind: Action['kind']): boolean {
-  const hasRole = (...roles: string[]): boolean => rolesIn(place.community.value).some((role) => roles.includes(role));
+  const hasRole = (...roles: string[]): boolean =>
+    rolesIn(context.community.value).some((role) => roles.includes(role));
   if (kind === 'caretaker') return hasRole('supervisor');
 
   if (kind === 'recall' || kind === 'by_election' || kind === 'renewal') {
@@ -93,7 +94,7 @@ async function closeAndReload(): Promise<void> {
   action.value = undefined;
   await loadWork();
 
-  const current = place.community.value;
+  const current = context.community.value;
   const mayStay =
     current?.community === community &&
     (isInGroup(current) || rolesIn(current).some((role) => role === 'supervisor' || role === 'operator'));
@@ -115,7 +116,7 @@ async function showPostedNotice(): Promise<void> {
   if (isWaiting) tell(PROPOSALS.submitted);
   else if (kind === 'withdraw') tell(T.eventWithdrawn);
   // If the user has no community left, the Today screen shows its own thank-you message.
-  else if (kind === 'hand_over' && place.community.value) tell(T.handedOver);
+  else if (kind === 'hand_over' && context.community.value) tell(T.handedOver);
   if (postedNotice.value || isWaiting || kind === 'withdraw') window.scrollTo(0, 0);
 }
 </script>
@@ -185,7 +186,7 @@ async function showPostedNotice(): Promise<void> {
   <TermDialogs
     v-else-if="action && currentTerm?.outlook"
     :community="community"
-    :community-name="place.community.value?.name ?? ''"
+    :community-name="context.community.value?.name ?? ''"
     :term="currentTerm"
     :outlook="currentTerm.outlook"
     :action="action"

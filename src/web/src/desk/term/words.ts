@@ -204,7 +204,10 @@ export const T = {
   toFiling: said('先去备案', 'File it first'),
   saveBundle: said('下载备案包', 'Download the bundle'),
   bundleName: said('备案包.zip', 'filing.zip'),
-  signSheet: said('照着交接单逐项核对，双方签字。', 'Go through the hand-over sheet together. Both parties then sign it.'),
+  signSheet: said(
+    '照着交接单逐项核对，双方签字。',
+    'Go through the hand-over sheet together. Both parties then sign it.',
+  ),
   printFirstHandOver: said('打印本届上任时的交接单', 'Print this term’s original hand-over sheet (in Chinese)'),
   printHandOver: said('打印交接单', 'Print the hand-over sheet (in Chinese)'),
   handedOver: said('交接完成了，谢谢您。', 'The hand-over is complete. Thank you.'),
@@ -287,7 +290,7 @@ export function previewChangeNotice(name: string, kind: TermEvent['kind'], day: 
   );
 }
 
-export const warnOfPastEnd = (day: Said): Said =>
+export const formatPastEndDateWarning = (day: Said): Said =>
   said(
     `${day.zh}已经过去了，请核对年份。照这样登记，业委会就不能再开会或召集表决。`,
     `${day.en} is in the past, so check the year. With this date, the committee cannot meet or start a poll.`,

@@ -11,7 +11,7 @@ import DatesCard from '../road/DatesCard.vue';
 import { rolesIn } from '../work.ts';
 import TaskCard from './TaskCard.vue';
 import { listTasks } from './tasks.ts';
-import { groupUntil, T } from './words.ts';
+import { describeGroupDeadline, T } from './words.ts';
 
 const RunningCards = defineAsyncComponent(() => import('./RunningCards.vue'));
 
@@ -40,7 +40,7 @@ const isNew = computed(() =>
     >
   </template>
   <template v-if="estate.plan && !list.committee">
-    <p v-if="estate.group_until" class="panel">{{ say(groupUntil(dayNamed(estate.group_until))) }}</p>
+    <p v-if="estate.group_until" class="panel">{{ say(describeGroupDeadline(dayNamed(estate.group_until))) }}</p>
     <DatesCard :milestones="listPlanned(estate.plan).milestones" />
   </template>
 </template>

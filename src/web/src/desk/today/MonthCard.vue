@@ -8,7 +8,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import '../../base/styles/figures.css';
 import { dayOfMonth, nameDay, weekdayOf, type Dates, type Milestone } from '../road/dates.ts';
-import { aboutDay, T as ROAD } from '../road/words.ts';
+import { formatApproximateDay, T as ROAD } from '../road/words.ts';
 import { W } from '../words.ts';
 import { T, WEEKDAYS } from './words.ts';
 
@@ -48,7 +48,7 @@ const cells = computed(() =>
 
 const upcoming = computed(() => dates.milestones.filter(({ day }) => day >= today));
 const firstLaterMilestone = computed(() => upcoming.value.find(({ day }) => day >= firstDay.value + DAYS_SHOWN));
-const nameDayOf = ({ day, plan }: Milestone): Said => (plan ? aboutDay(nameDay(day)) : nameDay(day));
+const nameDayOf = ({ day, plan }: Milestone): Said => (plan ? formatApproximateDay(nameDay(day)) : nameDay(day));
 const KINDS = [
   ['voting', T.votingDays],
   ['posted', T.postedDays],

@@ -22,7 +22,7 @@ import MonthCard from './MonthCard.vue';
 import StateCard from './StateCard.vue';
 import TaskCard from './TaskCard.vue';
 import { listTasks } from './tasks.ts';
-import { goFirst, T } from './words.ts';
+import { describePriorityStairwells, T } from './words.ts';
 
 const { estate, poll } = defineProps<{ estate: Schema<'CommunityWork'>; poll: Schema<'PollWork'> }>();
 const pollQuery = ask(async () => {
@@ -60,7 +60,9 @@ const verdict = computed(() => {
     <div class="card road-card minor"><RoadStrip :progress="progress" brief /></div>
     <div class="grid dashboard">
       <NextCard :progress="progress" :line="nextTask" @done="refresh">
-        <p v-if="priorityStairwells.length > 0">{{ say(goFirst(priorityStairwells.length, outstandingVoters)) }}</p>
+        <p v-if="priorityStairwells.length > 0">{{
+          say(describePriorityStairwells(priorityStairwells.length, outstandingVoters))
+        }}</p>
         <p v-if="verdict"><b>{{ say(verdict.headline) }}</b></p>
         <template #beside>
           <table v-if="priorityStairwells.length > 0" class="first-stairs minor">

@@ -9,7 +9,7 @@ import { say } from '../../base/lang.ts';
 import { labelled } from '../words.ts';
 import type { TaskLine } from './tasks.ts';
 import TickButton from './TickButton.vue';
-import { nameDoers } from './words.ts';
+import { formatResponsibleRoles } from './words.ts';
 
 const { line, isMain } = defineProps<{ line: TaskLine; isMain: boolean }>();
 const route = useRoute();
@@ -17,7 +17,7 @@ const task = computed(() => line.task);
 </script>
 
 <template>
-  <small v-if="!task.mine">{{ say(nameDoers(task.roles)) }}</small>
+  <small v-if="!task.mine">{{ say(formatResponsibleRoles(task.roles)) }}</small>
   <TickButton v-else-if="task.only_tick" :line="line" :is-main="isMain" />
   <RouterLink
     v-else-if="line.to !== route.path"

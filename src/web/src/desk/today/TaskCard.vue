@@ -9,7 +9,7 @@ import { isDue, tasksOf } from '../work.ts';
 import DoneTasks from './DoneTasks.vue';
 import TaskLines from './TaskLines.vue';
 import type { TaskLine } from './tasks.ts';
-import { countOthers, countTasks, T } from './words.ts';
+import { describeColleagueTasks, countTasks, T } from './words.ts';
 
 const { estate, tasks } = defineProps<{
   estate: Schema<'CommunityWork'>;
@@ -42,7 +42,7 @@ const showsDone = ref(false);
     <TaskLines v-if="ownTasks.length > 0" :tasks="ownTasks" :is-first-large="!poll && dueCount > 0" :poll="poll" />
     <p v-else class="empty"><AppIcon :icon="CircleCheck" />{{ say(poll ? T.nothingElse : T.nothing) }}</p>
     <details v-if="colleagueTasks.length > 0" class="others-tasks" :open="ownTasks.length === 0">
-      <summary>{{ say(countOthers(colleagueTasks.length)) }}</summary>
+      <summary>{{ say(describeColleagueTasks(colleagueTasks.length)) }}</summary>
       <TaskLines :tasks="colleagueTasks" :poll="poll" />
     </details>
   </section>

@@ -15,11 +15,11 @@ import { T } from './words.ts';
 const { line, poll } = defineProps<{ line: TaskLine; isLarge: boolean; poll: string | undefined }>();
 defineSlots<{ /** Replaces the default button. */ default?(): unknown }>();
 const task = computed(() => line.task);
-const place = usePlace();
+const context = usePlace();
 /** The title of the task's subject, without the current community's name, which most titles start with. */
 const subjectTitle = computed(() => {
   const { about: title, poll: taskPoll } = task.value;
-  const estate = place.community.value;
+  const estate = context.community.value;
   if (poll !== undefined && taskPoll === poll) return undefined;
   return (
     (estate?.community === line.community && title?.startsWith(estate.name) && title.slice(estate.name.length)) || title

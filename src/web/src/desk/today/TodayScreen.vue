@@ -44,7 +44,7 @@ const date = computed(() => {
   return said(`${name.zh} 星期${weekday.zh}`, `${weekday.en} ${name.en}`);
 });
 
-const ONLY_SOME = said('小区很多，这里只列了一部分。', 'Only some of your communities are shown here.');
+const PARTIAL_LIST_NOTE = said('小区很多，这里只列了一部分。', 'Only some of your communities are shown here.');
 /**
  * The other communities to load tasks for. Each costs a request, so this skips those covered by an office's overview,
  * and those where the operator has nothing to do.
@@ -89,7 +89,7 @@ const elsewhere = computed(() =>
   <CompanyIssues v-if="session.me?.company_of" />
   <section v-if="elsewhere.length > 0" class="card task-card">
     <header
-      ><h2>{{ say(T.elsewhere) }}</h2><p v-if="work?.next">{{ say(ONLY_SOME) }}</p></header
+      ><h2>{{ say(T.elsewhere) }}</h2><p v-if="work?.next">{{ say(PARTIAL_LIST_NOTE) }}</p></header
     >
     <template v-for="{ community, name, lines } in elsewhere" :key="community">
       <h3 lang="zh-CN">{{ name }}</h3>

@@ -74,7 +74,7 @@ function chooseTone({ urgency, days_left: daysLeft = 0 }: Task): TaskLine['tone'
   return urgency === 'blocking' || urgency === 'soon' ? 'warn' : undefined;
 }
 
-export function toLine(task: Task, community: string): TaskLine {
+export function toTaskLine(task: Task, community: string): TaskLine {
   const icon = KIND_ICONS.find(([, kinds]) => kinds.includes(task.kind))?.[0] ?? AREA_ICONS[task.area] ?? ClipboardList;
   // The committee screen opens the dialog for the task named in its URL.
   const path = task.screen === 'term' ? `term?task=${encodeURIComponent(task.key)}` : task.screen;

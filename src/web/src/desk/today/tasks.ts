@@ -1,6 +1,6 @@
 import type { Schema } from '../../base/asked.ts';
 import { tasksOf, type Task } from '../work.ts';
-import { toLine, type TaskLine } from './task-line.ts';
+import { toTaskLine, type TaskLine } from './task-line.ts';
 
 export type { TaskLine };
 
@@ -9,4 +9,4 @@ export const listTasks = (
   estate: Schema<'CommunityWork'> | undefined,
   isWanted: (task: Task) => boolean = () => true,
 ): TaskLine[] =>
-  estate ? (tasksOf(estate)?.tasks ?? []).filter(isWanted).map((task) => toLine(task, estate.community)) : [];
+  estate ? (tasksOf(estate)?.tasks ?? []).filter(isWanted).map((task) => toTaskLine(task, estate.community)) : [];

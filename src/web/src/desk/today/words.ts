@@ -61,12 +61,12 @@ export const WEEKDAYS = [
   said('日', 'Sun'),
 ];
 
-export const goFirst = (stairs: number, people: number): Said =>
+export const describePriorityStairwells = (stairs: number, people: number): Said =>
   said(
     `先去最要紧的 ${stairs} 个单元，那里还有 ${people} 人没有投。`,
     `Stairwells to visit first: ${stairs}. Owners there who have not voted: ${people}.`,
   );
-export const groupUntil = (day: Said): Said =>
+export const describeGroupDeadline = (day: Said): Said =>
   said(
     `筹备期限是 ${day.zh}，投票最好在这天以前截止`,
     `The preparatory group’s deadline is ${day.en}. Aim to close voting by then`,
@@ -80,9 +80,10 @@ export function countTasks(due: number, nonUrgent: number, isRest: boolean): Sai
   if (nonUrgent === 0) return said(`${zh}，急的在前`, `${en}, most urgent first`);
   return said(`${zh}，急的在前；另有 ${nonUrgent} 件不急`, `${en}, most urgent first, plus ${nonUrgent} not urgent`);
 }
-export const countOthers = (tasks: number): Said => said(`等别人办的 ${tasks} 件`, `Waiting for others: ${tasks}`);
+export const describeColleagueTasks = (tasks: number): Said =>
+  said(`等别人办的 ${tasks} 件`, `Waiting for others: ${tasks}`);
 
-export function nameDoers(roles: readonly Role[]): Said {
+export function formatResponsibleRoles(roles: readonly Role[]): Said {
   const names = roles.map((role) => ROLES[role]);
   return said(`由${names.map(({ zh }) => zh).join('或')}办`, `for the ${names.map(({ en }) => en).join(' or ')}`);
 }

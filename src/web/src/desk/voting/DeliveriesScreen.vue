@@ -11,11 +11,11 @@ import ShareMeter from '../../base/parts/ShareMeter.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { onPaper } from '../opening/steps.ts';
+import { countPaperSlips } from '../opening/steps.ts';
 import { N } from '../opening/words.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
-import { HANDED, SLIPS } from '../roll/words.ts';
+import { DELIVERY_METHOD_LABELS, SLIPS } from '../roll/words.ts';
 import { quiet, tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { isInGroup, loadWork, rolesIn, usePlace } from '../work.ts';
@@ -29,22 +29,23 @@ const path = { community, poll };
 const details = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })));
 const isPaperOnly = computed(() => details.value?.paper_only === true);
 const stairs = ask(() => readSlips(community, poll));
-const slips = computed(() => (stairs.value ?? []).reduce((sum, stair) => sum + onPaper(stair), 0));
+const slips = computed(() => (stairs.value ?? []).reduce((sum, stair) => sum + countPaperSlips(stair), 0));
 const delivered = computed(() => (stairs.value ?? []).reduce((sum, { waiting }) => sum - waiting, slips.value));
 
-const place = usePlace();
-const hasEnded = computed(() => !['announced', 'open', 'closed'].includes(place.poll.value?.state ?? ''));
+const context = usePlace();
+const hasEnded = computed(() => !['announced', 'open', 'closed'].includes(context.poll.value?.state ?? ''));
 const mayDeliver = computed(
   () =>
     !hasEnded.value &&
     !isPaperOnly.value &&
-    rolesIn(place.community.value).some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role)),
+    rolesIn(context.community.value).some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role)),
 );
 const mayPrint = computed(
   () =>
-    ['announced', 'open'].includes(place.poll.value?.state ?? '') && rolesIn(place.community.value).includes('chair'),
+    ['announced', 'open'].includes(context.poll.value?.state ?? '') &&
+    rolesIn(context.community.value).includes('chair'),
 );
-const mayRemind = computed(() => place.poll.value?.state === 'open' && isInGroup(place.community.value));
+const mayRemind = computed(() => context.poll.value?.state === 'open' && isInGroup(context.community.value));
 
 const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list', { params: { path, query } }));
@@ -69,7 +70,10 @@ async function refresh(): Promise<void> {
 const serial = ref('');
 const how = ref<Schema<'HandedHow'> | ''>('in_person');
 const deliveryMethods = computed(() =>
-  (['in_person', 'household', 'letterbox', 'post'] as const).map((value) => ({ value, name: say(HANDED[value]) })),
+  (['in_person', 'household', 'letterbox', 'post'] as const).map((value) => ({
+    value,
+    name: say(DELIVERY_METHOD_LABELS[value]),
+  })),
 );
 
 async function undoDelivery(delivery: string): Promise<void> {

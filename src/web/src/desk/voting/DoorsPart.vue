@@ -34,9 +34,9 @@ const emit = defineEmits<{ changed: [] }>();
 
 const path = { community, poll };
 const doorsQuery = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
-const place = usePlace();
+const context = usePlace();
 const router = useRouter();
-const roles = computed(() => rolesIn(place.community.value));
+const roles = computed(() => rolesIn(context.community.value));
 const mayViewOwners = computed(() =>
   roles.value.some((role) => ['chair', 'member', 'supervisor', 'canvasser'].includes(role)),
 );
@@ -131,7 +131,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
           say(D.register)
         }}</button>
       </p>
-      <p v-if="!hasEnded && unreachable > 0 && isInGroup(place.community.value)" class="panel warn">
+      <p v-if="!hasEnded && unreachable > 0 && isInGroup(context.community.value)" class="panel warn">
         {{ say(unreached(unreachable)) }}
         <button type="button" class="small-button" :disabled="sending" @click="draftNotice">{{ say(D.notice) }}</button>
       </p>

@@ -6,7 +6,7 @@ import { langOf, say } from '../../base/lang.ts';
 import { labelled, nameBuilding, nameStair } from '../words.ts';
 import type { OpenStair } from './gap.ts';
 import { listLevels } from './heat.ts';
-import { MAP as T, mapSummary, describeRange, stairNamed } from './words.ts';
+import { MAP as T, mapSummary, describeRange, formatStairwell } from './words.ts';
 
 const { stairs, first } = defineProps<{
   /** Sorted by building and stairwell. */
@@ -61,7 +61,9 @@ const span = (cells: number): string => `span ${Math.min(3, Math.ceil(cells / ce
             :title="say(labelled(nameStair(cell), people(cell.open.people)))"
           >
             {{ cell.open.people
-            }}<small v-if="stairs.length <= MAX_LARGE_CELLS && cell.stair">{{ say(stairNamed(cell.stair)) }}</small>
+            }}<small v-if="stairs.length <= MAX_LARGE_CELLS && cell.stair">{{
+              say(formatStairwell(cell.stair))
+            }}</small>
           </span>
         </div>
       </div>

@@ -29,7 +29,7 @@ import DayChart from './DayChart.vue';
 import { listDays } from './days.ts';
 import ExtendDialog from './ExtendDialog.vue';
 import FirstStairs from './FirstStairs.vue';
-import { rankStairs, subtract, withOpen, type OpenStair } from './gap.ts';
+import { rankStairs, subtract, withOutstandingVotes, type OpenStair } from './gap.ts';
 import RemindDialog from './RemindDialog.vue';
 import StairMap from './StairMap.vue';
 import { readTurnout } from './stairs.ts';
@@ -63,13 +63,13 @@ const turnoutQuery = ask(async () => {
     days,
     entitled: byDay.entitled,
     reminders,
-    stairs: stairs.map(withOpen),
+    stairs: stairs.map(withOutstandingVotes),
     ...rankStairs(stairs, gap),
   };
 });
 
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
 const isOpen = computed(() => turnoutQuery.value?.progress.road.state === 'open');
 const isChair = computed(() => roles.value.includes('chair'));
 /** Canvassers see figures only for their own buildings. */

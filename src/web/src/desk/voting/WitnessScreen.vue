@@ -16,7 +16,7 @@ import { T } from './words.ts';
 import './voting.css';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const place = usePlace();
+const context = usePlace();
 const serial = ref('');
 const pairing = ref('');
 const entered = computed(() => ({ serial: serial.value, pairing: pairing.value.normalize('NFKC').trim() }));
@@ -73,7 +73,7 @@ const confirm = (body: Schema<'Attestation'>): Promise<void> =>
   </section>
   <OwnerScanner v-else :community="community" :poll="poll">
     <form
-      v-if="['announced', 'open'].includes(place.poll.value?.state ?? '')"
+      v-if="['announced', 'open'].includes(context.poll.value?.state ?? '')"
       class="card owner-scanner"
       @submit.prevent="lookUp"
     >

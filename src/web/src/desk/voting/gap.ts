@@ -13,7 +13,7 @@ export const sumOf = (all: readonly Weight[]): Weight =>
 
 /** A stairwell, with the weight of its outstanding votes in `open`. */
 export type OpenStair = Schema<'OfStair'> & { readonly open: Weight };
-export const withOpen = (stair: Schema<'OfStair'>): OpenStair => ({
+export const withOutstandingVotes = (stair: Schema<'OfStair'>): OpenStair => ({
   ...stair,
   open: subtract(stair.turnout.entitled, stair.turnout.took_part),
 });
@@ -26,7 +26,7 @@ export function rankStairs(stairs: readonly Schema<'OfStair'>[], gap: Weight): {
   const share = (open: number, missing: number): number => (missing === 0 ? 0 : Math.min(1, open / missing));
   const contribution = ({ people, area }: Weight): number => share(people, gap.people) + share(area, gap.area);
 
-  const ranked = stairs.map(withOpen);
+  const ranked = stairs.map(withOutstandingVotes);
   ranked.sort(
     (one, other) =>
       contribution(other.open) - contribution(one.open) ||

@@ -160,7 +160,7 @@ export const describeRange = (min: number, max: number): Said => {
   const range = min === max ? `${min}` : `${min}–${max}`;
   return said(`${range} 人`, `${range} left`);
 };
-export const stairNamed = (stair: string): Said => said(`${stair}单元`, `Stairwell ${stair}`);
+export const formatStairwell = (stair: string): Said => said(`${stair}单元`, `Stairwell ${stair}`);
 export const mapSummary = (stairs: number, people: number): Said =>
   said(
     `一格是一个单元。${stairs} 个单元共 ${people} 人未投；不显示是哪一户。`,
@@ -194,7 +194,10 @@ export const D = {
   ),
   open: said('打开“我的楼栋”', 'Open “My stairwells”'),
   rule: said('要不要在送达时拍照', 'Photos of deliveries'),
-  ruleHint: said('议事规则或街道有要求的才改。', 'Change this only if your rules or the subdistrict office require photos.'),
+  ruleHint: said(
+    '议事规则或街道有要求的才改。',
+    'Change this only if your rules or the subdistrict office require photos.',
+  ),
   ruleSet: said('已保存。手机下次联网后生效。', 'Saved. Phones update when they next connect.'),
   which: said('查看和打印哪个单元', 'Stairwell to show and print'),
   lists: said('上门名单', 'Visit lists (in Chinese)'),

@@ -28,10 +28,10 @@ const PAGE_SIZE = 20;
 const MIN_FOR_SHORTCUT = 10;
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
-const mayAnswer = computed(() => isInGroup(place.community.value));
+const context = usePlace();
+const mayAnswer = computed(() => isInGroup(context.community.value));
 const hasFrozenPoll = computed(() =>
-  place.community.value?.polls.some(({ state }) => state === 'announced' || state === 'open'),
+  context.community.value?.polls.some(({ state }) => state === 'announced' || state === 'open'),
 );
 
 const rollQuery = ask(async () => ({ roll: await orNone(loadQuestions(community)) }));
