@@ -14,7 +14,7 @@ import EntryFrame from './entry/EntryFrame.vue';
 import { invitation, isInvitedToCommittee } from './entry/invitation.ts';
 import SignInForm from './entry/SignInForm.vue';
 import SignInScreen from './entry/SignInScreen.vue';
-import { noticeWeakPassword, weakAccount } from './entry/weak-password.ts';
+import { flagWeakPassword, weakAccount } from './entry/weak-password.ts';
 import DeskFrame from './frame/DeskFrame.vue';
 import { linkTo } from './link.ts';
 import DialogFrame from './parts/DialogFrame.vue';
@@ -23,7 +23,7 @@ import WaitLine from './parts/WaitLine.vue';
 import type { Screen } from './screen.ts';
 import { onSignIn, resume, session, signOut } from './session.ts';
 import ClockAlert from './system/ClockAlert.vue';
-import { followPlace, isPlaceAwaited, loadWork, usePlace, work } from './work.ts';
+import { followPlace, isCommunityLoading, loadWork, usePlace, work } from './work.ts';
 import { W } from './words.ts';
 
 // Most users see this screen only once, so it is loaded lazily.
@@ -57,7 +57,7 @@ async function openOverview(): Promise<void> {
 }
 
 const leave = (): Promise<void> => runAndShowError(signOut);
-onSignIn(noticeWeakPassword);
+onSignIn(flagWeakPassword);
 void initialise();
 watch(
   () => session.state,
@@ -107,7 +107,7 @@ const T = {
     '您的密码太容易被猜到，别人可能用它看到业主的资料。',
     'Your password is too easy to guess, which puts owners’ data at risk.',
   ),
-  toAccount: said('去换一个', 'Choose a better one'),
+  toAccount: said('去换一个', 'Choose a stronger password'),
   again: said('请重新登录', 'Please sign in again'),
   keeps: said(
     '这里的登录已经结束：可能是时间到了，也可能是在别处点了退出或者改了密码。您填的内容都还在，登录后接着做。',
@@ -126,7 +126,7 @@ const T = {
       {{ say(T.weak) }} <RouterLink class="small-button" :to="linkTo('account')">{{ say(T.toAccount) }}</RouterLink>
     </p>
     <ProblemNote v-if="problem" :problem="problem" @again="initialise" />
-    <RouterView v-if="!isPlaceAwaited" :key="route.path" />
+    <RouterView v-if="!isCommunityLoading" :key="route.path" />
     <WaitLine />
   </DeskFrame>
   <EntryFrame v-else @leave="leave">

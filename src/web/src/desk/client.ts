@@ -8,7 +8,7 @@ import type { paths } from '../api/types.ts';
 import { offline, refused, type Refused } from '../base/api.ts';
 import { tag } from '../base/lang.ts';
 import { noticeClock } from '../base/service.ts';
-import { bearer, renew, signedInAgain } from './session.ts';
+import { bearer, renew, waitForSignIn } from './session.ts';
 import { trackRequest } from './waiting.ts';
 
 /** Whether the server has reported that its clock needs confirming. `ClockAlert` resets this. */
@@ -48,7 +48,7 @@ async function send(request: Request): Promise<Response> {
 
   // A wrong password also returns 401, but retrying it would lock the account.
   while (response.status === 401 && (await refused(response.clone())).code !== 'sign_in_failed') {
-    if (!(await renew())) await signedInAgain();
+    if (!(await renew())) await waitForSignIn();
     response = await trackRequest(isWrite, sendOnce(request));
   }
 

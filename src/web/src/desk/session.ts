@@ -174,7 +174,7 @@ export async function signOut(forget: () => void | Promise<void> = forgetDrafts)
 }
 
 /** Prompts for the password and resolves once the user has signed in again. */
-export function signedInAgain(): Promise<void> {
+export function waitForSignIn(): Promise<void> {
   session.interrupted = true;
   return new Promise((resolve) => pendingRequests.push(resolve));
 }

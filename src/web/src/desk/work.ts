@@ -78,7 +78,7 @@ export async function loadWork(): Promise<void> {
 }
 
 /** Whether the selected community is still loading. Until then, screens would fall back to the wrong community. */
-export const isPlaceAwaited = computed(
+export const isCommunityLoading = computed(
   () =>
     work.value?.next !== undefined &&
     loadedId.value !== selectedId.value &&

@@ -9,7 +9,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { withTitles } from '../../base/titles.ts';
 import { api, read } from '../client.ts';
 import PasswordField from '../entry/PasswordField.vue';
-import { forgetWeakPassword, refuseWeak } from '../entry/weak-password.ts';
+import { forgetWeakPassword, rejectWeakPassword } from '../entry/weak-password.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
 
@@ -21,7 +21,7 @@ const isCurrentPasswordWrong = computed(() => problem.value?.code === 'sign_in_f
 
 const changePassword = (): Promise<void> =>
   send(async () => {
-    await refuseWeak(password.value, {
+    await rejectWeakPassword(password.value, {
       login: session.me?.login ?? '',
       name: profile.name,
       phone: profile.phone ?? '',

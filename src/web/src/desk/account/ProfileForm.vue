@@ -55,7 +55,7 @@ const T = {
   codePhone: said('手机号（用来收登录验证码）', 'Mobile phone (for sign-in codes)'),
   twoCodes: said(
     '换手机号，原来的号码和新号码各要一个验证码。原来的号码不用了，请找系统管理员。',
-    'To change your number, enter the codes sent to both the old and new numbers. If you no longer have the old one, ask the operator.',
+    'To change your phone number, enter the codes sent to both the old and new numbers. If you no longer have the old one, ask the operator.',
   ),
   oldCode: said('原来的号码收到的验证码', 'Code sent to the old number'),
   newCode: said('新号码收到的验证码', 'Code sent to the new number'),

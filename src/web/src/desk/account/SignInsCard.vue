@@ -34,7 +34,7 @@ const T = {
   heading: said('登录记录', 'Sign-ins'),
   hint: said(
     '下面是 6 个月以来的登录，看不出哪些还登录着。有不是您本人的登录，请马上换一个密码，并告诉系统管理员。',
-    'This list covers the last six months. It does not show which are still open. If one was not yours, change your password at once and tell the operator.',
+    'This list covers the last six months. It does not show which sessions are still active. If you do not recognise a sign-in, change your password at once and tell the operator.',
   ),
   end: said('在其他电脑和手机上退出', 'Sign out everywhere else'),
   ended: said('在其他电脑和手机上都已退出。', 'You are signed out everywhere else.'),

@@ -34,7 +34,7 @@ const T = {
   heading: said('生成程序令牌', 'Create an API token'),
   warning: said(
     '拿到令牌的人不用验证码就能以您的名义办事。别人向您要令牌，请不要给。',
-    'Anyone with this token can act as you without a code. Never give it to someone who asks for it.',
+    'Anyone with this token can act as you without an SMS code. Never give it to someone who asks for it.',
   ),
   name: said('给哪个程序用', 'Application name'),
   password: said('您的密码', 'Your password'),

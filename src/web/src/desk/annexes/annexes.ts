@@ -55,13 +55,13 @@ export async function saveAnnex(community: string, { title, sha256 }: Annex): Pr
 }
 
 /** Reminds staff to provide the printed copies that paper ballots refer to. */
-export const printedCopiesSaid = (place: string | undefined): Said =>
+export const describePrintedCopies = (place: string | undefined): Said =>
   place === undefined
     ? said(
         '请把每份附件打印一份：纸质选票和公告都告诉业主，可以向工作人员索取。',
-        'Print each attachment: paper ballots and the notice tell owners to ask the staff for it.',
+        'Print each attachment. The paper ballots and the meeting notice tell owners to ask staff for a copy.',
       )
     : said(
         `请把每份附件打印一份，放在${place}：纸质选票和公告都告诉业主到那里查阅。`,
-        `Print each attachment and put it at ${place}: paper ballots and the notice send owners there.`,
+        `Print each attachment and put it at ${place}. The paper ballots and the meeting notice tell owners to read it there.`,
       );

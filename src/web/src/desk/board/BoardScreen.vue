@@ -32,10 +32,10 @@ import PrintButton from './PrintButton.vue';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
-const isRehearsal = computed(() => place.community.value?.rehearsal_of !== undefined);
-const tasks = computed(() => listTasks(place.community.value, ({ area }) => area === 'board'));
-const estatePost = {
+const selection = usePlace();
+const isRehearsal = computed(() => selection.community.value?.rehearsal_of !== undefined);
+const tasks = computed(() => listTasks(selection.community.value, ({ area }) => area === 'board'));
+const communityChatMessage = {
   title: chineseOnly('小区主页'),
   lines: [chineseOnly('看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。')],
   path: `/e/${community}`,
@@ -50,15 +50,15 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
 
 <template>
   <h1 class="unseen">{{ say(T.board) }}</h1>
-  <PageActions v-if="isInGroup(place.community.value)">
+  <PageActions v-if="isInGroup(selection.community.value)">
     <RouterLink class="button main" :to="linkTo('board/new', community)">{{ say(T.writeNotice) }}</RouterLink>
   </PageActions>
   <p v-if="isRehearsal" class="panel">{{ say(T.noPage) }}</p>
   <VerdictCard v-else-if="hasPublicAddress()" :icon="QrCode" :heading="say(T.estatePage)" :note="say(T.pageHint)">
     <div>
       <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="say(T.printPoster)" />
-      <a class="button" :href="estatePost.path" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
-      <GroupPostButton :post="estatePost" />
+      <a class="button" :href="communityChatMessage.path" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
+      <GroupPostButton :post="communityChatMessage" />
     </div>
   </VerdictCard>
   <section v-if="tasks.length > 0" class="card">

@@ -76,7 +76,7 @@ const body = computed(() => ({
   ...toRequestBody(fields, repair.value, entryToCorrect?.id),
   poll_news: linkedNews ? [linkedNews] : [],
 }));
-const mayBeContract = computed(
+const looksLikeContract = computed(
   () =>
     !entryToCorrect &&
     fields.kind !== 'service_contract' &&
@@ -228,7 +228,7 @@ const post = (): Promise<void> =>
     <TextField v-model="fields.title" :label="say(T.title)" :wrong="wrong['title']" />
     <p v-if="news" class="panel">{{ say(news.note) }}</p>
     <p v-if="fields.text === adoptedRules?.text" class="panel">{{ say(T.rulesFilledIn) }}</p>
-    <p v-if="mayBeContract" class="panel warn"
+    <p v-if="looksLikeContract" class="panel warn"
       >{{ say(T.maybeContract) }}
       <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{
         say(T.makeContract)

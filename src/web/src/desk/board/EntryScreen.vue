@@ -21,13 +21,13 @@ import { describeEntryRemains } from '../take-downs/words.ts';
 import VerdictCard from '../term/VerdictCard.vue';
 import { isInGroup, usePlace } from '../work.ts';
 import './board.css';
-import { toMatter, toNoticeParts } from './paper.ts';
+import { formatNoticeBody, toNoticeParts } from './paper.ts';
 import PrintButton from './PrintButton.vue';
 import { DRAFTS, T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const place = usePlace();
-const canEdit = computed(() => isInGroup(place.community.value));
+const selection = usePlace();
+const canEdit = computed(() => isInGroup(selection.community.value));
 
 /** These entries cannot be changed, because the server generated them and they contain no names. */
 const isPermanent = ({ origin }: BoardEntry): boolean => origin === 'result' || origin === 'setting';
@@ -77,7 +77,7 @@ const entryQuery = ask(async () => {
           :main="!entry.corrected_by"
         />
         <a
-          v-if="!place.community.value?.rehearsal_of"
+          v-if="!selection.community.value?.rehearsal_of"
           class="button"
           :href="`/e/${community}#/board/${id}`"
           target="_blank"
@@ -124,7 +124,7 @@ const entryQuery = ask(async () => {
     </template>
     <section v-else-if="entry.remainder?.text || entry.remainder?.period || entry.remainder?.settlement" class="card">
       <h2>{{ say(T.remainder) }}</h2>
-      <p class="text" lang="zh-CN">{{ toMatter(entry.remainder) }}</p>
+      <p class="text" lang="zh-CN">{{ formatNoticeBody(entry.remainder) }}</p>
     </section>
   </AskedPart>
 </template>

@@ -55,14 +55,14 @@ export function initialFields({ signer, street_signature: street }: Defaults, en
 
 /** Names a period of days (`YYYY-MM-DD`) by its months, for a title. Titles are in Chinese. */
 export function namePeriod(from: string, until: string): string {
-  const nameYear = (day: string): string => chineseOnly(`${day.slice(0, 4)}年`);
-  const nameMonth = (day: string): string => chineseOnly(`${Number(day.slice(5, 7))}月`);
+  const formatYear = (day: string): string => chineseOnly(`${day.slice(0, 4)}年`);
+  const formatMonth = (day: string): string => chineseOnly(`${Number(day.slice(5, 7))}月`);
 
-  const first = nameYear(from) + nameMonth(from);
-  const last = nameYear(until) + nameMonth(until);
+  const first = formatYear(from) + formatMonth(from);
+  const last = formatYear(until) + formatMonth(until);
   if (first === last) return first;
 
-  return chineseOnly(`${first}至${nameYear(from) === nameYear(until) ? nameMonth(until) : last}`);
+  return chineseOnly(`${first}至${formatYear(from) === formatYear(until) ? formatMonth(until) : last}`);
 }
 
 /**

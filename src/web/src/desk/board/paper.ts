@@ -24,7 +24,7 @@ export function toSignature(signer: Convener, estate: string, street: string, re
 }
 
 /** Builds the body of the notice from the entry's figures, followed by its text. */
-export function toMatter({
+export function formatNoticeBody({
   text,
   period,
   link,
@@ -42,9 +42,9 @@ export function toMatter({
   }
 
   if (settlement) {
-    const votedSum = money(settlement.voted_sum).zh;
+    const approvedAmount = money(settlement.voted_sum).zh;
     const finalSum = money(settlement.final_sum).zh;
-    lines.push(chineseOnly(`“${settlement.name}”表决通过 ${votedSum}，结算 ${finalSum}。各户的分摊见所附的表。`));
+    lines.push(chineseOnly(`“${settlement.name}”表决通过 ${approvedAmount}，结算 ${finalSum}。各户的分摊见所附的表。`));
 
     const excess = describeExcess(settlement);
     if (excess) lines.push(excess.zh);
@@ -60,7 +60,7 @@ export function toNoticeParts(entry: EntryText, correctedNumber: number | undefi
     correctedNumber === undefined
       ? []
       : [chineseOnly(`本公告更正第 ${String(correctedNumber)} 号公告，以本公告为准。`)];
-  const matter = [...correction, toMatter(entry)].join('\n');
+  const matter = [...correction, formatNoticeBody(entry)].join('\n');
   const parts = { title, salutation: chineseOnly('全体业主：'), matter, signature, date };
   return Object.entries(parts).map(([part, words]) => ({ part, text: words }));
 }

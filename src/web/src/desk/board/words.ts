@@ -7,7 +7,7 @@ export const T = {
   estatePage: said('公告都在小区主页上', 'Notices are on the community page'),
   pageHint: said(
     '每个楼道贴一张二维码，长期有效，业主扫码就能看。',
-    'Post its QR code in each stairwell. It does not expire.',
+    'Post the page’s QR code in each stairwell. The code does not expire.',
   ),
   noPage: said(
     '彩排的小区没有主页，这里发的公告只有工作人员看得到。',
@@ -34,7 +34,7 @@ export const T = {
   until: said('截止日期', 'End date'),
   periodOptional: said(
     '这份公告说的是哪段时间，如合同的期限。没有就不填。',
-    'The period it covers, such as a contract’s term. Leave it empty if there is none.',
+    'The period that this notice covers, such as a contract’s term. Leave it empty if there is none.',
   ),
   maybeContract: said(
     '这是和物业公司签的合同吗？类别选“物业服务合同”，到期以前才有提醒。',
@@ -43,7 +43,7 @@ export const T = {
   makeContract: said('改为物业服务合同', 'Change the category'),
   contractPeriod: said(
     '请填合同的起止日期。到期以前，“今天”会提醒您请业主表决是否续聘。没有期限的合同可以不填。',
-    'Enter the contract’s term. Before it ends, “Today” reminds you to let the owners vote on renewing it. Leave it empty if it has none.',
+    'Enter the contract’s term. Before it ends, “Today” reminds you to let the owners vote on renewing it. Leave the dates empty if the contract has no fixed term.',
   ),
   repair: said('哪项维修的结算', 'Which repair is this the final cost for?'),
   noRepair: said('不是结算（如紧急使用）', 'None (such as emergency use)'),
@@ -74,7 +74,7 @@ export const T = {
   addPeriod: said('填起止日期', 'Add start and end dates'),
   cancelledNote: said(
     '可以改成自己的话。没有写明取消的是哪次表决，系统会在末尾补一句。',
-    'You may use your own words. If they do not say which vote is cancelled, a sentence is added at the end.',
+    'You may use your own words. If your text does not say which vote is cancelled, that information is added at the end.',
   ),
   delayedNote: said(
     '可以改成自己的话。打算公开写明理由、按原定时间开始的，不要发这份通知。',
@@ -82,7 +82,7 @@ export const T = {
   ),
   rulesFilledIn: said(
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
-    'The adopted text is filled in. Add its attachments, if it had any. If it only amends the rules, put in the whole amended text.',
+    'The text that the owners adopted has been filled in. Add any attachments from the vote. If the owners amended only some clauses, replace this with the full amended rules.',
   ),
   uncoveredPeriod: ({ zh, en }: Said): Said =>
     said(
@@ -96,7 +96,7 @@ export const T = {
   correctionNote: (number: number): Said =>
     said(
       `更正第 ${String(number)} 号公告。原来的公告留在公告栏上，并注明已有更正。原来的公告里有个人信息的，还要打开它点“撤下”。`,
-      `This corrects no. ${String(number)}, which stays on the board and is marked as corrected. If it holds personal data, take it down too.`,
+      `This corrects notice ${String(number)}, which stays on the board and is marked as corrected. If that notice contains personal data, take it down too.`,
     ),
   repostNote: (number: number): Said =>
     said(

@@ -3,7 +3,7 @@ import { said, type Said } from '../../audit/said.ts';
 export const T = {
   how: said(
     '请业主在自己的手机上打开“当面核验”，您来扫他的码。核验一次，他以后就能自己投票。',
-    'Ask the owner to open the ID check on their own phone, and scan their code. They can then vote by themselves.',
+    'Ask the owner to open the ID check on their own phone, and scan their QR code. They can then vote by themselves.',
   ),
   ownersEntry: said('业主找不到入口？请他扫这个码', 'Show the owner where to start'),
   scan: said('扫码核验', 'Scan an owner’s code'),
@@ -33,7 +33,10 @@ export const T = {
   decline: said('不是本人', 'Not the owner'),
   cancel: said('返回', 'Back'),
   confirmed: (name: string): Said =>
-    said(`${name}已核验。请等他的手机显示“核验好了”。`, `${name} is confirmed. Wait until their phone says so too.`),
+    said(
+      `${name}已核验。请等他的手机显示“核验好了”。`,
+      `The identity of ${name} is confirmed. Wait until their phone shows the confirmation.`,
+    ),
   declined: said('没有通过，这个码已作废。', 'Declined. The code no longer works.'),
 
   list: said('核验记录', 'ID checks'),
@@ -46,7 +49,7 @@ export const T = {
   revokeCheck: said('撤销核验', 'Revoke the check'),
   revokeEffect: said(
     '业主要重新核验，才能再用那部手机投票。他会看到是您撤销的。已经投出的票仍然算数；是冒名投的，要另外作废。',
-    'The owner will need a new check, and will see that you revoked this one. A ballot that has been cast still counts unless you void it.',
+    'The owner will need a new ID check, and will see that you revoked this one. A ballot that has been cast still counts unless you void it.',
   ),
   revokeAll: (witness: string): Said => said(`${witness}做的核验全部撤销`, `Revoke every check by ${witness}`),
   revoked: (count: number): Said => said(`已撤销 ${count} 次核验。`, `Checks revoked: ${count}.`),

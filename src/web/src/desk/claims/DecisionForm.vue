@@ -92,12 +92,12 @@ const sendLabel = computed(() => {
   return isPhoneChange.value ? D.sendPhoneChange : D.sendConfirm;
 });
 
-const place = usePlace();
+const selection = usePlace();
 const consequences = computed(() => {
   if (isRejecting.value) return [D.final];
   if (fields.value === 'contact') return hasSms() ? [D.phoneUse] : [];
 
-  const states = place.community.value?.polls.map(({ state }) => state) ?? [];
+  const states = selection.community.value?.polls.map(({ state }) => state) ?? [];
   const isRollOnDisplay = states.some((state) =>
     ['roll_published', 'nominating', 'candidates_published'].includes(state),
   );
@@ -105,10 +105,10 @@ const consequences = computed(() => {
   const canStillVote = fields.value === 'identifies' && states.some((state) => ['announced', 'open'].includes(state));
 
   const afterFreeze = canStillVote ? D.secondReview : D.frozen;
-  const lapseWarnings = fields.value === 'replaces' ? [D.answersLapse] : [];
+  const voidedResponseWarnings = fields.value === 'replaces' ? [D.answersLapse] : [];
   return [
     D.newRoll,
-    ...lapseWarnings,
+    ...voidedResponseWarnings,
     ...(isRollOnDisplay ? [D.shownAsCorrected] : []),
     ...(isRollFrozen ? [afterFreeze] : []),
     D.final,

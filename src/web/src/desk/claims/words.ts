@@ -25,12 +25,12 @@ export const T = {
   filed: said('登记时间', 'Submitted'),
   state: said('情况', 'Status'),
   number: said('登记号', 'Number'),
-  phoneChange: said('换手机号', 'New number'),
+  phoneChange: said('换手机号', 'New phone number'),
   promised: said('答应业主的答复期限：', 'Answer promised by '),
   phoneProven: said('这个号码收到过验证码', 'verified by SMS code'),
   checkPapers: said(
     '谁都能填这份申请。请先对照证件，确认是业主本人。',
-    'Anyone can submit this. Check the documents to confirm that it is the owner.',
+    'Anyone can submit a request. Check the documents to confirm that the applicant is the owner.',
   ),
   phoneUnproven: said('这个号码没有验证过，请打一下', 'not verified; call to check'),
   list: said('全部登记', 'All registrations'),
@@ -53,7 +53,7 @@ export const T = {
   ownerUnknown: said('业主不详', 'Owner unknown'),
   sameName: said('和名册上同名', 'same name as on the roll'),
   otherName: said('名册上没有这个名字', 'this name is not on the roll'),
-  flat: said('原来的电话在这里看', 'See the old number here'),
+  flat: said('原来的电话在这里看', 'See the old phone number here'),
   erased: said('登记人的资料已经按期删除。', 'The applicant’s data was erased after the retention period.'),
   answered: said('给业主的答复', 'Reply to the owner'),
   files: said('证明材料', 'Documents'),
@@ -80,7 +80,7 @@ export const D = {
   idNumber: said('证件号码', 'ID number'),
   idHint: said(
     '可以不填。号码相同的几套房自动合成一票。号码本身不保存，只留尾号和比对用的加密值。',
-    'Optional. Flats with the same number count as one vote. Only the last digits and a keyed digest are stored.',
+    'Optional. Flats with the same owner ID number share one vote. Only the last digits and a keyed hash are stored.',
   ),
   idWrong: said('证件号码不对，请对着证件再看一遍。', 'This ID number is invalid. Check it against the document.'),
   share: said('份额（没写就不填）', 'Share (if stated)'),
@@ -103,7 +103,7 @@ export const D = {
   final: said('按了以后不能撤回。', 'This cannot be undone.'),
   phoneUse: said(
     '以后的验证码都发到这个新号码；已经锁定名册的表决除外。请先确认是本人：看证件，或者打原来的电话问。',
-    'Codes will be sent to the new number, except in votes whose roll is already frozen. First confirm the owner’s identity by checking their ID or calling the old number.',
+    'SMS codes will be sent to the new number, except in votes whose roll is already frozen. First confirm the owner’s identity by checking their ID or calling the old number.',
   ),
   answersLapse: said(
     '原业主在还没截止的记名表决、调查里作过的答复，会随之失效，请新业主重新填写。',
@@ -116,7 +116,7 @@ export const D = {
   ),
   secondReview: said(
     '会议已经公告。您确认以后，还要另一位同事复核，这位业主才能参加这次投票。',
-    'The meeting is announced, so a colleague must also review this before the owner can vote in it.',
+    'The meeting has been announced, so a colleague must also review this request before the owner can vote.',
   ),
   frozen: said(
     '会议已经公告，这次投票用的名册不再改。系统会替这位业主记一条异议，写明涉及 1 人和多少平方米。',

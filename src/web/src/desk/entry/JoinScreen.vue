@@ -19,7 +19,7 @@ import type { Role } from '../screen.ts';
 import { forgetUsedInvitation, isInvitedToCommittee } from './invitation.ts';
 import PasswordField from './PasswordField.vue';
 import SignInForm from './SignInForm.vue';
-import { refuseWeak } from './weak-password.ts';
+import { rejectWeakPassword } from './weak-password.ts';
 
 const { secret } = defineProps<{ secret: string }>();
 const emit = defineEmits<{ done: [] }>();
@@ -77,7 +77,7 @@ async function redeemLink(accountLogin: string): Promise<void> {
 const accept = (): Promise<void> =>
   send(async () => {
     const accountLogin = link.value?.login ?? login.value.trim();
-    await refuseWeak(password.value, { login: accountLogin, name: name.value.trim(), phone: phone.value });
+    await rejectWeakPassword(password.value, { login: accountLogin, name: name.value.trim(), phone: phone.value });
 
     try {
       await redeemLink(accountLogin);
@@ -167,8 +167,8 @@ const invitation = computed(() => {
 const newLinkAdvice = computed(() => {
   const creator = link.value?.made_by;
   return creator
-    ? said(`请 ${creator} 重新发一个。`, `Ask ${creator} for another.`)
-    : said('请系统管理员重新发一个。', 'Ask the operator of this service for another.');
+    ? said(`请 ${creator} 重新发一个。`, `Ask ${creator} for a new link.`)
+    : said('请系统管理员重新发一个。', 'Ask the operator of this service for a new link.');
 });
 </script>
 

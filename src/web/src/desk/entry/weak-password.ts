@@ -29,7 +29,7 @@ async function isWeak(password: string, known: Known): Promise<boolean> {
 }
 
 /** Throws a field error in the server's format if the password is weak. */
-export async function refuseWeak(password: string, known: Known): Promise<void> {
+export async function rejectWeakPassword(password: string, known: Known): Promise<void> {
   if ([...password].length >= MIN_LENGTH && (await isWeak(password, known))) {
     throw new Refused('weak_password', say(WEAK), 422, 0, '', [{ pointer: '/password', detail: say(ADVICE) }]);
   }
@@ -41,7 +41,7 @@ export function forgetWeakPassword(): void {
 }
 
 /** Checks the strength of the password that the user just signed in with. */
-export async function noticeWeakPassword(password: string): Promise<void> {
+export async function flagWeakPassword(password: string): Promise<void> {
   forgetWeakPassword();
 
   const { id = '', login = '' } = session.me ?? {};

@@ -18,8 +18,8 @@ import {
   groupByBuilding,
   hasParts,
   isChosen,
-  needsWholeEstate,
-  weigh,
+  requiresCommunityVote,
+  sumVotersAndArea,
   type Stair,
 } from './extent.ts';
 import { T as DEFAULT_WORDS } from './words.ts';
@@ -58,14 +58,14 @@ watch(isPartial, () => {
 
 const stairs = computed(() => stairsQuery.value?.items ?? []);
 const buildings = computed(() => groupByBuilding(stairs.value));
-const totals = computed(() => weigh(stairs.value.filter((stair) => isChosen(extent.value, stair))));
+const totals = computed(() => sumVotersAndArea(stairs.value.filter((stair) => isChosen(extent.value, stair))));
 const countChosen = (stairwells: readonly Stair[]): number =>
   stairwells.filter((stair) => isChosen(extent.value, stair)).length;
 function toggle(stairwells: readonly Stair[]): void {
   extent.value = choose(stairs.value, extent.value, stairwells, countChosen(stairwells) < stairwells.length);
 }
 
-const needsWholeCommunity = computed(() => questions.some(({ subject }) => needsWholeEstate(subject)));
+const needsWholeCommunity = computed(() => questions.some(({ subject }) => requiresCommunityVote(subject)));
 const sharedCostItems = computed(() => questions.filter(({ subject }) => isShared(subject)));
 const mentionedBuildings = computed(() => {
   const found = findNamedBuildings(stairs.value, sharedCostItems.value.map(({ title }) => title).join());
@@ -110,7 +110,7 @@ watchPostEffect(() =>
                 }}<small
                   ><template v-if="stairwells.length === 1 && stairwells[0]?.stair"
                     >{{ say(T.onlyStair(stairSaid(stairwells[0].stair))) }} ·
-                  </template>{{ say(T.weight(weigh(stairwells))) }}</small
+                  </template>{{ say(T.weight(sumVotersAndArea(stairwells))) }}</small
                 ></span
               >
             </label>

@@ -6,7 +6,7 @@ import { findBuildingKeys, toBuildingKey } from '../../base/spelling.ts';
 export type Stair = Schema<'RollStair'>;
 
 /** Totals the owners and area. An owner with flats in several of the stairwells is counted once. */
-export const weigh = (stairs: readonly Stair[]): { people: number; area: number } => ({
+export const sumVotersAndArea = (stairs: readonly Stair[]): { people: number; area: number } => ({
   people: new Set(stairs.flatMap(({ voters }) => voters)).size,
   area: stairs.reduce((sum, stair) => sum + stair.area_centi_m2, 0),
 });
@@ -45,7 +45,7 @@ export function choose(
 }
 
 /** These subjects bind every owner, so the whole community must vote on them. */
-export const needsWholeEstate = (subject: string): boolean =>
+export const requiresCommunityVote = (subject: string): boolean =>
   ['committee', 'recall', 'property_company', 'rules_of_procedure', 'management_rules'].includes(subject);
 
 /** Finds the buildings that a text mentions, in any spelling, such as 3栋, 三号楼 or 3#. */

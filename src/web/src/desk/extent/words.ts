@@ -19,7 +19,7 @@ export const T = {
   ),
   noBuildings: said(
     '名册上没有楼栋名称，不能按楼栋或单元划范围。',
-    'The roll names no buildings, so none can be chosen.',
+    'The roll does not list any buildings, so none can be chosen.',
   ),
   none: said('请勾选楼栋或单元。', 'Tick buildings or stairwells.'),
   wholeOnly: said(
@@ -63,7 +63,7 @@ export const T = {
     ),
   agreedHint: said(
     '业主另有约定的，请修改这一项，选“按业主的约定”，再附上约定的表。',
-    'If the owners have agreed on other shares, edit the item, choose “As the owners agreed” and attach their table.',
+    'If the owners have agreed on a different way to split the cost, edit the item, choose “As the owners agreed” and attach their table.',
   ),
   flat: said('房号', 'Flat'),
   area: said('面积', 'Area'),

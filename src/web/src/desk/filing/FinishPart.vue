@@ -10,12 +10,16 @@ import { T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 defineEmits<{ done: [] }>();
-const asked = ask(() => readProgress(community, poll));
-const place = usePlace();
+const progressQuery = ask(() => readProgress(community, poll));
+const selection = usePlace();
 </script>
 
 <template>
-  <AskedPart v-if="rolesIn(place.community.value).includes('chair')" v-slot="{ value: progress }" :asked="asked">
+  <AskedPart
+    v-if="rolesIn(selection.community.value).includes('chair')"
+    v-slot="{ value: progress }"
+    :asked="progressQuery"
+  >
     <StepButton :progress="progress" main :label="T.finish" @done="$emit('done')" />
   </AskedPart>
   <p v-else>{{ say(T.chairFinishes) }}</p>

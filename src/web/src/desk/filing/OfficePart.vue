@@ -34,7 +34,7 @@ const remainingSteps = computed(() => [
   ...(awaitsSubmission.value ? [lastStep.value ? T.handInAgain : T.handIn] : []),
   ...(state === 'filed' ? [] : [lastStep.value?.event === 'accepted' ? T.tellOwners : T.acceptAndTell]),
 ]);
-const isSetback = ({ event }: Schema<'DealingShown'>): boolean => event === 'returned' || event === 'refused';
+const isReturnedOrRefused = ({ event }: Schema<'DealingShown'>): boolean => event === 'returned' || event === 'refused';
 
 interface Recording {
   readonly heading: Said;
@@ -70,10 +70,10 @@ async function remove(): Promise<void> {
       <li
         v-for="entry in filing.dealings"
         :key="entry.id"
-        :class="entry === lastStep && isSetback(entry) ? 'now' : 'done'"
+        :class="entry === lastStep && isReturnedOrRefused(entry) ? 'now' : 'done'"
       >
         <p class="row">
-          <b class="grow" :class="{ 'is-warn': isSetback(entry) }">{{ say(EVENTS[entry.event].name) }}</b>
+          <b class="grow" :class="{ 'is-warn': isReturnedOrRefused(entry) }">{{ say(EVENTS[entry.event].name) }}</b>
           <small>{{ say(day(entry.at)) }}</small>
           <button
             v-if="mayEdit && state !== 'filed'"
@@ -87,7 +87,9 @@ async function remove(): Promise<void> {
         </p>
         <p v-if="entry.before_count && state !== 'filed'" class="note warn">{{ say(T.beforeCount) }}</p>
         <p class="soft small" lang="zh-CN">{{ entry.office }}</p>
-        <p v-if="entry.text" class="text" :class="{ 'note warn': isSetback(entry) }" lang="zh-CN">{{ entry.text }}</p>
+        <p v-if="entry.text" class="text" :class="{ 'note warn': isReturnedOrRefused(entry) }" lang="zh-CN">{{
+          entry.text
+        }}</p>
       </li>
       <li v-for="step in remainingSteps" :key="step.en"><p class="soft">{{ say(step) }}</p></li>
     </ol>

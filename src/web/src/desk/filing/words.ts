@@ -119,7 +119,7 @@ export const T = {
   toCancelled: said('查看或重新开始', 'View or start again'),
   noneFiled: said(
     '还没有哪次业主大会表决办完。结果生效以后，它的结果和材料会留在这里。记名表决在“意见与签名”里。',
-    'No vote has a final result yet. Recorded votes are under Asking owners.',
+    'No vote has a final result yet. Recorded votes are under “Asking owners”.',
   ),
   result: said('结果', 'Result'),
 };

@@ -18,7 +18,7 @@ import type { Audience, Screen } from '../screen.ts';
 import { ESTATE_TABS, SCREENS } from '../screens.ts';
 import { W } from '../words.ts';
 import type { Task } from '../work.ts';
-import { BEFORE_VOTING, isUseful, type Situation } from './tab-rules.ts';
+import { BEFORE_VOTING, isTabRelevant, type Situation } from './tab-rules.ts';
 
 interface Entry {
   readonly name: Said;
@@ -124,7 +124,7 @@ function findTabOfTask(task: Task): string {
 /** A tab that is normally hidden is still shown while it is open or has a task. */
 function isShown(path: string, view: Viewpoint): boolean {
   const isOpen = tabOf(pathOf(view.screen), ALL_TABS) === path;
-  return isOpen || isUseful(path, view) || view.tasks.some((task) => findTabOfTask(task) === path);
+  return isOpen || isTabRelevant(path, view) || view.tasks.some((task) => findTabOfTask(task) === path);
 }
 
 function findTab(path: string, view: Viewpoint): { path: string; name: Said; to: string } | undefined {

@@ -18,14 +18,14 @@ export interface ShownPoll {
 
 export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
   const route = useRoute();
-  const place = usePlace();
-  const id = computed(() => String(route.params['poll'] ?? place.poll.value?.poll ?? ''));
+  const selection = usePlace();
+  const id = computed(() => String(route.params['poll'] ?? selection.poll.value?.poll ?? ''));
 
   const details = shallowRef<Schema<'Poll'>>();
   watch(
     [id, work],
     async ([poll]) => {
-      const community = place.community.value;
+      const community = selection.community.value;
       if (!poll || !community?.roles.length) return;
 
       // Ignore errors. The menu works without the details, and the screen reports its own errors.
@@ -41,7 +41,7 @@ export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
 
   return computed(() => {
     const loaded = details.value?.id === id.value ? details.value : undefined;
-    const poll = place.poll.value ?? loaded;
+    const poll = selection.poll.value ?? loaded;
     return (
       poll && {
         id: id.value,

@@ -43,7 +43,10 @@ function isTooEarly(path: string, state: string): boolean {
   return position >= 0 && position < STATES.indexOf(SHOWN_FROM[path] ?? 'draft');
 }
 
-export function isUseful(path: string, { poll, lacksCommittee, lacksSms, lacksPublicAddress }: Situation): boolean {
+export function isTabRelevant(
+  path: string,
+  { poll, lacksCommittee, lacksSms, lacksPublicAddress }: Situation,
+): boolean {
   if (lacksCommittee && poll && isTooEarly(path, poll.state)) return false;
 
   switch (path) {

@@ -35,10 +35,12 @@ import { T } from './words.ts';
 const { community, import: id } = defineProps<{ community: string; import: string }>();
 const draft = useDraftImport({ community, import: id });
 const { asked } = draft;
-const place = usePlace();
-const mayDecide = computed(() => isInGroup(place.community.value));
+const selection = usePlace();
+const mayDecide = computed(() => isInGroup(selection.community.value));
 const hasUnknownColumns = computed(() => asked.value?.causes?.causes.some((cause) => !isAboutRows(cause)) ?? false);
-const isAsking = computed(() => mayDecide.value && !hasUnknownColumns.value && (asked.value?.causes?.waiting ?? 0) > 0);
+const showsQuestions = computed(
+  () => mayDecide.value && !hasUnknownColumns.value && (asked.value?.causes?.waiting ?? 0) > 0,
+);
 
 const queue = useQueue(draft);
 const { current } = queue;
@@ -67,7 +69,7 @@ function onApplied(version: Schema<'RollVersion'>): void {
   void loadWork();
 }
 /** The draft poll that the roll can be published for next. */
-const draftPoll = computed(() => place.community.value?.polls.find((poll) => poll.state === 'draft')?.poll);
+const draftPoll = computed(() => selection.community.value?.polls.find((poll) => poll.state === 'draft')?.poll);
 
 const KINDS = [
   ['residential', T.flats],
@@ -98,7 +100,7 @@ const describeLeftOut = (rows: number) => said(`不收 ${count(rows)} 行`, `${c
 const describeOverlaps = (pairs: number) =>
   said(
     `有 ${count(pairs)} 对业主的产权人部分相同。采用以后要逐对确认算两票，才能公布名册。`,
-    `Pairs of voters with overlapping ownership: ${count(pairs)}. Before publishing the roll, you must confirm that each pair has two votes.`,
+    `Pairs of voters with overlapping ownership: ${count(pairs)}. Before publishing the roll, you must confirm that each pair counts as two separate voters.`,
   );
 const describeVersion = (version: Schema<'RollVersion'>) =>
   said(
@@ -135,7 +137,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       <p v-for="note in upload.preview.notes.filter(({ check }) => check)" :key="note.zh" class="panel warn">
         <strong>{{ say(T.toCheck) }}</strong> {{ say(note) }}
       </p>
-      <div v-if="isAsking" class="grid import-ask">
+      <div v-if="showsQuestions" class="grid import-ask">
         <QueuePart :queue="queue" @revise="decisions?.show()"><QuestionsPart :draft="draft" /></QueuePart>
         <QuestionCard v-if="current" :path="draft.path" :queue="queue" :asked="current" />
         <p v-else class="card" role="status">{{ say(queue.problem.value ?? T.reading) }}</p>
@@ -160,9 +162,9 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
       <div class="grid import-folds">
         <CorrectionsPart v-if="upload.preview.corrected > 0" :path="draft.path" :corrected="upload.preview.corrected" />
         <ColumnsPart :draft="draft" :unknown="hasUnknownColumns" :may-decide="mayDecide">
-          <NotesPart v-if="isAsking" :draft="draft" :preview="upload.preview" :may-decide="mayDecide" />
+          <NotesPart v-if="showsQuestions" :draft="draft" :preview="upload.preview" :may-decide="mayDecide" />
         </ColumnsPart>
-        <KeysPart v-if="isAsking" />
+        <KeysPart v-if="showsQuestions" />
         <DecisionsPart ref="decisions" :draft="draft" :may-decide="mayDecide" />
       </div>
     </template>

@@ -12,7 +12,7 @@ import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { quiet } from '../told.ts';
 import type { DraftImport } from './draft-import.ts';
-import { nameDecided, questionOf } from './causes.ts';
+import { describeDecidedRows, questionOf } from './causes.ts';
 import { COLUMNS, T } from './words.ts';
 
 type Decision = RowOf<'/api/v1/communities/{community}/roll/imports/{import}/decisions'>;
@@ -74,7 +74,7 @@ defineExpose({ show });
     <MoreRows v-if="open" :key="JSON.stringify(draft.asked.value?.causes)" v-slot="{ rows }" :page="page()">
       <ul class="lines">
         <li v-for="entry in rows" :key="entry.id">
-          <strong>{{ say(nameDecided(entry)) }}</strong> {{ describeDecision(entry) }}
+          <strong>{{ say(describeDecidedRows(entry)) }}</strong> {{ describeDecision(entry) }}
           <small>{{ say(moment(entry.decided_at)) }}</small>
           <button
             v-if="mayDecide"
@@ -99,7 +99,7 @@ defineExpose({ show });
           <MoreRows v-if="expandedId === entry.id" v-slot="{ rows: decidedRows }" :page="page(entry.id)">
             <ul>
               <li v-for="row in decidedRows" :key="row.id">
-                {{ say(nameDecided(row)) }} <span lang="zh-CN">{{ row.names.join('、') }}</span>
+                {{ say(describeDecidedRows(row)) }} <span lang="zh-CN">{{ row.names.join('、') }}</span>
                 <button
                   v-if="mayDecide"
                   type="button"

@@ -34,7 +34,7 @@ const chosenKey = ref('');
 const chosen = computed(() => options.value.find(({ key }) => key === chosenKey.value));
 const isTicked = ref(false);
 const isForAll = computed(() => isTicked.value && (chosen.value?.alike ?? 0) > 0);
-const texts = reactive<Record<string, string>>({});
+const fieldValues = reactive<Record<string, string>>({});
 /** The entered ID number, if its check digit is wrong. */
 const mistyped = ref('');
 const isLeavingOut = ref(false);
@@ -46,8 +46,8 @@ function choose(option: Option | undefined): void {
   problem.value = undefined;
 
   const unit = option?.typing?.row.unit;
-  const known: Record<string, string | undefined> = { building: unit?.building, stair: unit?.stair };
-  for (const { column } of option?.typing?.blanks ?? []) texts[column] = known[column] ?? '';
+  const prefilledValues: Record<string, string | undefined> = { building: unit?.building, stair: unit?.stair };
+  for (const { column } of option?.typing?.blanks ?? []) fieldValues[column] = prefilledValues[column] ?? '';
 }
 
 async function focusFirstField(): Promise<void> {
@@ -83,9 +83,9 @@ async function submit(): Promise<void> {
   }
 
   const blanks = option.typing?.blanks ?? [];
-  const number = blanks.some(({ column }) => column === 'id_number') ? (texts['id_number'] ?? '') : '';
+  const number = blanks.some(({ column }) => column === 'id_number') ? (fieldValues['id_number'] ?? '') : '';
   mistyped.value = isMistyped(number) ? number : '';
-  if (!mistyped.value) await queue.answer({ option, isForAll: isForAll.value, actions: typed(blanks, texts) });
+  if (!mistyped.value) await queue.answer({ option, isForAll: isForAll.value, actions: typed(blanks, fieldValues) });
 }
 
 async function confirmInvalidNumber(): Promise<void> {
@@ -94,7 +94,7 @@ async function confirmInvalidNumber(): Promise<void> {
   await queue.answer({
     option,
     isForAll: isForAll.value,
-    actions: [...typed(option.typing.blanks, texts), { action: 'confirm', code: 'id_check_digit' }],
+    actions: [...typed(option.typing.blanks, fieldValues), { action: 'confirm', code: 'id_check_digit' }],
   });
 }
 
@@ -107,10 +107,10 @@ async function loadWholeRow(): Promise<void> {
   const { question } = asked;
   try {
     const body = { table: question.table, line: question.line };
-    const whole = await read(
+    const fullRow = await read(
       api.POST('/api/v1/communities/{community}/roll/imports/{import}/rows/look', { params: { path }, body }),
     );
-    if (question === asked.question) cells.value = whole.cells;
+    if (question === asked.question) cells.value = fullRow.cells;
   } catch (reason) {
     const { message } = asRefused(reason);
     problem.value = said(message, message);
@@ -145,11 +145,11 @@ const subtitle = computed(() => {
   const progress = isAboutFlats.value
     ? said(`第 ${position} 套，共 ${questionCount} 套`, `${position} of ${questionCount}`)
     : said(`第 ${position} 个，共 ${questionCount} 个`, `${position} of ${questionCount}`);
-  const place = all > 1 ? progress : undefined;
-  return [words.value.name, place, words.value.means].flatMap((part) => (part ? [say(part)] : [])).join(' · ');
+  const progressLabel = all > 1 ? progress : undefined;
+  return [words.value.name, progressLabel, words.value.means].flatMap((part) => (part ? [say(part)] : [])).join(' · ');
 });
 
-const alikeLines = computed(() => {
+const similarRowsNote = computed(() => {
   const { alike_lines: lines = [], alike = 0 } = chosen.value?.answer ?? {};
   const more = alike > lines.length;
   return lines.length === 0
@@ -195,7 +195,7 @@ const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} r
       <label v-for="blank in chosen.typing.blanks" :key="blank.column" class="field">
         <span>{{ say(blank.name) }}</span>
         <input
-          v-model="texts[blank.column]"
+          v-model="fieldValues[blank.column]"
           type="text"
           maxlength="200"
           autocomplete="off"
@@ -204,7 +204,7 @@ const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} r
         />
       </label>
     </div>
-    <p v-if="chosen?.typing && mistyped && mistyped === texts['id_number']" class="complaint" role="alert">
+    <p v-if="chosen?.typing && mistyped && mistyped === fieldValues['id_number']" class="complaint" role="alert">
       ✗ {{ say(T.wrongNumber) }}
       <button type="button" class="small-button" @click="confirmInvalidNumber">{{ say(T.matchesDocument) }}</button>
     </p>
@@ -224,7 +224,7 @@ const allRowsLabel = computed(() => said(`${total.value} 行`, `${total.value} r
     <footer>
       <label v-if="chosen && chosen.alike > 0" class="tick">
         <input v-model="isTicked" type="checkbox" />
-        <span>{{ say(chosen.alikeName) }} <small v-if="alikeLines">{{ say(alikeLines) }}</small></span>
+        <span>{{ say(chosen.alikeName) }} <small v-if="similarRowsNote">{{ say(similarRowsNote) }}</small></span>
       </label>
       <span class="end">
         <button type="button" class="button" @click="queue.move(1)">{{ say(T.skip) }}</button>

@@ -13,7 +13,7 @@ import { api, read, readVersion } from '../client.ts';
 import EffectsNote from '../parts/EffectsNote.vue';
 import { readWhole } from '../whole.ts';
 import { usePlace } from '../work.ts';
-import { nameDecided } from './causes.ts';
+import { describeDecidedRows } from './causes.ts';
 import type { DraftImport } from './draft-import.ts';
 import { FLAT_STAYS } from './options.ts';
 import TakeDialog from './TakeDialog.vue';
@@ -70,10 +70,10 @@ const KINDS: readonly (readonly [Kind, Said])[] = [
   ['added', T.added],
 ];
 const expandedKind = ref<Kind | ''>('');
-const place = usePlace();
+const selection = usePlace();
 const published = computed(
   () =>
-    place.community.value?.polls.some((poll) =>
+    selection.community.value?.polls.some((poll) =>
       ['roll_published', 'nominating', 'candidates_published'].includes(poll.state),
     ) ?? false,
 );
@@ -126,7 +126,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
       <p><strong>{{ say(T.missing) }}</strong></p>
       <ul>
         <li v-for="decision in exclusions.value" :key="decision.id"
-          >{{ say(nameDecided(decision)) }} <span lang="zh-CN">{{ decision.reason }}</span></li
+          >{{ say(describeDecidedRows(decision)) }} <span lang="zh-CN">{{ decision.reason }}</span></li
         >
       </ul>
     </div>

@@ -20,8 +20,8 @@ import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const router = useRouter();
-const place = usePlace();
-const mayDecide = computed(() => isInGroup(place.community.value));
+const selection = usePlace();
+const mayDecide = computed(() => isInGroup(selection.community.value));
 
 const imports = ask(() =>
   readWhole((cursor) =>

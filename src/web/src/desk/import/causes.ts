@@ -43,7 +43,7 @@ export const nameOf = ({ unit, line }: { readonly unit?: Row['unit'] | null; rea
   unit?.room ? room(unit) : said(`第 ${line} 行`, `line ${line}`);
 
 /** Labels a decision's rows. The line number is included, because an excluded row may have no building. */
-export function nameDecided(decision: Parameters<typeof nameOf>[0] & { readonly rows: number }): Said {
+export function describeDecidedRows(decision: Parameters<typeof nameOf>[0] & { readonly rows: number }): Said {
   const flat = nameOf(decision);
   const first = decision.unit?.room
     ? said(`${flat.zh}（第 ${decision.line} 行）`, `${flat.en} (line ${decision.line})`)
@@ -104,7 +104,7 @@ const WITHOUT_NUMBER = saidIf(
   ),
   said(
     '没有号码也能投票；同名的业主，导入后会请您核对是不是同一个人',
-    'Owners can vote without a number. You will be asked whether owners who share a name are one person',
+    'Owners can vote without an ID number. You will be asked whether owners who share a name are one person',
   ),
 );
 const ASK_NUMBER = questionTemplate(said('{flat} 的证件号是多少？', 'What is the ID number for {flat}?'));
@@ -149,9 +149,9 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   one_number: {
     name: said('两个人，一个证件号', 'Two people, one ID number'),
     ask: questionTemplate(said('第 {line} 行的证件号是谁的？', 'Whose ID number is on line {line}?')),
-    means: said('不论是谁的，几位都收进名册', 'All of them are added to the roll either way'),
+    means: said('不论是谁的，几位都收进名册', 'All of these owners are added to the roll, whichever you choose'),
     typing: {
-      name: said('每位的号码都有：按顺序填，用顿号分开', 'Enter all numbers, in order, with 、 between them'),
+      name: said('每位的号码都有：按顺序填，用顿号分开', 'Enter all the ID numbers, in order, with 、 between them'),
       blanks: [ID_NUMBER_FIELD],
       rare: true,
     },
@@ -171,7 +171,10 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   owner_placeholder: {
     name: said('没有写业主的姓名', 'Placeholder instead of a name'),
     ask: ASK_OWNER,
-    means: said('开发商没卖出去的房，填公司全称和信用代码', 'For an unsold flat, type the company and its number'),
+    means: said(
+      '开发商没卖出去的房，填公司全称和信用代码',
+      'For an unsold flat, enter the developer’s full name and registration code',
+    ),
     typing: { ...ENTER_OWNER, alike: true },
   },
   owner_missing: { name: said('没有业主姓名', 'No owner'), ask: ASK_OWNER, typing: { ...ENTER_OWNER, alike: true } },
@@ -203,7 +206,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     typing: {
       name: said(
         '重新填：姓名和号码按同样的顺序，用顿号分开',
-        'Enter names and numbers in the same order, with 、 between them',
+        'Enter names and ID numbers in the same order, with 、 between them',
       ),
       blanks: OWNER_FIELDS,
     },
@@ -220,21 +223,24 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   column_unknown: {
     name: said('不认识的词', 'Unrecognised word'),
     ask: questionTemplate(said('“{found}”是什么意思？', 'What does “{found}” mean?')),
-    means: said('对所有行一起答的，下次导入不再问', 'An answer for all rows applies to the next file too'),
+    means: said(
+      '对所有行一起答的，下次导入不再问',
+      'If you apply an answer to all rows, it is also used for future imports',
+    ),
   },
 };
 
 const SHARES: Question = {
-  name: said('份额不是一整套', 'Shares that do not total 100%'),
-  ask: questionTemplate(said('{flat} 的份额“{found}”对吗？', 'Is the share “{found}” of {flat} right?')),
+  name: said('份额不是一整套', 'Ownership shares that do not total 100%'),
+  ask: questionTemplate(said('{flat} 的份额“{found}”对吗？', 'Is “{found}” the correct ownership share for {flat}?')),
   means: said('可能少写了一位共有人', 'Perhaps a co-owner is missing'),
   typing: {
     name: said('填份额', 'Enter the share'),
     blanks: [
       {
         column: 'share',
-        name: said('份额（如 100%）', 'Share (such as 100%)'),
-        form: said('份额写成 50% 或 1/2。', 'Write the share as 50% or 1/2.'),
+        name: said('份额（如 100%）', 'Ownership share (such as 100%)'),
+        form: said('份额写成 50% 或 1/2。', 'Enter the ownership share in a form such as 50% or 1/2.'),
       },
     ],
   },
@@ -250,11 +256,11 @@ export const HIDDEN_NUMBER = '****';
 export const kindOf = ({ code, topic }: Cause): string => topic ?? code;
 export const rankOf = (cause: Cause): number => Object.keys(QUESTIONS).indexOf(kindOf(cause));
 
-function nameWithWord(cause: Cause, word: string): Said {
+function formatCauseWithValue(cause: Cause, word: string): Said {
   if (word === HIDDEN_NUMBER) return said('文件把证件号码遮住了', 'The file hides the ID numbers');
   if (cause.topic === 'outdated') return said(`标着“${word}”`, `Marked “${word}”`);
   if (cause.column === 'use') return said(`用途写的是“${word}”`, `Use: “${word}”`);
-  if (cause.column === 'developer') return said(`卖没卖出写的是“${word}”`, `Sold or not: “${word}”`);
+  if (cause.column === 'developer') return said(`卖没卖出写的是“${word}”`, `Sale status listed as “${word}”`);
   return said(`业主写的是“${word}”`, `Owner listed as “${word}”`);
 }
 
@@ -262,7 +268,7 @@ function nameWithWord(cause: Cause, word: string): Said {
 export function questionOf(cause: Cause): Question {
   if (kindOf(cause) === 'two_owners_unclear' && cause.column === 'share') return SHARES;
   const question = QUESTIONS[kindOf(cause)] ?? OTHER;
-  return cause.word ? { ...question, name: nameWithWord(cause, cause.word) } : question;
+  return cause.word ? { ...question, name: formatCauseWithValue(cause, cause.word) } : question;
 }
 
 /**

@@ -44,14 +44,14 @@ const CONFIRMED: Readonly<Record<string, Said>> = {
   odd_place: said('房号就是这样的', 'The flat number is correct'),
   id_check_digit: said('证件上就是这样', 'It matches the document'),
   area_implausible: said('面积没有错', 'The area is right'),
-  owner_deceased: said('还没过户，先这样收', 'No new owner yet: keep it'),
+  owner_deceased: said('还没过户，先这样收', 'Not transferred yet: keep the listed owner'),
   minor_without_guardian: said('先收进名册，监护人以后再补', 'Accept it and add the guardian later'),
 };
 const CORRECT_AS_WRITTEN = said('没有错，就是这样', 'It is correct as written');
 
 const ordinalOf = ({ position }: Answer): Said => ORDINALS[position ?? 0] ?? said('', '');
 
-function nameKeptRow(question: Question, answer: Answer): Said {
+function formatKeptRowLabel(question: Question, answer: Answer): Said {
   const names = answer.names.join('、');
   const row = question.rows[answer.position ?? 0];
   const isOneOwner = question.rows.every((other) => other.names === row?.names);
@@ -63,7 +63,7 @@ function nameKeptRow(question: Question, answer: Answer): Said {
   return said(`还是${names}的`, `It belongs to ${names}`);
 }
 
-function nameAnswer(cause: Cause, question: Question, answer: Answer): Said {
+function formatAnswerLabel(cause: Cause, question: Question, answer: Answer): Said {
   const kind = kindOf(cause);
   const names = answer.names.join('、');
 
@@ -75,8 +75,8 @@ function nameAnswer(cause: Cause, question: Question, answer: Answer): Said {
       return CONFIRMED[kind] ?? CORRECT_AS_WRITTEN;
     case 'no_number':
       return cause.topic
-        ? said('不清楚，先不写号码', 'Not sure. Leave the number blank for now')
-        : said('先不写号码，收进名册', 'Accept it without a number for now');
+        ? said('不清楚，先不写号码', 'Not sure. Leave the ID number blank for now')
+        : said('先不写号码，收进名册', 'Accept it without an ID number for now');
     case 'number_of':
       if (kind !== 'one_number') return said(`是${names}的`, `It belongs to ${names}`);
       return said(`是第${ordinalOf(answer).zh}位${names}的`, `The ${ordinalOf(answer).en} owner’s, ${names}`);
@@ -91,7 +91,7 @@ function nameAnswer(cause: Cause, question: Question, answer: Answer): Said {
     case 'word':
       return WORDS[answer.word ?? ''] ?? CORRECT_AS_WRITTEN;
     case 'keep_row':
-      return nameKeptRow(question, answer);
+      return formatKeptRowLabel(question, answer);
     case 'together':
       return question.rows.length === 2
         ? said('两人共有', 'They own it together')
@@ -99,7 +99,7 @@ function nameAnswer(cause: Cause, question: Question, answer: Answer): Said {
     case 'drop_row':
       return kind === 'outdated'
         ? said('这一行是旧的记录', 'This row is an old record')
-        : said(`只有${names}不是业主`, `Only ${names} is not an owner`);
+        : said(`只有${names}不是业主`, `Everyone except ${names} is an owner`);
     case 'leave_out':
       return kind === 'outdated'
         ? said('这套房不该在名册里', 'This flat does not belong on the roll')
@@ -118,12 +118,12 @@ function describeEffect(
   if (kind === 'owner_unknown')
     return said(
       '记作“待查”，计入总数；业主登记以后就能投票',
-      'It counts in the totals; its owner can vote after registering',
+      'The flat counts towards the totals, and its owner can vote after registering',
     );
   if (kind === 'number_of' && cause.topic === 'number_twice')
-    return said('别人先不写号码', 'The other owners’ numbers stay blank for now');
+    return said('别人先不写号码', 'The other owners’ ID numbers stay blank for now');
   if (kind === 'confirm' && cause.code === 'owner_deceased')
-    return said('继承人投票时带上证明', 'The heirs bring proof when they vote');
+    return said('继承人投票时带上证明', 'The heirs must bring proof of inheritance when they vote');
   if (kind !== 'together') return undefined;
   if (size) return said(`算一票，面积 ${area(size).zh}`, `One vote, with an area of ${area(size).en}`);
   return said(
@@ -152,12 +152,12 @@ function labelApplyToAll(cause: Cause, answer: Answer): Said {
   if (answer.kind === 'keep_row')
     return said(
       `备注写明新业主的另 ${others} 套，也只收新业主`,
-      `Also use the new owner wherever a remark names one (${others})`,
+      `Do the same for other flats whose remarks mention a new owner (${others})`,
     );
   if (answer.kind === 'number_of') {
     return said(
       `另外 ${others} 行也算第${ordinalOf(answer).zh}位的`,
-      `Also assign it to the ${ordinalOf(answer).en} owner in the other rows (${others})`,
+      `Also assign the ID number to the ${ordinalOf(answer).en} owner in the other rows (${others})`,
     );
   }
   return said(`另外 ${others} ${cause.code === 'unit_twice' ? '套' : '行'}也这样`, `Apply to the others (${others})`);
@@ -189,7 +189,7 @@ export function listOptions(cause: Cause, question: Question): Option[] {
   const offered = question.answers.map(
     (answer): Option => ({
       key: answer.id,
-      name: nameAnswer(cause, question, answer),
+      name: formatAnswerLabel(cause, question, answer),
       effect: describeEffect(cause, question, answer),
       isRare: answer.kind === 'leave_out' && cause.topic !== 'outdated',
       alike: answer.alike,

@@ -36,7 +36,7 @@ export const REPAIRS: Readonly<Record<string, Said>> = {
   use_assumed: said('按房号判断', 'inferred from the flat number'),
   id_written: said('统一号码写法', 'number format standardised'),
   owners_divided: said('分开几位业主', 'co-owners separated'),
-  share_written: said('把日期还原成份额', 'share restored from a date'),
+  share_written: said('把日期还原成份额', 'ownership share recovered from a cell formatted as a date'),
   phones_divided: said('分开几个电话', 'phone numbers separated'),
   phone_unreadable: said('认不出是中国的电话号码，没有收', 'not recognised as a Chinese phone number, left out'),
   owner_placeholder: said('写上开发商全称', 'developer’s full name filled in'),
@@ -56,7 +56,7 @@ export const T = {
   reading: said('正在读取', 'Reading'),
   noFile: said(
     '还没有名册？下载空白表，自己填或者请人填：',
-    'No roll yet? Fill in the blank spreadsheet, or ask someone to:',
+    'No roll yet? Fill in the blank spreadsheet, or ask someone else to fill it in:',
   ),
   template: said('下载空白表', 'Download the template (in Chinese)'),
   templateName: said('业主名册空白表', 'roll'),
@@ -89,7 +89,7 @@ export const T = {
   askAgain: said('收回，重新问我', 'Ask me again'),
   columnsHint: said(
     '地下室、阁楼等的面积要算进这套房，就选“专有面积”，两列会相加；共有人要算业主，就选“业主姓名”。',
-    'To add a cellar or attic to its flat, choose the area; to count co-owners, choose the owner’s name.',
+    'If a column holds a cellar or attic area that should be added to the flat, mark it as the area. If it lists co-owners, mark it as the owner’s name.',
   ),
   line: said('行', 'Line'),
   from: said('原来', 'From'),
@@ -97,7 +97,7 @@ export const T = {
   why: said('怎么改的', 'Correction'),
   // Columns.
   columns: said('每一列是什么', 'Columns'),
-  columnsOpen: said('有几列算不算，请您来定', 'Please decide whether these columns count'),
+  columnsOpen: said('有几列算不算，请您来定', 'Please decide whether to import these columns'),
   columnsNote: said('以后再导入同样的表，就不用再选。', 'This is remembered for the next file.'),
   sheet: said('工作表', 'Sheet'),
   column: said('列', 'Column'),
@@ -156,7 +156,7 @@ export const T = {
   askOthers: said('自己不清楚？', 'Not sure?'),
   sendNote: said(
     '请发给知道情况的人，填好黄色的格子再传回来。',
-    'Send it to someone who knows the answers, and upload it when they have filled in the yellow cells.',
+    'Send the spreadsheet to someone who knows the answers, and upload it when they have filled in the yellow cells.',
   ),
   sendPrivacy: said(
     '文件里有房号和业主姓名，没有证件号码和电话。会记录是谁下载的。',

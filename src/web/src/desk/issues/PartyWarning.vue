@@ -9,7 +9,7 @@ import { linkTo } from '../link.ts';
 import { grantable, readCompany, readStaff } from '../people/staff.ts';
 import type { Grant } from '../screen.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { T, warnOfNoAccount } from './words.ts';
+import { T, describeMissingAccount } from './words.ts';
 
 const { community, party } = defineProps<{ community: string; party: Party | '' }>();
 /** The role that a party's staff need in order to see the issue. */
@@ -18,7 +18,7 @@ const PARTY_ROLES: Readonly<Partial<Record<Party | '', Grant>>> = {
   residents_committee: 'supervisor',
   party_branch: 'supervisor',
 };
-const place = usePlace();
+const selection = usePlace();
 const staff = ask(async () => (await Promise.all([readStaff(community), readCompany(community)])).flat());
 const missingRole = computed(() => {
   const partyRole = PARTY_ROLES[party];
@@ -28,9 +28,9 @@ const missingRole = computed(() => {
 
 <template>
   <p v-if="party && missingRole" class="panel warn" role="status">
-    {{ say(warnOfNoAccount(PARTIES[party])) }}
+    {{ say(describeMissingAccount(PARTIES[party])) }}
     <RouterLink
-      v-if="grantable(rolesIn(place.community.value)).includes(missingRole)"
+      v-if="grantable(rolesIn(selection.community.value)).includes(missingRole)"
       :to="linkTo('people', community)"
       >{{
         say(T.goToInvite)

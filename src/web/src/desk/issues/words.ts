@@ -25,8 +25,10 @@ export const T = {
   ),
   askCommittee: said('要联系本人，请找业委会。', ' To reach them, ask the committee.'),
   goToInvite: said('去邀请', 'Invite somebody'),
-  chairInvites: withTitles(({ chair }) => said(`账号由${chair.zh}邀请。`, `The ${chair.en} can invite somebody.`)),
-  operatorInvites: said('账号由系统管理员邀请。', 'The operator can invite somebody.'),
+  chairInvites: withTitles(({ chair }) =>
+    said(`账号由${chair.zh}邀请。`, `The ${chair.en} can invite someone to create an account.`),
+  ),
+  operatorInvites: said('账号由系统管理员邀请。', 'The operator can invite someone to create an account.'),
   companyHeading: said('交给物业办的问题', 'Issues for the property company'),
   summaryHint: said(
     '例如：8 栋屋顶漏水。不写姓名、房号、电话。',
@@ -54,7 +56,10 @@ export const T = {
     'If the reporter left a mobile number, they get an SMS when you reply.',
   ),
   raiserIsNotTold: said('提出人不会收到短信。', 'The reporter gets no SMS.'),
-  publishedAtOnce: said('保存以后，马上出现在小区主页上。', 'It appears on the community page at once.'),
+  publishedAtOnce: said(
+    '保存以后，马上出现在小区主页上。',
+    'Your update appears on the community page as soon as you save it.',
+  ),
   issuePublished: said('已经公开。', 'published.'),
   editConflict: said(
     '别人刚刚办理过这一条，上面已经是最新的进展。您写的还在，请核对后再保存一次。',
@@ -73,7 +78,7 @@ export const T = {
 
 export const describeHidden = ({ zh, en }: Said): Said =>
   said(`提出人的${zh}不显示：本人没有同意告诉物业。`, `The reporter chose not to share their ${en}.`);
-export const warnOfNoAccount = ({ zh, en }: Said): Said =>
+export const describeMissingAccount = ({ zh, en }: Said): Said =>
   said(
     `${zh}还没有账号，看不到这个问题。请另外通知对方，答复由您代录。`,
     `${en}: nobody has an account, so they will not see this issue. Tell them yourself, and enter their answer.`,

@@ -19,7 +19,7 @@ import PollForm from './PollForm.vue';
 import { bodyOf, textOf, type PollText } from './questions.ts';
 import { alternatesAllowed, seatsAllowed } from './rules.ts';
 import { COMMITTEE } from './subjects.ts';
-import { seatsChanged, seatsSaid, T } from './words.ts';
+import { describeSeatChange, describeSeatCounts, T } from './words.ts';
 
 const { community, poll, own, rules } = defineProps<{
   community: string;
@@ -55,7 +55,7 @@ const promisedSeats = computed(() => {
 
   return original.seats === edited?.seats && original.alternates === edited.alternates
     ? undefined
-    : seatsSaid(original.seats, original.alternates);
+    : describeSeatCounts(original.seats, original.alternates);
 });
 
 async function leave(): Promise<void> {
@@ -94,7 +94,7 @@ const saveChanges = (): Promise<void> =>
       :is-run-off="own.value.follows !== undefined"
     />
     <div class="actions kept">
-      <p v-if="promisedSeats" class="panel warn" role="status">{{ say(seatsChanged(promisedSeats)) }}</p>
+      <p v-if="promisedSeats" class="panel warn" role="status">{{ say(describeSeatChange(promisedSeats)) }}</p>
       <button type="submit" class="button main" :disabled="sending">{{ say(W.save) }}</button>
       <button type="button" class="button" @click="leave">{{ say(W.cancel) }}</button>
     </div>

@@ -10,7 +10,7 @@ import { hasShares, isShared, money } from '../../base/money.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { withRelay } from '../../base/relay.ts';
 import { hasPublicAddress, hasSms } from '../../base/service.ts';
-import { printedCopiesSaid } from '../annexes/annexes.ts';
+import { describePrintedCopies } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read, readVersion } from '../client.ts';
 import { hasParts } from '../extent/extent.ts';
@@ -18,7 +18,7 @@ import SharesCard from '../extent/SharesCard.vue';
 import { T as EXTENT } from '../extent/words.ts';
 import { linkTo } from '../link.ts';
 import { findPollGaps, hasGap, namesPreparatoryGroup } from '../next-vote/leftovers.ts';
-import { gapsSaid, T as NEXT } from '../next-vote/words.ts';
+import { describeUnfilledGaps, T as NEXT } from '../next-vote/words.ts';
 import PageActions from '../parts/PageActions.vue';
 import { tell } from '../told.ts';
 import { isInGroup, rolesIn, usePlace } from '../work.ts';
@@ -32,13 +32,13 @@ import OffersPart from './OffersPart.vue';
 import { summaryOf } from './rules.ts';
 import { describeItemMajority } from './subjects.ts';
 import VotingMethodCard from './VotingMethodCard.vue';
-import { seatsSaid, T } from './words.ts';
+import { describeSeatCounts, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const place = usePlace();
-const roles = computed(() => rolesIn(place.community.value));
-const canEdit = computed(() => isInGroup(place.community.value));
+const selection = usePlace();
+const roles = computed(() => rolesIn(selection.community.value));
+const canEdit = computed(() => isInGroup(selection.community.value));
 
 /** Loads warnings about unpublished candidates while nominations are open and there is still time to act. */
 async function loadCandidateWarnings({ state }: Schema<'Poll'>): Promise<readonly Schema<'WarningShown'>[]> {
@@ -75,7 +75,7 @@ const screenQuery = ask(async () => {
 });
 
 /** If the server has no SMS or public address, that is shown first, so the chair reads it before publishing. */
-const isLimited = computed(() => !hasSms() || !hasPublicAddress());
+const hasLimitedVotingMethods = computed(() => !hasSms() || !hasPublicAddress());
 const changeable = computed(() =>
   ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(screenQuery.value?.own.value.state ?? ''),
 );
@@ -108,14 +108,14 @@ async function onContactSaved(): Promise<void> {
       )
     }}</p>
     <p v-if="hasGap(own.value)" class="panel warn"
-      >{{ say(NEXT.unfilled) }} <strong>{{ say(gapsSaid(findPollGaps(own.value))) }}</strong></p
+      >{{ say(NEXT.unfilled) }} <strong>{{ say(describeUnfilledGaps(findPollGaps(own.value))) }}</strong></p
     >
     <div v-for="warning in warnings" :key="warning.code" class="panel warn">
       <p><strong>{{ say(warning.words) }}</strong></p>
       <p v-if="warning.code === 'unreachable' && changeable">{{ say(T.unreachable) }}</p>
     </div>
 
-    <VotingMethodCard v-if="isLimited" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
+    <VotingMethodCard v-if="hasLimitedVotingMethods" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
     <div class="grid items">
       <section class="card">
         <h2>{{ say(T.asked) }}</h2>
@@ -127,7 +127,7 @@ async function onContactSaved(): Promise<void> {
             <span class="tile good" aria-hidden="true">{{ index + 1 }}</span>
             <div class="grow">
               <strong lang="zh-CN">{{ item.title }}</strong>
-              <p v-if="item.type === 'committee'">{{ say(seatsSaid(item.seats, item.alternates)) }}</p>
+              <p v-if="item.type === 'committee'">{{ say(describeSeatCounts(item.seats, item.alternates)) }}</p>
               <p v-if="item.type === 'matter' && item.amount">{{ say(money(item.amount)) }}</p>
               <template v-if="item.type === 'choice'">
                 <p
@@ -154,7 +154,7 @@ async function onContactSaved(): Promise<void> {
         </ol>
         <AnnexLinks :community="community" :annexes="own.value.annexes" />
         <p v-if="canEditContact && listAnnexes(own.value).length > 0" class="panel">{{
-          say(printedCopiesSaid(own.value.contact?.place))
+          say(describePrintedCopies(own.value.contact?.place))
         }}</p>
         <RouterLink v-if="canEdit && changeable" class="button" :to="linkTo('items/edit', community, poll)">{{
           say(own.value.follows ? O.editName : T.edit)
@@ -212,7 +212,7 @@ async function onContactSaved(): Promise<void> {
       </section>
     </div>
 
-    <VotingMethodCard v-if="!isLimited" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
+    <VotingMethodCard v-if="!hasLimitedVotingMethods" :poll="own" :may-edit="canEdit" @changed="screenQuery.again()" />
     <SharesCard v-if="own.value.items.some(hasShares)" :poll="own.value" />
 
     <PageActions v-if="canEdit && changeable">

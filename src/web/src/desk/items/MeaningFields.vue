@@ -16,7 +16,7 @@ const T = {
   basis: said('费用怎么分到各户', 'How the cost is divided'),
   agreementHint: said(
     '请在下面附上约定的表。系统不再算各户出多少。',
-    'Attach the agreed table below. No shares will be calculated.',
+    'Attach the agreed table below. Each flat’s share of the cost will not be calculated automatically.',
   ),
 };
 

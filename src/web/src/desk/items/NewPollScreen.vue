@@ -37,9 +37,9 @@ import { guessSubject } from './subjects.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const place = usePlace();
+const selection = usePlace();
 const router = useRouter();
-const communityName = computed(() => place.community.value?.name ?? '');
+const communityName = computed(() => selection.community.value?.name ?? '');
 const firstAssemblyPoll = computed((): PollText => {
   const poll = firstAssembly(communityName.value);
   return {
@@ -95,7 +95,8 @@ const { sending, problem, wrong, key, send } = useForm();
 watch([template, () => draft.fields.begun], () => window.scrollTo(0, 0));
 
 function titleFor(matter: Template['name'], kind: 'election' | 'other' = 'other'): NumberedTitle {
-  const year = tasksOf(place.community.value)?.voting_years?.[kind].toString() ?? moment(serviceNow()).zh.slice(0, 4);
+  const year =
+    tasksOf(selection.community.value)?.voting_years?.[kind].toString() ?? moment(serviceNow()).zh.slice(0, 4);
   return findFreeTitle(buildPollTitle(communityName.value, year, matter).zh, history.value?.titles ?? []);
 }
 

@@ -6,7 +6,7 @@ import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
 import AmountField from './AmountField.vue';
-import { amountHint, columnNumber, filledWith, O, offerNumber } from './offer-words.ts';
+import { amountHint, columnNumber, describePastedOffers, O, offerNumber } from './offer-words.ts';
 import {
   MAX_CELL,
   MAX_COLUMNS,
@@ -59,7 +59,12 @@ function fill(table: Table, before: Comparison): void {
   if (fault) return;
 
   pasted.value = '';
-  void replace(fillOffers(table, before), filledWith(table.slice(1).map(([name = '']) => name)), table, before);
+  void replace(
+    fillOffers(table, before),
+    describePastedOffers(table.slice(1).map(([name = '']) => name)),
+    table,
+    before,
+  );
 }
 
 /** Name fields also accept a pasted table, because that is where people tend to try first. */
@@ -73,9 +78,9 @@ function paste(event: ClipboardEvent, isOnlyTables: boolean): void {
 const describeRemoval = (name: string): Said => said(T.removed.zh + name, T.removed.en + name);
 function removeColumn(at: number): void {
   const { columns, offers } = comparison.value;
-  const without = (cells: string[]): string[] => cells.filter((_, index) => index !== at);
+  const omitColumn = (cells: string[]): string[] => cells.filter((_, index) => index !== at);
   void replace(
-    { columns: without(columns), offers: offers.map((offer) => ({ ...offer, cells: without(offer.cells) })) },
+    { columns: omitColumn(columns), offers: offers.map((offer) => ({ ...offer, cells: omitColumn(offer.cells) })) },
     describeRemoval(columns[at] ?? ''),
   );
 }

@@ -6,7 +6,7 @@ import { isShared } from '../../base/money.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
-import { needsWholeEstate } from '../extent/extent.ts';
+import { requiresCommunityVote } from '../extent/extent.ts';
 import ExtentPicker from '../extent/ExtentPicker.vue';
 import SignedVoteOffer from '../lists/SignedVoteOffer.vue';
 import ConvenerField from '../next-vote/ConvenerField.vue';
@@ -40,7 +40,7 @@ const showsScopePicker = computed(() => {
   return (
     fields.value.extent.length > 0 ||
     subjects.some((subject) => isShared(subject)) ||
-    !subjects.some((subject) => needsWholeEstate(subject))
+    !subjects.some((subject) => requiresCommunityVote(subject))
   );
 });
 

@@ -9,7 +9,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import TextField from '../../base/parts/TextField.vue';
 import AnnexField from '../annexes/AnnexField.vue';
 import { findGaps } from '../next-vote/leftovers.ts';
-import { gapsSaid } from '../next-vote/words.ts';
+import { describeUnfilledGaps } from '../next-vote/words.ts';
 import AmountField from './AmountField.vue';
 import MeaningFields from './MeaningFields.vue';
 import { MODELS } from './models.ts';
@@ -76,10 +76,10 @@ const gaps = computed(() => findGaps(`${question.value.title}\n${question.value.
 const LINE_LENGTH = 30;
 const lines = computed(() => {
   if (subject.value?.document) return question.value.text ? 12 : 4;
-  const needed = question.value.text
+  const wrappedLineCount = question.value.text
     .split('\n')
     .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / LINE_LENGTH)), 0);
-  return Math.min(20, Math.max(3, needed));
+  return Math.min(20, Math.max(3, wrappedLineCount));
 });
 
 const upTo = (max: number): number[] => Array.from({ length: max + 1 }, (_, index) => index);
@@ -188,7 +188,7 @@ const alternateChoices = computed(() =>
       :wrong="wrong('text')"
       optional
     />
-    <p v-if="gaps.length > 0" class="panel warn">{{ say(gapsSaid(gaps)) }}</p>
+    <p v-if="gaps.length > 0" class="panel warn">{{ say(describeUnfilledGaps(gaps)) }}</p>
     <p v-if="model">
       <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{
         say(T.useModel)

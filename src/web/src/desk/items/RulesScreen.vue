@@ -28,7 +28,7 @@ type Rule = Schema<'Rule'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const place = usePlace();
+const selection = usePlace();
 const rulesQuery = ask(async () => {
   const [versionedPoll, { name, rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
@@ -44,7 +44,9 @@ const rulesQuery = ask(async () => {
   };
 });
 
-const canEdit = computed(() => rulesQuery.value?.state === 'draft' && rolesIn(place.community.value).includes('chair'));
+const canEdit = computed(
+  () => rulesQuery.value?.state === 'draft' && rolesIn(selection.community.value).includes('chair'),
+);
 const mayChange = ({ key, basis, value }: Rule): boolean =>
   canEdit.value &&
   (basis !== 'L' || describeLegalLeeway({ key, value }) !== undefined) &&
@@ -91,7 +93,7 @@ const T = {
   until: withTitles(({ chair }) =>
     said(
       `名册公布以前，${chair.zh}可以改；公布以后就定了。`,
-      `The ${chair.en} can change them until the roll is published.`,
+      `The ${chair.en} can change the rules until the roll is published.`,
     ),
   ),
   fixed: said('名册已经公布，规则不能再改。', 'The roll is published, so the rules are locked.'),
@@ -154,7 +156,7 @@ const assumptionNote = computed(() => {
       </ul>
     </component>
     <EstateRulesCard
-      v-if="rolesIn(place.community.value).includes('chair')"
+      v-if="rolesIn(selection.community.value).includes('chair')"
       :community="community"
       :changes="listChoices(rules)"
     />

@@ -5,7 +5,7 @@ import { isShared, money } from '../../base/money.ts';
 import { COMPANY_DECISIONS, SHARE_BASES } from './meaning.ts';
 import type { PollText, Question } from './questions.ts';
 import { COMMITTEE } from './subjects.ts';
-import { seatsSaid } from './words.ts';
+import { describeSeatCounts } from './words.ts';
 
 const formatAmount = (fen: number | null): string => (fen === null ? '' : say(money(fen)));
 
@@ -21,7 +21,7 @@ function listQuestionLines(
 
   const figures =
     subject === COMMITTEE
-      ? [say(seatsSaid(seats, alternates))]
+      ? [say(describeSeatCounts(seats, alternates))]
       : kind === 'choice'
         ? [comparison.columns.join(' '), ...offers]
         : [formatAmount(amount)];

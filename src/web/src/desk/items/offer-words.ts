@@ -9,7 +9,7 @@ export const O = {
   addChoice: said('几家物业里选一家', 'One of several property companies'),
   addChoiceNote: said(
     '价格、服务并排比较。别的事项也可以改成“几个方案选一个”。',
-    'Prices and services side by side. Other questions can have offers too.',
+    'Owners compare prices and services side by side. Other questions can have offers too.',
   ),
   example: said('例：选用哪一个方案', 'For example: which offer to take'),
   order: said(
@@ -57,7 +57,7 @@ export const O = {
   amount: said('金额（元，可以不写）', 'Amount in yuan (optional)'),
   amountShared: said(
     '写了总金额，选票上会显示每户预计分摊多少。',
-    'If you enter the total amount, the ballot shows each home’s estimated share.',
+    'If you enter the total amount, the ballot shows each home’s estimated share of the cost.',
   ),
   amountCompany: said(
     '指合同总价。每平方米的物业费不要写在这里。',
@@ -73,7 +73,7 @@ export const O = {
 
 export const columnNumber = (number: number): Said => said(`比较项目 ${number}`, `Criterion ${number}`);
 export const offerNumber = (number: number): Said => said(`方案 ${number}`, `Offer ${number}`);
-export const filledWith = (names: readonly string[]): Said =>
+export const describePastedOffers = (names: readonly string[]): Said =>
   said(`已填入 ${names.length} 个方案：${names.join('、')}。`, `Filled in: ${names.join(', ')}.`);
 
 /** Returns the hint for the amount field, which depends on the question's subject. */

@@ -14,7 +14,7 @@ export const describeRuleValue = (key: string, value: unknown): Said =>
 const valueOf = (rules: Rules, key: string): unknown => rules.find((rule) => rule.key === key)?.value;
 
 /** Reads a numeric field of a rule, such as the minimum number of seats. */
-function numberIn(value: unknown, name: string, fallback: number): number {
+function readNumberField(value: unknown, name: string, fallback: number): number {
   const field =
     typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>)[name] : undefined;
   return typeof field === 'number' ? field : fallback;
@@ -23,9 +23,9 @@ function numberIn(value: unknown, name: string, fallback: number): number {
 /** Returns the committee sizes that the rules allow. */
 export function seatsAllowed(rules: Rules): readonly number[] {
   const seats = valueOf(rules, 'seats');
-  const min = numberIn(seats, 'min', 5);
-  const max = numberIn(seats, 'max', 11);
-  const smallCommunitySeats = numberIn(seats, 'small_seats', 0);
+  const min = readNumberField(seats, 'min', 5);
+  const max = readNumberField(seats, 'max', 11);
+  const smallCommunitySeats = readNumberField(seats, 'small_seats', 0);
 
   const sizes = Array.from({ length: Math.floor((max - min) / 2) + 1 }, (_, index) => min + 2 * index);
   return smallCommunitySeats > 0 ? [smallCommunitySeats, ...sizes] : sizes;
@@ -75,7 +75,7 @@ export function summaryOf(
   return [
     said(
       `${owners.zh}中，人数、面积都有三分之二以上参加，表决才有效。`,
-      `The vote is valid if at least two thirds of ${owners.en} take part, by people and by area.`,
+      `The vote is valid if at least two thirds of ${owners.en} take part, both by number of owners and by floor area.`,
     ),
     said(
       `名册公示 ${roll.zh}，${candidateClause.zh}会议提前 ${notice.zh}公告。`,
@@ -84,6 +84,6 @@ export function summaryOf(
     said(`投票 ${window.zh}。${channel.zh}。`, `Voting lasts ${window.en} days. Voting methods: ${channel.en}.`),
     said(`重新投票：${revote.zh}。`, `Voting again: ${revote.en}.`),
     ...(seats === undefined ? [] : [votesOnEachCandidate ? perCandidateSummary : describeSelectionLimit(seats)]),
-    said(`算票数时，车位面积${parking.zh}。`, `For the votes, the area of parking ${parking.en}.`),
+    said(`算票数时，车位面积${parking.zh}。`, `When votes are counted, parking area ${parking.en}.`),
   ];
 }

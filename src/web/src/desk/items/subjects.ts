@@ -22,7 +22,7 @@ export const RECALL = 'recall';
 export const RECALL_GROUNDS = said('罢免的理由', 'Grounds');
 export const RECALL_ANNEXES = said(
   '请附上本人的申辩。业主在选票上这一项里就能打开。',
-  'Attach the member’s defence. Owners open it from this question on the ballot.',
+  'Attach the member’s written defence. Owners open it from this question on the ballot.',
 );
 export const RECALL_NAME = said('罢免业主委员会委员', "Recall a member of the owners' committee");
 
@@ -56,7 +56,7 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
     name: said('使用维修资金（修电梯、屋顶等）', 'Use the maintenance fund, for lifts or roofs'),
     example: said(
       '例：是否用维修资金更换 3 栋电梯（约 28 万元）',
-      'For example: whether to replace the lift of building 3 from the fund',
+      'For example: whether to use the fund to replace the lift in Building 3',
     ),
   },
   raising_of_fund: {
@@ -103,15 +103,15 @@ export const guessSubject = (title: string): string | undefined =>
 
 const ORDINARY = said(
   '参加表决的业主中，人数、面积都超过一半同意，才通过。',
-  'Passed if more than half of those who take part agree, by people and by area.',
+  'Passed if more than half of those who take part agree, both by number of owners and by floor area.',
 );
 const SPECIAL = said(
   '参加表决的业主中，人数、面积都有四分之三以上同意，才通过。',
-  'Passed if at least three quarters of those who take part agree, by people and by area.',
+  'Passed if at least three quarters of those who take part agree, both by number of owners and by floor area.',
 );
 const ELECTED = said(
   '参加表决的业主中，人数、面积都超过一半同意，这位候选人才能当选。',
-  'A candidate needs more than half of those who take part, by people and by area.',
+  'A candidate needs votes from more than half of those who take part, both by number of owners and by floor area.',
 );
 
 /** The majority that an unsaved question will need. Saved agenda items get theirs from the API. */
@@ -120,12 +120,12 @@ export function predictMajority(subject: string): law.Majority {
   return law.majorityOf(law.SUBJECTS.find((listed) => listed === subject) ?? COMMITTEE);
 }
 
-const MATTER_RULES = { ordinary: ORDINARY, special: SPECIAL };
+const PROPOSAL_RULES = { ordinary: ORDINARY, special: SPECIAL };
 
 /** Describes the majority that an unsaved question will need. */
 export const majorityOf = (subject: string): Said =>
-  subject === COMMITTEE ? ELECTED : MATTER_RULES[predictMajority(subject)];
+  subject === COMMITTEE ? ELECTED : PROPOSAL_RULES[predictMajority(subject)];
 
 /** Describes the majority that a saved election or motion needs. */
 export const describeItemMajority = (item: Schema<'PollItem'>): Said =>
-  item.type === 'committee' ? ELECTED : MATTER_RULES[item.majority];
+  item.type === 'committee' ? ELECTED : PROPOSAL_RULES[item.majority];

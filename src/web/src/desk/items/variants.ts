@@ -24,13 +24,16 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   ranking: {
     people_then_area: said(
       '同意的人多的排前面；一样多，再比面积。',
-      'Candidates are ranked by people, with ties decided by area.',
+      'Candidates are ranked by number of votes, with ties decided by area.',
     ),
     area_then_people: said(
       '同意的面积大的排前面；一样大，再比人数。',
-      'Candidates are ranked by area, with ties decided by people.',
+      'Candidates are ranked by area, with ties decided by number of votes.',
     ),
-    sum_of_ratios: said('人数比例加上面积比例，大的排前面。', 'Candidates are ranked by the sum of both percentages.'),
+    sum_of_ratios: said(
+      '人数比例加上面积比例，大的排前面。',
+      'Candidates are ranked by the sum of their percentage of voters and their percentage of area.',
+    ),
   },
   tie: {
     revote: said(
@@ -54,7 +57,7 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
   },
   parking_as_area: {
     false: said('只算房屋的面积。', 'Only flats and shops count.'),
-    true: said('买了车位的业主，面积会多一些。', 'Owners of parking spaces have more area.'),
+    true: said('买了车位的业主，面积会多一些。', 'Parking spaces add to their owners’ voting area.'),
   },
   channel: {
     electronic_and_paper: said('业主自己选用手机还是纸。', 'Owners choose between phone and paper.'),
@@ -93,16 +96,25 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
     ),
     follows_majority: said(
       '议事规则写明、票送到了、也提醒过后果的，才可以这样；另外单独统计。',
-      'Allowed only if the rules of procedure say so, the ballot was delivered and the owner was warned. These are counted separately.',
+      'Allowed only if the rules of procedure say so, the ballot was delivered and the owner was warned. These votes are counted separately.',
     ),
   },
   chair_body: {
-    community: said('由社区居委会的人当筹备组组长。', "An officer of the residents' committee leads the group."),
-    subdistrict: said('由街道办事处的人当筹备组组长。', 'An officer of the subdistrict leads the group.'),
-    community_or_subdistrict: said('两边的人都可以当筹备组组长。', 'An officer of either body can lead the group.'),
+    community: said(
+      '由社区居委会的人当筹备组组长。',
+      "An officer of the residents' committee leads the preparatory group.",
+    ),
+    subdistrict: said(
+      '由街道办事处的人当筹备组组长。',
+      'An officer of the subdistrict office leads the preparatory group.',
+    ),
+    community_or_subdistrict: said(
+      '两边的人都可以当筹备组组长。',
+      'An officer of the subdistrict office or the residents’ committee can lead the preparatory group.',
+    ),
     named_by_subdistrict: said(
       '街道办事处指定谁，谁当筹备组组长。',
-      'The subdistrict office appoints the group’s leader.',
+      'The subdistrict office appoints the chair of the preparatory group.',
     ),
   },
 };
@@ -122,7 +134,7 @@ export const NUMBERS: Readonly<
     least: 0,
     most: 366,
   },
-  after_term: { name: said('任期届满后几年', 'Years after the term'), least: 0, most: 100 },
+  after_term: { name: said('任期届满后几年', 'Years after the committee’s term ends'), least: 0, most: 100 },
   after_result: { name: said('结果公布后至少几年', 'Minimum years after the result'), least: 3, most: 100 },
   small_households: {
     name: said(

@@ -6,13 +6,13 @@ export const T = {
   first: said('小区第一次开业主大会', 'The first assembly of the community'),
   firstNote: said(
     '规约和议事规则先用范本。建好以后，事项和全文都可以改。',
-    'Both sets of rules begin with a model text. You can change the questions and their texts afterwards.',
+    'The management rules and the rules of procedure start from model texts. You can change the questions and their texts afterwards.',
   ),
   other: said('没有合适的范本', 'No template fits'),
   otherNote: said('例如改建、利用公共部分经营。', 'For example, rebuilding or commercial use of common areas.'),
   againNote: said(
     '换届，或者上次没有选成。从选举委员、管理规约、议事规则三项改起。',
-    'Use this for a new term, or if nobody was elected. It includes the election and both sets of rules.',
+    'Use this for a new term, or if nobody was elected. It includes the election, the management rules and the rules of procedure.',
   ),
   firstGo: said('就用这份，新建', 'Create with these questions'),
   otherGo: said('自己写', 'Write your own'),
@@ -150,12 +150,12 @@ export const T = {
 } satisfies Record<string, Said>;
 
 /** Describes the number of seats and alternates, such as `应选委员 5 人，候补最多 2 人`. */
-export const seatsSaid = (seats: number, alternates: number) =>
+export const describeSeatCounts = (seats: number, alternates: number) =>
   alternates > 0
     ? said(`应选委员 ${seats} 人，候补最多 ${alternates} 人`, `Seats: ${seats}; alternates: ${alternates} at most`)
     : said(`应选委员 ${seats} 人`, `Seats: ${seats}`);
 
-export const seatsChanged = (before: Said): Said =>
+export const describeSeatChange = (before: Said): Said =>
   said(
     `报名开始时定的是：${before.zh}。改了名额，已经贴出的报名通知就不对了，要写更正公告。`,
     `Nominations began with ${before.en}. If you change the numbers, any posted call for candidates needs a correction.`,

@@ -11,7 +11,7 @@ import { listFileUrl, type ListPath, type NamedList } from './list.ts';
 import { T } from './words.ts';
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
-const provedFrom = computed(() => describeProvedFrom(list));
+const evidenceStartNote = computed(() => describeProvedFrom(list));
 const { sending, problem, send } = useForm();
 const saveFullEvidence = (): Promise<void> =>
   send(async () =>
@@ -22,7 +22,10 @@ const saveFullEvidence = (): Promise<void> =>
 <template>
   <section v-if="list.signed_end" class="card">
     <h2>{{ say(T.evidenceFile) }}</h2>
-    <p>{{ say(T.evidenceNote) }} {{ say(PUBLIC.evidenceLimits) }} {{ provedFrom ? say(provedFrom) : '' }}</p>
+    <p
+      >{{ say(T.evidenceNote) }} {{ say(PUBLIC.evidenceLimits) }}
+      {{ evidenceStartNote ? say(evidenceStartNote) : '' }}</p
+    >
     <div class="actions">
       <a
         class="button"

@@ -14,7 +14,7 @@ import { describeMajority } from '../../estate/lists/words.ts';
 import AnnexField from '../annexes/AnnexField.vue';
 import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { needsWholeEstate } from '../extent/extent.ts';
+import { requiresCommunityVote } from '../extent/extent.ts';
 import ExtentPicker from '../extent/ExtentPicker.vue';
 import { takeFollowUp } from '../issues/follow-up.ts';
 import { SUBJECTS } from '../items/subjects.ts';
@@ -66,7 +66,7 @@ const convener = computed({
   get: () => fields.convener || (defaultsQuery.value?.convener ?? 'preparatory_group'),
   set: (chosen) => (fields.convener = chosen),
 });
-const subjects = Object.entries(SUBJECTS).filter(([subject]) => !needsWholeEstate(subject));
+const subjects = Object.entries(SUBJECTS).filter(([subject]) => !requiresCommunityVote(subject));
 const isVote = computed(() => fields.purpose === 'signed_vote');
 const examples = computed(() =>
   (sourceIssue ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) =>

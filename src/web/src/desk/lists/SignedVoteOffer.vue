@@ -7,7 +7,7 @@ import { computed } from 'vue';
 import { useRouter } from 'vue-router';
 import { say } from '../../base/lang.ts';
 import { saveDraft } from '../draft.ts';
-import { needsWholeEstate } from '../extent/extent.ts';
+import { requiresCommunityVote } from '../extent/extent.ts';
 import type { PollText, Question } from '../items/questions.ts';
 import { linkTo } from '../link.ts';
 import { COLON } from '../words.ts';
@@ -17,15 +17,15 @@ import { T } from './words.ts';
 
 const { poll } = defineProps<{ poll: PollText }>();
 const router = useRouter();
-const place = usePlace();
+const selection = usePlace();
 const matters = computed(() =>
   poll.questions.length === 0
     ? [undefined]
-    : poll.questions.filter(({ kind, subject }) => kind === 'matter' && !needsWholeEstate(subject)),
+    : poll.questions.filter(({ kind, subject }) => kind === 'matter' && !requiresCommunityVote(subject)),
 );
 
-function convertToSignedVote(matter: Question | undefined): void {
-  const community = place.community.value?.community ?? '';
+function convertToRecordedVote(matter: Question | undefined): void {
+  const community = selection.community.value?.community ?? '';
   saveDraft(draftKey(community), fromPoll(poll, matter));
   void router.push(linkTo('lists/new', community));
 }
@@ -39,7 +39,7 @@ function convertToSignedVote(matter: Question | undefined): void {
       :key="matter?.key ?? 0"
       type="button"
       class="button"
-      @click="convertToSignedVote(matter)"
+      @click="convertToRecordedVote(matter)"
     >
       {{ say(T.toSignedVote)
       }}<template v-if="matters.length > 1">{{ say(COLON) }}<span lang="zh-CN">{{ matter?.title }}</span></template>

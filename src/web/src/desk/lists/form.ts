@@ -97,10 +97,7 @@ export const TEMPLATES = {
   },
   lift: {
     name: said('加装电梯', 'Adding a lift'),
-    use: said(
-      '一个单元的业主逐户记名表决，不用全小区投票',
-      'A recorded vote of one stairwell, not of the whole community',
-    ),
+    use: said('一个单元的业主逐户记名表决，不用全小区投票', 'A recorded vote for the owners in one stairwell only'),
     fill: () => ({
       purpose: 'signed_vote',
       title: chineseOnly('是否同意加装电梯'),

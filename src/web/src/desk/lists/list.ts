@@ -5,7 +5,7 @@ import { api, read } from '../client.ts';
 export type NamedList = Answer<'/api/v1/communities/{community}/lists/{list}'>;
 export type Totals = Answer<'/api/v1/communities/{community}/lists/{list}/progress'>;
 export type Household = RowOf<'/api/v1/communities/{community}/lists/{list}/households'>;
-export type RecordedLine = RowOf<'/api/v1/communities/{community}/lists/{list}/lines'>;
+export type RecordedResponse = RowOf<'/api/v1/communities/{community}/lists/{list}/lines'>;
 
 /** The parameters of a list's routes. */
 export interface ListPath {

@@ -3,7 +3,7 @@ import { extentSaid, type Part } from '../../base/extent.ts';
 import { withTitles } from '../../base/titles.ts';
 import { hasTimeOfDay } from '../../estate/lists/list.ts';
 import { day, deadline, moment } from '../calendar.ts';
-import type { Household, NamedList, RecordedLine } from './list.ts';
+import type { Household, NamedList, RecordedResponse } from './list.ts';
 
 export const PURPOSES: Readonly<Record<NamedList['purpose'], Said>> = {
   opinion: said('意见调查', 'Survey'),
@@ -32,12 +32,12 @@ const CHANNEL_LABELS: Readonly<Record<NonNullable<Household['way']>, Said>> = {
 };
 
 /** How and when an owner answered. */
-export function describeSigning(way: RecordedLine['way'], at: string): Said {
+export function describeSigning(way: RecordedResponse['way'], at: string): Said {
   const when = hasTimeOfDay(way) ? moment(at) : day(at);
   return said(`${CHANNEL_LABELS[way].zh} · ${when.zh}`, `${CHANNEL_LABELS[way].en} · ${when.en}`);
 }
 
-export const formatChoices = ({ questions }: NamedList, choices: RecordedLine['choices']): string =>
+export const formatChoices = ({ questions }: NamedList, choices: RecordedResponse['choices']): string =>
   choices
     .map((chosen, index) => chosen.map((option) => questions[index]?.options[option]).join(' + ') || '—')
     .join(' / ');
@@ -84,7 +84,10 @@ export const T = {
   ),
   placeholdersHint: said('下面几项会填进说明里。', 'These details will be inserted into the text.'),
   contact: said('联系人和电话', 'Contact name and phone'),
-  contactHint: said('业主有疑问找谁。会写在说明的末尾，对外公开。', 'It goes at the end of the text, and is public.'),
+  contactHint: said(
+    '业主有疑问找谁。会写在说明的末尾，对外公开。',
+    'The contact details are published at the end of the text.',
+  ),
   subject: said('属于哪类事项', 'Kind of matter'),
   question: (number: number): Said => said(`第 ${number} 题`, `Question ${number}`),
   options: (number: number): Said => said(`第 ${number} 题的选项`, `Options for question ${number}`),
@@ -107,7 +110,7 @@ export const T = {
   toSignedVote: said('改为记名表决', 'Make it a recorded vote'),
   toSignedVoteHint: said(
     '人少的时候，不如直接记名表决：不用找人保管计票的钥匙，也不用印投票通知单，写好的内容和范围会带过去。',
-    'With so few voters, a recorded vote is simpler because it needs no keys or slips. Your text and scope will be copied over.',
+    'With so few voters, a recorded vote is simpler because it needs no decryption keys or voting slips. Your text and scope will be copied over.',
   ),
 
   notPublished: said('还没有发布', 'Not published yet'),
@@ -131,7 +134,7 @@ export const T = {
   publishList: said('发布', 'Publish'),
   listPublished: said(
     '已发布。请把链接发到业主群，把公告贴到楼门口。',
-    'Published. Send the link to the owners’ group, and post the notice at the doors.',
+    'Published. Send the link to the owners’ group chat, and post the notice at the building entrances.',
   ),
   editButton: said('修改', 'Edit'),
   removeDraft: said('删除', 'Delete'),
@@ -140,7 +143,7 @@ export const T = {
   announceHeading: said('通知业主', 'Tell the owners'),
   announceHint: said(
     '系统不会自动通知业主。安排了三长（上门的人）的，他们在上门页面能看到这一份。',
-    'Owners are not notified automatically. Canvassers find the list on their page.',
+    'Owners are not notified automatically. Canvassers can see this consultation on their page.',
   ),
   rehearsalNote: said(
     '彩排没有公开页，这个链接业主打不开。',
@@ -165,7 +168,7 @@ export const T = {
   ),
   ownLineHint: said(
     '业主要查自己那一条是否计入的，在核对页打开完整的文件和该业主的回执图片，只把打印的报告交给本人。',
-    'To show an owner that their response counts, open the full file with their receipt on the checking page, and give them only the report.',
+    'To show an owner that their response counts, open the full file and their receipt on the verification page. Give the owner only the report.',
   ),
   tableHint: said(
     '汇总表上有姓名和每户的回答，只交给受理的部门，不要张贴，不要发到群里。',
@@ -178,22 +181,22 @@ export const T = {
   answeredOf: (answered: number, entitled: number): Said =>
     said(`${entitled} 户中 ${answered} 户已填写`, `${answered} of ${entitled} homes have answered`),
   onNotice: said('正在公示', 'In the notice period'),
-  everybodyAnswered: said('每户都填写了，可以结束。', 'Every home has answered, so it can be closed.'),
+  everybodyAnswered: said('每户都填写了，可以结束。', 'Every home has answered, so you can close the consultation.'),
   timeIsUp: said(
     '已经截止。请录完纸质签名表，等它自动结束。现在就结束，业主会看到“工作人员没有等满两天就结束了”。',
-    'The deadline has passed. Enter the paper forms and wait for it to close automatically. If you close it now, the result will say that staff did not wait the full two days.',
+    'The deadline has passed. Enter the paper forms and wait for the consultation to close automatically. If you close it now, the result will say that staff did not wait the full two days for late entries.',
   ),
   answerBy: ({ closes_at: at }: NamedList): Said =>
-    said(`${deadline(at).zh} 截止。`, `It runs until ${deadline(at).en}.`),
+    said(`${deadline(at).zh} 截止。`, `Responses are accepted until ${deadline(at).en}.`),
   endingRules: said('结束、补录和取消', 'Closing, late entry and cancelling'),
   opensLater: ({ opens_at: at }: NamedList): Said =>
     said(
       `${moment(at).zh} 自动开始，之前不能签字。`,
-      `It opens automatically on ${moment(at).en}. Nobody can sign before then.`,
+      `The consultation opens automatically on ${moment(at).en}. Nobody can sign before then.`,
     ),
   progressHint: said(
     '结束以前，这些数字只有工作人员看得到，请不要外传。',
-    'Until the list is closed only the staff see these figures. Do not pass them on.',
+    'Only staff can see these figures until the consultation closes. Do not share them.',
   ),
   answer: said('回答', 'Answer'),
   people: said('人数', 'People'),
@@ -210,7 +213,7 @@ export const T = {
     ),
   afterFailure: said(
     '下一步：打印结果，把结果告诉业主；问问没有参与和不同意的住户，答复异议。商量好了可以重新表决，要重新公示，这一次的票不带过去。',
-    'Next, post the result, talk to those who stayed away or disagreed, and answer the objections. Then you can vote again, with a new notice; no vote is carried over.',
+    'Next, post the result, talk to those who did not vote or voted against, and answer the objections. Then you can hold a new vote with a new notice period. Earlier responses are not carried over.',
   ),
   voteAgain: said('照这一份重新起草', 'Draft a new vote from this one'),
   noPermit: said(
@@ -223,7 +226,7 @@ export const T = {
     const timing = isBeforeDeadline
       ? said(
           '现在结束，结果上会写明是在截止时间以前结束的。',
-          'The result will say that it was closed before its deadline.',
+          'The result will say that the consultation was closed before its deadline.',
         )
       : said(
           '现在结束，业主会在结果上看到“工作人员没有等满两天就结束了”。不着急的，请等它自动结束。',
@@ -236,7 +239,7 @@ export const T = {
   },
   closeLater: said(
     '到截止时间，或者每户都填写以后，才能结束。发布以后从名册上去掉的住户，也算在“每户”里。',
-    'You can close it after the deadline, or once every home has responded, including any removed from the roll since publication.',
+    'You can close the consultation after the deadline, or once every home has responded, including any removed from the roll since publication.',
   ),
   entryEnds: (at: string): Said =>
     said(
@@ -251,7 +254,7 @@ export const T = {
   ),
   cancelVoteNote: said(
     '已经有人表决的，会公布表决的人数；满 5 人的，同意、反对、弃权的人数也会公布。',
-    'If owners have voted, their number is published, and so are the totals for each choice if five or more voted.',
+    'The number of owners who have voted will be published. If five or more have voted, the totals for each choice will be published too.',
   ),
   cancelReason: said('取消的原因（会公布）', 'Reason (published)'),
   cancelledReasonLabel: said('取消的原因', 'Reason for cancellation'),
@@ -274,7 +277,7 @@ export const T = {
   enterPaperForms: said('录入纸质签名表', 'Enter paper forms'),
   enterHint: said(
     '照着纸上写的录入。一户填过几次的，以签字最晚的为准。',
-    'Enter what the paper says. If a home has answered more than once, the one signed last counts.',
+    'Enter what the paper says. If a home has answered more than once, the most recently signed response counts.',
   ),
   enterFlat: said('例：101 或 3-1-101', 'For example: 101 or 3-1-101'),
   chooseHousehold: said('是哪一户', 'Home'),
@@ -347,7 +350,7 @@ export const T = {
     said(`共 ${amount.zh}，${flats} 户分摊`, `${amount.en}, shared by ${flats}`),
   sharesLater: said(
     '各户分摊在发布以后算：公示期间就能公布，业主表决以前看得到。',
-    'You can calculate the shares after publishing. Do so during the notice period, so that owners see them before voting.',
+    'You can calculate the cost shares after publishing. Do so during the notice period, so that owners see them before voting.',
   ),
   toShares: said('算各户分摊', 'Work out the shares'),
   sharesHint: said(
@@ -356,13 +359,13 @@ export const T = {
   ),
   estimateNote: said(
     '表决还没有结束，现在算的是预计分摊。通过以后，请按同意出资的住户再保存一次。',
-    'The vote is not over, so this is an estimate. Once it has passed, save it again with those who agreed to pay.',
+    'The vote is not over, so this is an estimate. If the vote passes, select the homes that agreed to pay and save again.',
   ),
   confirmPayers: said(
     '已经勾上了表决时同意的住户。同意加装不等于同意出资，请逐户核对；汇总表上留有出资人签字的位置。',
     'Homes that voted in favour are ticked. A vote is not a promise to pay, so check with each home. The summary table has space for their signatures.',
   ),
-  notCarried: said('表决没有通过，不用分摊。', 'The vote did not pass, so there is nothing to share.'),
+  notCarried: said('表决没有通过，不用分摊。', 'The vote did not pass, so there is no cost to split.'),
   amount: said('要分摊的金额（元）', 'Amount to share, in yuan'),
   amountHint: said('请核对：要的是总费用，有补贴的先减去补贴。', 'Check that it is the whole cost, less any subsidy.'),
   byFloor: said('每层的份数', 'Weight of each floor'),
@@ -381,7 +384,7 @@ export const T = {
     '对外只公布各楼层每户的金额，不公布房号和姓名。',
     'Only the amount for a flat on each floor is published, without flats or names.',
   ),
-  sharesSaved: said('分摊已保存。', 'The shares are saved.'),
+  sharesSaved: said('分摊已保存。', 'The cost shares have been saved.'),
 } satisfies Record<string, Said | ((...args: never[]) => Said)>;
 
 /** Labels for the scope picker. They differ from a poll's, because a list has no roll to publish. */
@@ -390,7 +393,7 @@ export const EXTENT_WORDS = {
   part: said('只问部分楼栋或单元', 'Only some buildings or stairwells'),
   hint: said(
     '人数和面积只算范围内的房屋。',
-    'Only flats within this scope count towards the totals of people and area.',
+    'Only flats within this scope count towards the totals of voters and area.',
   ),
   describeExtent: (extent: readonly Part[]): Said =>
     said(`范围：${extentSaid(extent).zh}`, `Who is asked: ${extentSaid(extent).en}`),
@@ -403,12 +406,12 @@ export const RESPONSE_STATES = {
   lapsed: said('已失效', 'lapsed'),
 };
 
-export const MARK_LABELS: Readonly<Record<RecordedLine['marks'][number], Said>> = {
+export const MARK_LABELS: Readonly<Record<RecordedResponse['marks'][number], Said>> = {
   changed_number: said('号码改过', 'changed number'),
-  kept_over_changed_number: said('改号后另有答复，未计入', 'an answer from a changed number did not count'),
-  replaces_own_line: said('取代了手机答复', 'replaces an answer by phone'),
+  kept_over_changed_number: said('改号后另有答复，未计入', 'an answer from a changed phone number did not count'),
+  replaces_own_line: said('取代了手机答复', 'replaces an answer submitted by phone'),
   replaces_entered_line: said('改过登记', 'replaces an earlier entry'),
   entered_late: said('截止后补录', 'entered after the deadline'),
   entered_again: said('撤回后重新登记', 'entered again after a withdrawal'),
-  remembered: said('未另收验证码', 'remembered phone, no new code'),
+  remembered: said('未另收验证码', 'sent from a trusted device without a new SMS code'),
 };

@@ -54,10 +54,10 @@ const scopes = computed(() => [
 
 const findVoter = (): Promise<void> =>
   send(async () => {
-    const card = await orNone(
+    const flatDetails = await orNone(
       read(api.GET('/api/v1/communities/{community}/roll/card', { params: { path, query: { unit: fields.room } } })),
     );
-    voter.value = card?.polls.find(({ poll }) => poll === own.id)?.slip;
+    voter.value = flatDetails?.polls.find(({ poll }) => poll === own.id)?.slip;
     if (!voter.value)
       throw new Refused('fields', say(T.noVoter), 422, 0, '', [{ pointer: '/unit', detail: say(T.noVoter) }]);
   });

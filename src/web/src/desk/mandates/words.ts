@@ -44,7 +44,7 @@ export const T = {
   heading: said('委托与帮扶', 'Proxies and help'),
   when: said(
     '发布会议公告以后、投票截止以前，由计票人或上门的工作人员登记。',
-    'Tellers and canvassers record these between the announcement and the end of voting.',
+    'Tellers and canvassers can record proxies and assisted votes between the announcement and the end of voting.',
   ),
   proxyForm: said('空白委托书', 'Blank proxy form'),
   helpForm: said('空白帮扶记录', 'Blank assistance form'),
@@ -67,7 +67,7 @@ export const T = {
   items: said('委托的事项', 'Items'),
   partly: said(
     '把选票交给代理人以前，请把没有委托的事项在票上划掉。这些事项计为空白。',
-    'Strike the other items out on the ballot before you hand it over. They count as blank.',
+    'Strike out the items that the proxy is not authorised to vote on before you hand over the ballot. Those items count as blank.',
   ),
   scope: said('权限', 'Scope'),
   free: said('由代理人决定', 'the proxy decides'),
@@ -83,6 +83,6 @@ export const T = {
   withdraw: said('撤回', 'Withdraw'),
   withdrawNote: said(
     '撤回以后，不能再凭它投票。这条登记留在表里，可以另登记一条。',
-    'It can no longer be used to vote. It stays in the list, and another can be recorded.',
+    'This authorisation will no longer be valid for voting. It stays in the list, and you can record a new one.',
   ),
 };

@@ -24,17 +24,17 @@ import StepDialog, { type Step } from './StepDialog.vue';
 import {
   DEADLINES,
   describeAttendance,
-  remindOfResidents,
+  formatAgendaReminder,
   STATES,
   summarizeMeeting,
   T,
-  warnOfLateMeeting,
-  warnOfOverdueMeeting,
+  describeLateMeeting,
+  describeOverdueMeeting,
 } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const place = usePlace();
-const canEdit = computed(() => isInGroup(place.community.value));
+const selection = usePlace();
+const canEdit = computed(() => isInGroup(selection.community.value));
 const meetingQuery = ask(() => readMeeting(community, id));
 const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
 const stepToConfirm = ref<Step>();
@@ -63,7 +63,7 @@ const deadlineText = computed(() => {
 
   const duty = nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions';
   const [overdueRow] = listTasks(
-    place.community.value,
+    selection.community.value,
     ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue',
   );
   const due = findDueDate(duty);
@@ -71,22 +71,22 @@ const deadlineText = computed(() => {
   return due && [byDay(due), ...(overdue ? [overdue] : [])].map((words) => say(words)).join(' · ');
 });
 
-const demandWarning = computed(() => {
+const requestedMeetingWarning = computed(() => {
   const meeting = meetingQuery.value;
   const due = findDueDate('demanded_meeting');
   if (!meeting || !due || nextStep.value !== 'agenda') return undefined;
 
-  if (due < meeting.today) return warnOfOverdueMeeting(dayNamed(due));
-  return meeting.day > due ? warnOfLateMeeting(dayNamed(due)) : undefined;
+  if (due < meeting.today) return describeOverdueMeeting(dayNamed(due));
+  return meeting.day > due ? describeLateMeeting(dayNamed(due)) : undefined;
 });
 
 /** An early reminder to inform the residents' committee. Once the agenda is posted, this becomes a separate task. */
 const residentsReminder = computed(() => {
   const due = findDueDate('tell_residents');
-  return due && nextStep.value === 'agenda' ? remindOfResidents(byDay(due)) : undefined;
+  return due && nextStep.value === 'agenda' ? formatAgendaReminder(byDay(due)) : undefined;
 });
 const sideTasks = computed(() =>
-  listTasks(place.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
+  listTasks(selection.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
 );
 
 /** Vacancies affect the quorum and majority, so the committee should see those figures before it meets. */
@@ -102,8 +102,9 @@ const showsQuorum = computed(() => {
       ><span lang="zh-CN">{{ meeting.title }}</span>{{ ' '
       }}<span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1
     >
-    <p v-if="demandWarning" class="panel warn">
-      {{ say(demandWarning) }} <RouterLink class="small-button" :to="planLink">{{ say(T.changePlan) }}</RouterLink>
+    <p v-if="requestedMeetingWarning" class="panel warn">
+      {{ say(requestedMeetingWarning) }}
+      <RouterLink class="small-button" :to="planLink">{{ say(T.changePlan) }}</RouterLink>
     </p>
     <div v-if="nextStep" class="grid">
       <NextFrame

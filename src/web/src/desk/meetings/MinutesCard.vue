@@ -49,7 +49,7 @@ function listVotes({ agreed, opposed }: Meeting['resolutions'][number]): string 
 
 const router = useRouter();
 /** Opens the new poll form with the motion's text. As with a petition, the user still has to write the questions. */
-async function beginAssembly(text: string): Promise<void> {
+async function startAssemblyPoll(text: string): Promise<void> {
   startPollWithText(chineseOnly('业委会提请的事项'), text);
   await router.push(linkTo('polls/new', community));
 }
@@ -107,9 +107,9 @@ const removeScan = (file: string): Promise<void> =>
             v-if="canEdit && resolution.owners_matter && hasPassed(resolution.verdict)"
             type="button"
             class="small-button"
-            @click="beginAssembly(resolution.text)"
+            @click="startAssemblyPoll(resolution.text)"
             >{{
-              say(T.beginAssembly)
+              say(T.startAssemblyPoll)
             }}</button
           >
         </div>

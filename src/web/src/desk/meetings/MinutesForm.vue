@@ -26,7 +26,7 @@ import {
   T,
   addVoteLabel,
   type VerdictTag,
-  warnOfLeaver,
+  describeDepartedMember,
 } from './words.ts';
 
 interface Vote {
@@ -44,7 +44,7 @@ const router = useRouter();
 const meetingLink = linkTo(`meetings/${meeting.id}`, community);
 const toIds = (members: Meeting['members']): string[] => members.map(({ id }) => id);
 const ANSWER_ORDER: readonly Answer[] = ['agreed', 'opposed', 'abstained'];
-const giveAnswer = (ids: readonly string[], answer: Answer): Vote['answers'] =>
+const assignAnswerToMembers = (ids: readonly string[], answer: Answer): Vote['answers'] =>
   Object.fromEntries(ids.map((id) => [id, answer]));
 const toVote = ({
   text,
@@ -54,7 +54,7 @@ const toVote = ({
 }: Meeting['resolutions'][number]): Vote => ({
   item: text,
   text,
-  answers: { ...giveAnswer(agreed, 'agreed'), ...giveAnswer(opposed, 'opposed') },
+  answers: { ...assignAnswerToMembers(agreed, 'agreed'), ...assignAnswerToMembers(opposed, 'opposed') },
   isOwnersMatter,
 });
 
@@ -130,7 +130,7 @@ const save = (): Promise<void> =>
         >{{ say(T.absentMayVote) }}<br />{{ say(citeLaw(meeting.needed.absent_votes)) }}</p
       >
       <p v-else class="hint">{{ say(T.noProxy) }}</p>
-      <p v-for="{ id, name } in formerMembers" :key="id" class="panel warn">{{ say(warnOfLeaver(name)) }}</p>
+      <p v-for="{ id, name } in formerMembers" :key="id" class="panel warn">{{ say(describeDepartedMember(name)) }}</p>
       <label v-for="{ id, name } in eligibleMembers" :key="id" class="choice"
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
       >
@@ -195,7 +195,7 @@ const save = (): Promise<void> =>
         <button
           type="button"
           class="small-button"
-          @click="Object.assign(resolution.answers, giveAnswer(toIds(presentMembers), 'agreed'))"
+          @click="Object.assign(resolution.answers, assignAnswerToMembers(toIds(presentMembers), 'agreed'))"
           >{{
             say(T.allAgreed)
           }}</button

@@ -19,7 +19,7 @@ import { loadWork } from '../work.ts';
 import { addDays, findToday, splitAgenda, type Meeting } from './meeting.ts';
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
-import { demandHint, describeFirstMeeting, noticeHint, T } from './words.ts';
+import { requestedMeetingHint, describeFirstMeeting, noticeHint, T } from './words.ts';
 
 const { community, attendance, isPostponed, draft, prefill } = defineProps<{
   community: string;
@@ -51,7 +51,7 @@ const { fields, clear } = useDraft(`meeting/${community}/${prefill?.id ?? ''}${i
   agenda: prefill?.agenda.join('\n') ?? (firstMeetingDue ? chineseOnly('推选主任、副主任') : ''),
   demandedOn: prefill?.demanded_on ?? '',
 });
-const isDemanded = ref(fields.demandedOn !== '');
+const isRequestedByMembers = ref(fields.demandedOn !== '');
 const sourceIssue = draft ? undefined : takeFollowUp('meeting');
 if (sourceIssue && !fields.agenda.includes(sourceIssue.title)) fields.agenda = `${sourceIssue.title}\n${fields.agenda}`;
 
@@ -66,7 +66,7 @@ const save = (): Promise<void> =>
     const body = {
       ...plan,
       agenda: splitAgenda(plan.agenda),
-      ...(isDemanded.value && demandedOn && { demanded_on: demandedOn }),
+      ...(isRequestedByMembers.value && demandedOn && { demanded_on: demandedOn }),
     };
 
     const savedMeeting = await read(
@@ -97,16 +97,18 @@ const save = (): Promise<void> =>
     <div class="field moment" :class="{ wrong: wrong['day'] }">
       <label :for="`${id}-day`">{{ say(T.day) }}</label>
       <p :id="`${id}-hint`" class="hint">{{
-        say(isDemanded || firstMeetingDue ? T.postSoon : noticeHint(noticeDays))
+        say(isRequestedByMembers || firstMeetingDue ? T.postSoon : noticeHint(noticeDays))
       }}</p>
       <input :id="`${id}-day`" v-model="fields.day" type="date" required :aria-describedby="`${id}-hint`" />
       <input v-model="fields.time" type="time" required :aria-label="say(T.time)" />
       <p v-if="wrong['day']" class="complaint">✗ {{ wrong['day'] }}</p>
     </div>
-    <label class="choice"><input v-model="isDemanded" type="checkbox" /><span>{{ say(T.demanded) }}</span></label>
-    <div v-if="isDemanded" class="field moment" :class="{ wrong: wrong['demanded_on'] }">
+    <label class="choice"
+      ><input v-model="isRequestedByMembers" type="checkbox" /><span>{{ say(T.demanded) }}</span></label
+    >
+    <div v-if="isRequestedByMembers" class="field moment" :class="{ wrong: wrong['demanded_on'] }">
       <label :for="`${id}-demand`">{{ say(T.demandedOn) }}</label>
-      <p :id="`${id}-demand-hint`" class="hint">{{ say(demandHint(demandDays)) }}</p>
+      <p :id="`${id}-demand-hint`" class="hint">{{ say(requestedMeetingHint(demandDays)) }}</p>
       <input
         :id="`${id}-demand`"
         v-model="fields.demandedOn"

@@ -6,7 +6,7 @@ import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { citeLaw } from '../law.ts';
 import type { Meeting } from './meeting.ts';
-import { describeQuorum, T, TOO_FEW, warnOfEmptySeats } from './words.ts';
+import { describeQuorum, T, TOO_FEW, describeEmptySeats } from './words.ts';
 
 const { meeting } = defineProps<{ meeting: Meeting }>();
 const laws = computed(() => {
@@ -29,6 +29,6 @@ const laws = computed(() => {
   >
   <p v-if="meeting.has_too_few" class="panel bad">{{ say(TOO_FEW) }}</p>
   <p v-else-if="meeting.needed.agreed < meeting.needed.agreed_of_seats" class="panel warn">{{
-    say(warnOfEmptySeats(meeting))
+    say(describeEmptySeats(meeting))
   }}</p>
 </template>

@@ -15,7 +15,7 @@ import { W } from '../words.ts';
 import { loadWork } from '../work.ts';
 import type { Meeting } from './meeting.ts';
 import { toUpdateParams } from './requests.ts';
-import { T, warnOfShortNotice } from './words.ts';
+import { T, describeShortNotice } from './words.ts';
 
 export type Step = 'agenda' | 'notice' | 'cancel' | 'postpone' | 'discard';
 
@@ -82,7 +82,7 @@ async function confirm(key: Form['key']): Promise<void> {
   >
     <p><strong>{{ say(WORDS[step].description) }}</strong></p>
     <p v-if="missedDeadline" class="panel warn">{{
-      say(meeting.demanded_on ? T.shortNoticeOnDemand : warnOfShortNotice(dayNamed(missedDeadline.due)))
+      say(meeting.demanded_on ? T.shortNoticeOnDemand : describeShortNotice(dayNamed(missedDeadline.due)))
     }}</p>
     <TextField
       v-if="needsReason"

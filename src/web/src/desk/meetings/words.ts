@@ -59,7 +59,7 @@ export const T = {
   postAgenda: said('公告议程', 'Post the agenda'),
   postAgendaHint: said(
     '公告以后，所有人都能在小区主页上看到。以后要换日期、地点或议程，得点“改期”：先公告取消，再重新公告。',
-    'Anyone will be able to read it on the community page. To change the date, place or agenda later, choose “Reschedule”, which posts a cancellation before the new agenda.',
+    'Anyone will be able to read the agenda on the community page. To change the date, place or agenda later, choose “Reschedule”, which posts a cancellation before the new agenda.',
   ),
   readFirst: said('先看一遍业主会看到的公告，再确认。', 'You can preview the notice before you confirm.'),
   confirmPost: said('确认公告', 'Post it'),
@@ -120,15 +120,15 @@ export const T = {
   ),
   suggestionOverruled: said(
     '从文字看，这像是要由业主共同决定的事。仍由业委会决定的，公告里会向业主提示这一点。',
-    'This looks like a matter for the owners. If the committee still decides it, the notice tells them so.',
+    'This looks like a matter for the owners. If the committee still decides it, the notice will point this out to the owners.',
   ),
   putToOwners: said('提请业主大会表决', 'put to the assembly'),
-  beginAssembly: said('去新建业主大会的表决', 'Create a vote for the owners'),
+  startAssemblyPoll: said('去新建业主大会的表决', 'Create a vote for the owners'),
   allCame: said('全部到会', 'All present'),
   guests: said('列席的人（可以不填）', 'Guests (optional)'),
   guestsHint: said(
     '例如居委会、物业的代表和候补委员。他们没有表决权，名字不公开。',
-    'Such as the residents’ committee, the company, or alternates. They have no vote, and their names are not published.',
+    'Such as the residents’ committee, the property company, or alternates. They have no vote, and their names are not published.',
   ),
   discussion: said('讨论情况', 'Discussion'),
   optionalDiscussion: said('讨论情况（可以不填）', 'Discussion (optional)'),
@@ -180,12 +180,12 @@ export const T = {
   scanRemoved: said('文件已删除。', 'The file has been deleted.'),
   signedMinutesNote: said(
     '要修改会议记录，请先删除上传的文件，改完重新签字。',
-    'To change the minutes, delete the scans first, and have them signed again.',
+    'To change the minutes, delete the scans first, and then have the new minutes signed again.',
   ),
   postResolutions: said('公告会议结果', 'Post the outcome'),
   postResolutionsHint: said(
     '公告以后，所有人都能在小区主页上看到，会议记录不能再改。',
-    'Everybody can then read it on the community page, and the minutes can no longer change.',
+    'Everybody can then read the outcome on the community page, and the minutes can no longer change.',
   ),
   quorumLabel: said('到会人数，', 'Attendance. '),
   majorityLabel: said('同意人数，', 'Majority. '),
@@ -246,16 +246,16 @@ export const describeQuorum = ({ members, needed }: Meeting): Said =>
     `全体委员 ${members.length} 人：至少 ${needed.present} 人到会；每项决定至少 ${needed.agreed} 人同意，不按到会的人数算。`,
     `At least ${needed.present} of the ${members.length} members must attend. A resolution needs ${needed.agreed} votes in favour, regardless of attendance.`,
   );
-export const warnOfEmptySeats = ({ members, seats, needed }: Meeting): Said =>
+export const describeEmptySeats = ({ members, seats, needed }: Meeting): Said =>
   said(
     `${seats} 个席位现在只有 ${members.length} 名委员。本系统按现有委员计算；如果按席位计算，要 ${needed.agreed_of_seats} 人同意。不到 ${needed.agreed_of_seats} 人同意的决定可能被质疑，请尽快补足委员。`,
-    `Only ${members.length} of ${seats} seats are filled, and the majority here is based on the remaining members. Based on all seats, it would be ${needed.agreed_of_seats}. A resolution with fewer votes could be challenged, so fill the seats soon.`,
+    `Only ${members.length} of ${seats} seats are filled, and the majority here is based on the remaining members. Based on all seats, a majority would be ${needed.agreed_of_seats} votes. A resolution with fewer votes could be challenged, so fill the seats soon.`,
   );
 export const TOO_FEW = said(
   '委员已经不足半数，不能再作出决定，应当重新选举业委会。',
   'Fewer than half of the members remain, so they cannot make decisions. A new committee must be elected.',
 );
-export const remindOfResidents = (by: Said): Said =>
+export const formatAgendaReminder = (by: Said): Said =>
   said(`还要把议程告知居委会，${by.zh}。`, `Also send the agenda to the residents’ committee ${by.en}.`);
 export const describeNextMeeting = (day: Said, time: string): Said =>
   said(`下一次会议：${day.zh} ${time}`, `Next meeting: ${day.en}, ${time}`);
@@ -265,40 +265,40 @@ export const describeFirstMeeting = (due: Said, isOverdue: boolean): Said =>
   isOverdue
     ? said(
         `推选主任的会议应在 ${due.zh}以前召开。已经开过的，按实际的日期补记；还没有开的，请尽快开。`,
-        `The meeting to elect the director was due by ${due.en}. If it was held, record it with its actual date. Otherwise, hold it soon.`,
+        `The meeting to elect the committee chair was due by ${due.en}. If it was held, record it with its actual date. Otherwise, hold it soon.`,
       )
-    : said(`推选主任的会议最晚 ${due.zh}召开。`, `The meeting to elect the director is due by ${due.en}.`);
+    : said(`推选主任的会议最晚 ${due.zh}召开。`, `The meeting to elect the committee chair is due by ${due.en}.`);
 export function summarizeMeeting({ resolutions }: Meeting): Said {
   const all = resolutions.length;
   const passed = resolutions.filter(({ verdict }) => hasPassed(verdict)).length;
   return all === 0
     ? said('这次会议没有表决', 'Nothing was put to a vote')
-    : said(`表决 ${all} 项，${passed} 项获得多数同意`, `${passed} of ${all} had a majority`);
+    : said(`表决 ${all} 项，${passed} 项获得多数同意`, `${passed} of ${all} resolutions won a majority`);
 }
 export const noticeHint = (days: number): Said =>
   said(`议程要在开会 ${days} 天前公告。`, `The agenda must be posted ${days} days before the meeting.`);
-export const demandHint = (days: number): Said =>
+export const requestedMeetingHint = (days: number): Said =>
   said(
     `三分之一以上的委员提议的才填。系统会提醒您在 ${days} 天内开会。`,
     `Fill this in only if at least a third of the members asked for the meeting. You will be reminded to hold it within ${days} days.`,
   );
-export const warnOfLateMeeting = (due: Said): Said =>
+export const describeLateMeeting = (due: Said): Said =>
   said(
     `委员提议的会议最晚 ${due.zh}召开，请把开会日期改早。`,
     `The meeting that members requested is due by ${due.en}. Choose an earlier date.`,
   );
-export const warnOfOverdueMeeting = (due: Said): Said =>
+export const describeOverdueMeeting = (due: Said): Said =>
   said(
     `委员提议的会议应在 ${due.zh}以前召开，已经过了期限。请尽快开。`,
     `The meeting that members requested was due by ${due.en}. Hold it as soon as you can.`,
   );
-export const warnOfShortNotice = (due: Said): Said =>
+export const describeShortNotice = (due: Said): Said =>
   said(
     `议程本应最晚 ${due.zh}公告。不是首次会议或者急事的，请把会议改晚一些；仍然公告的，会议记录会写明实际的公告日期。`,
     `The agenda was due by ${due.en}. Postpone the meeting unless it is urgent or the committee’s first. If you go ahead, the minutes will show when the agenda was posted.`,
   );
 
-export const warnOfLeaver = (name: string): Said =>
+export const describeDepartedMember = (name: string): Said =>
   said(
     `${name}在这次会以前已经离任，但会后才登记，所以仍算在全体委员里。他已经不能表决：即使到场，也只写在“列席的人”里。`,
     `${name} left before this meeting, but the departure was recorded later, so the seat still counts. They can no longer vote. If they attended, list them as a guest.`,

@@ -6,7 +6,7 @@ import { linkTo } from '../link.ts';
 import { namesPreparatoryGroup } from './leftovers.ts';
 import './next-vote.css';
 import RuleChanges from './RuleChanges.vue';
-import { basedOn, rollChanged, T } from './words.ts';
+import { describePreviousPoll, describeRollChanges, T } from './words.ts';
 
 defineProps<{
   community: string;
@@ -23,14 +23,14 @@ const joinNames = (names: readonly string[]): string => [...new Set(names)].join
   <section class="card">
     <header>
       <h2>{{ say(T.handover) }}</h2>
-      <p>{{ say(basedOn(handover.title)) }} {{ say(T.handoverNote) }}</p>
+      <p>{{ say(describePreviousPoll(handover.title)) }} {{ say(T.handoverNote) }}</p>
     </header>
     <p v-if="handover.erased" class="panel warn">{{ say(T.erased) }}</p>
     <dl class="handover">
       <template v-if="handover.roll">
         <dt>{{ say(T.roll) }}</dt>
         <dd v-if="handover.roll.changed_units">
-          {{ say(rollChanged(handover.roll.changed_units)) }}
+          {{ say(describeRollChanges(handover.roll.changed_units)) }}
           <RouterLink
             :to="{
               path: linkTo(`roll/versions/${handover.roll.version}`, community),

@@ -41,7 +41,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '得票最多不算选定，人数、面积都要过半（民法典 278）。公司越多越难过半，最好只留两三家。现在的物业公司也可以是其中一家。',
-        'To win, an offer needs more than half of the votes, by people and by area (Civil Code 278). That is easier with only two or three offers. The current company can be one of them.',
+        'To win, an offer needs more than half of the votes, both by number of owners and by floor area (Civil Code 278). That is easier with only two or three offers. The current company can be one of them.',
       ),
       said(
         '上海、杭州要先表决选聘方案；深圳要公开招标；重庆要在表决前公示合同草案。请向街道核实本地的要求。',
@@ -90,7 +90,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
         '通过以后，要提前 60 天书面通知物业公司，合同另有约定的除外；造成损失的，业主可能要赔偿（民法典 946）。请先看合同。',
         'The company gets 60 days’ written notice unless the contract says otherwise, and owners may owe damages (Civil Code 946). Read the contract first.',
       ),
-      said('解聘不会带来新的物业公司，选聘要另外表决。', 'Hiring a replacement needs a separate question.'),
+      said('解聘不会带来新的物业公司，选聘要另外表决。', 'Hiring a replacement needs a separate agenda item.'),
     ],
   },
   fee: {
@@ -130,7 +130,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '法定的参与比例和通过比例（民法典 278）不能改低。通过以后，请在下一次表决的“全部规则”里照着改，存为本小区的规则。',
-        'The law’s quorum and majorities (Civil Code 278) cannot be lowered. Once it is passed, enter it under “All rules” of the next vote and save it for the community.',
+        'The law’s quorum and majorities (Civil Code 278) cannot be lowered. If the amendment passes, enter the changes under “All rules” in the next vote and save them as the community’s rules.',
       ),
       FULL_TEXT_HINT,
     ],
@@ -179,7 +179,7 @@ const GAPS: readonly Gap[] = [
   { name: said('现合同哪天到期', 'When the current contract ends'), example: DATE_HINT },
   { name: said('哪天起执行', 'Effective date'), example: DATE_HINT, isStart: true },
   {
-    name: said('合同几年', 'Years of the contract'),
+    name: said('合同几年', 'Contract length in years'),
     example: said('只写数字。例：3', 'Enter only the number, such as 3'),
   },
   {

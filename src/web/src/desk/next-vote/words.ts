@@ -11,7 +11,7 @@ export const T = {
   amount: said('最多用多少钱（元）', 'Maximum amount (yuan)'),
   amountMissing: said(
     '请先填金额：各户分摊多少，要按它来算。',
-    'Enter the amount first. It is used to calculate each flat’s share.',
+    'Enter the amount first. It is used to calculate each flat’s share of the cost.',
   ),
   pastDay: said(
     '这一天已经过去了。请核对：业主表决通过以后才能执行。',
@@ -34,7 +34,7 @@ export const T = {
   convener: said('由谁召集', 'Who convenes the meeting'),
   convenerHint: said(
     '公告和备案材料由它署名。第一次业主大会是筹备组，以后一般是业主委员会。替别的单位录入的（如街道、居委会，或业委会在任时的换届小组），业主会看到是谁替它录入的，例如“业委会主任代录”。',
-    'The convener signs the notices and filing documents. This is the preparatory group for the first assembly, and usually the owners’ committee after that. If you act for another body, such as an authority or a renewal group while a committee is in office, owners will see that and your role.',
+    'The convener signs the notices and filing documents. This is the preparatory group for the first assembly, and usually the owners’ committee after that. You may act on behalf of another body, such as a local authority or the group that organises the next election. Owners will then see your role and whom you acted for.',
   ),
 
   handover: said('沿用上一次的安排', 'Copied from the last vote'),
@@ -68,7 +68,7 @@ export const T = {
   trustees: said('钥匙保管人', 'Trustees'),
   trusteesNote: said(
     '只沿用姓名，到时候请您确认；钥匙每次表决都要重新做。',
-    'Only the names are copied, and you will confirm them later. Every vote needs new keys.',
+    'Only the trustees’ names are copied, and you will confirm them later. Every vote needs new keys.',
   ),
   trusteesProposed: said(
     '下面是上一次的保管人，请核对。和这次表决的事有利害关系的，请换人。',
@@ -76,11 +76,11 @@ export const T = {
   ),
   staleContact: said(
     '联系人里还写着“筹备组”，这次却不是筹备组召集。请改一下。',
-    'The contact still names the preparatory group, which does not convene this vote. Please change it.',
+    'The contact details still mention the preparatory group, which does not convene this vote. Please update them.',
   ),
   staleHandover: said(
     '联系人里还写着“筹备组”。新建以后，请在“业主找谁帮忙”里改过来，不然会印到公告上。',
-    'The contact still names the preparatory group. Change it once the vote is created, or the notices will print it.',
+    'The contact details still mention the preparatory group. Update them after you create the vote, because they are printed on the notices.',
   ),
 
   estateRules: said('以后的表决也用这些规则', 'Use these rules for later votes too'),
@@ -92,9 +92,10 @@ export const T = {
   rulesStored: said('已经存为本小区的规则', 'Saved as the community’s rules'),
 } satisfies Record<string, Said>;
 
-export const basedOn = (title: string): Said => said(`上一次是“${title}”。`, `The last vote was “${title}”.`);
+export const describePreviousPoll = (title: string): Said =>
+  said(`上一次是“${title}”。`, `The last vote was “${title}”.`);
 
-export const rollChanged = (count: number): Said =>
+export const describeRollChanges = (count: number): Said =>
   said(
     `用现在的名册，不用再导入。上一次以后，有 ${count} 套房屋改过。`,
     `The current roll will be used, so you do not need to import it. Units changed since the last vote: ${count}.`,
@@ -121,5 +122,5 @@ export function findFreeTitle(title: string, taken: readonly string[], number = 
     : { title: candidate, titleNumber: number };
 }
 
-export const gapsSaid = (names: readonly string[]): Said =>
+export const describeUnfilledGaps = (names: readonly string[]): Said =>
   said(`还没有填：${names.join('、')}。`, `Still to fill in: ${names.join(', ')}.`);

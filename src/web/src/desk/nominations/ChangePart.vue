@@ -29,7 +29,7 @@ const { path, version, details, nominee, state, isChair } = defineProps<{
 const emit = defineEmits<{ done: [] }>();
 const { sending, problem, send } = useForm();
 
-const standing = computed(() => details.nomination.standing);
+const nominationStatus = computed(() => details.nomination.standing);
 const isReviewPeriod = computed(() => state === 'nominating' || state === 'candidates_published');
 const acceptsForms = computed<boolean>(() => isReviewPeriod.value || state === 'roll_published');
 const canChangePhoto = computed(
@@ -37,19 +37,19 @@ const canChangePhoto = computed(
     acceptsForms.value &&
     !nominee.identified_by_code &&
     !nominee.is_sent_without_code &&
-    !['awaits_consent', 'withdrawn'].includes(standing.value),
+    !['awaits_consent', 'withdrawn'].includes(nominationStatus.value),
 );
 const canRecordDeath = computed(
-  () => isChair && isReviewPeriod.value && !['rejected', 'withdrawn'].includes(standing.value),
+  () => isChair && isReviewPeriod.value && !['rejected', 'withdrawn'].includes(nominationStatus.value),
 );
 const hasDecision = computed(() => nominee.reviews.length > 0 || nominee.removal !== undefined);
-const canReopen = computed(() => isReviewPeriod.value && hasDecision.value && standing.value !== 'withdrawn');
+const canReopen = computed(() => isReviewPeriod.value && hasDecision.value && nominationStatus.value !== 'withdrawn');
 const canWithdraw = computed(
   () =>
     (acceptsForms.value || state === 'announced' || state === 'open') &&
     nominee.withdrawal_seen_by !== session.me?.id &&
     !nominee.identified_by_code &&
-    standing.value !== 'withdrawn',
+    nominationStatus.value !== 'withdrawn',
 );
 const needsPhoto = computed(() => canChangePhoto.value && !nominee.form.photo && nominee.reviews.length === 0);
 
@@ -84,7 +84,7 @@ async function onActionDone(): Promise<void> {
       <PhotoPick camera="environment" :busy="sending" @picked="uploadPhoto" />
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
     </template>
-    <p v-if="nominee.identified_by_code && standing !== 'withdrawn'" class="hint">{{ say(T.onlyNominee) }}</p>
+    <p v-if="nominee.identified_by_code && nominationStatus !== 'withdrawn'" class="hint">{{ say(T.onlyNominee) }}</p>
     <div class="actions">
       <button v-if="canReopen" type="button" class="button" @click="openDialog = 'reopen'">{{ say(T.reopen) }}</button>
       <button v-if="canWithdraw" type="button" class="button danger" @click="openDialog = 'withdraw'">{{

@@ -20,7 +20,7 @@ function describePhoneChange(at: string): Said {
   const { zh, en } = day(at);
   return said(
     `凭验证码报的名，但名册上这位业主的手机号是工作人员在 ${zh}登记或更改的，收到验证码的不一定是本人。审查以前，请当面向本人核实。`,
-    `A code was entered, but the staff gave or changed this owner’s phone number on ${en}, so somebody else may have got it. Ask the owner in person before you review.`,
+    `The nomination was confirmed by SMS code, but staff added or changed this owner’s phone number on ${en}. Someone else may have received the code. Ask the owner in person before you review.`,
   );
 }
 </script>

@@ -21,8 +21,8 @@ import PublishDialog from './PublishDialog.vue';
 import StrokesList from './StrokesList.vue';
 import { T as W } from './words.ts';
 
-const place = defineProps<{ community: string; poll: string }>();
-const params = { path: { community: place.community, poll: place.poll } };
+const props = defineProps<{ community: string; poll: string }>();
+const params = { path: { community: props.community, poll: props.poll } };
 const rule = ref<'strokes' | 'draw' | ''>('');
 const listQuery = ask(async () => {
   const [versionedPoll, proposal] = await Promise.all([
@@ -35,8 +35,8 @@ const listQuery = ask(async () => {
   return { ...versionedPoll, proposal };
 });
 
-const currentPlace = usePlace();
-const isChair = computed(() => rolesIn(currentPlace.community.value).includes('chair'));
+const selection = usePlace();
+const isChair = computed(() => rolesIn(selection.community.value).includes('chair'));
 const ruleChoices = computed(() => [
   { value: 'strokes' as const, name: say(T.strokes) },
   { value: 'draw' as const, name: say(T.draw) },
@@ -96,7 +96,7 @@ async function onPublished(): Promise<void> {
 </script>
 
 <template>
-  <p class="back"><RouterLink :to="nominationsPath(place)">← {{ say(W.back) }}</RouterLink></p>
+  <p class="back"><RouterLink :to="nominationsPath(props)">← {{ say(W.back) }}</RouterLink></p>
   <h1>{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value: { version, proposal: currentProposal } }" :asked="listQuery">
     <DoubtList :community="community" :poll="poll" :doubts="currentProposal.doubts" />

@@ -19,25 +19,25 @@ import type { RecordedNomination } from './paper.ts';
 import { sendPhoto } from './requests.ts';
 import { T as W } from './words.ts';
 
-const place = defineProps<{ community: string; poll: string; made: RecordedNomination }>();
+const props = defineProps<{ community: string; poll: string; made: RecordedNomination }>();
 defineEmits<{ another: [] }>();
 const { community: currentCommunity } = usePlace();
 const link = computed(
   () =>
-    `${location.origin}/p/${place.poll}#/nominate/${encodeURIComponent(`${place.made.number}.${place.made.secret}`)}`,
+    `${location.origin}/p/${props.poll}#/nominate/${encodeURIComponent(`${props.made.number}.${props.made.secret}`)}`,
 );
-const needsConsent = computed(() => !place.made.agreed || place.made.consentProblem !== '');
+const needsConsent = computed(() => !props.made.agreed || props.made.consentProblem !== '');
 const instructions = computed<Said>(() => {
   if (needsConsent.value) return hasSms() && hasPublicAddress() ? T.noteAsk : T.noteAskOnPaper;
   return hasPublicAddress() ? T.noteWhy : T.noteOnPaper;
 });
 
-const problem = shallowRef(place.made.photoProblem);
+const problem = shallowRef(props.made.photoProblem);
 const isUploading = ref(false);
 async function retryPhotoUpload(photo: File): Promise<void> {
   isUploading.value = true;
   try {
-    const { community, poll, made } = place;
+    const { community, poll, made } = props;
     await sendPhoto({ community, poll, nomination: made.id }, made.version, photo);
     problem.value = '';
   } catch (reason) {
@@ -74,7 +74,7 @@ const print = (): void => window.print();
     <div class="actions">
       <button type="button" class="button main" @click="print">{{ say(T.print) }}</button>
       <button type="button" class="button" @click="$emit('another')">{{ say(T.another) }}</button>
-      <RouterLink class="button" :to="linkToNomination(place, made.id)">{{ say(T.toOne) }}</RouterLink>
+      <RouterLink class="button" :to="linkToNomination(props, made.id)">{{ say(T.toOne) }}</RouterLink>
       <small>{{ say(W.looks) }}</small>
     </div>
   </div>

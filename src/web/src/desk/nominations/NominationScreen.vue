@@ -15,27 +15,25 @@ import OpenNomination from './OpenNomination.vue';
 import { loadForms, selectReady } from './unchecked.ts';
 import { T } from './words.ts';
 
-const place = defineProps<{ community: string; poll: string; nomination: string }>();
+const props = defineProps<{ community: string; poll: string; nomination: string }>();
 const { look } = (history.state ?? {}) as { look?: unknown };
 const isAccessConfirmed = ref(look === true);
-const currentPlace = usePlace();
-const canReview = computed(() => isInGroup(currentPlace.community.value));
+const selection = usePlace();
+const canReview = computed(() => isInGroup(selection.community.value));
 
 const queueQuery = ask(async () => {
-  const [nominations, forms] = await Promise.all([loadNominations(place), loadForms(place)]);
-  return currentPlace.poll.value?.state === 'candidates_published'
-    ? nominations
-    : [...nominations, ...selectReady(forms)];
+  const [nominations, forms] = await Promise.all([loadNominations(props), loadForms(props)]);
+  return selection.poll.value?.state === 'candidates_published' ? nominations : [...nominations, ...selectReady(forms)];
 });
-const next = computed(() => (canReview.value ? nextToReview(queueQuery.value ?? [], place.nomination) : undefined));
+const next = computed(() => (canReview.value ? nextToReview(queueQuery.value ?? [], props.nomination) : undefined));
 const router = useRouter();
-useKeys({ j: () => next.value && router.push(linkToNomination(place, next.value.id)) });
+useKeys({ j: () => next.value && router.push(linkToNomination(props, next.value.id)) });
 </script>
 
 <template>
   <p>
-    <RouterLink class="small-button" :to="nominationsPath(place)">← {{ say(T.back) }}</RouterLink>{{ ' ' }}
-    <RouterLink v-if="next" class="small-button" :to="linkToNomination(place, next.id)"
+    <RouterLink class="small-button" :to="nominationsPath(props)">← {{ say(T.back) }}</RouterLink>{{ ' ' }}
+    <RouterLink v-if="next" class="small-button" :to="linkToNomination(props, next.id)"
       >{{ say(T.next) }}<KeyHint name="J" /></RouterLink
     >
   </p>

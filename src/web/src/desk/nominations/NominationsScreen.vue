@@ -28,29 +28,29 @@ import {
 } from './nominations.ts';
 import { loadForms, selectReady } from './unchecked.ts';
 import UncheckedForms from './UncheckedForms.vue';
-import { ORIGINS, standingOf, T } from './words.ts';
+import { ORIGINS, formatNominationStatus, T } from './words.ts';
 
-const place = defineProps<{ community: string; poll: string }>();
-const params = { path: { community: place.community, poll: place.poll } };
+const props = defineProps<{ community: string; poll: string }>();
+const params = { path: { community: props.community, poll: props.poll } };
 const screenQuery = ask(async () => {
   const [poll, proposal, all, forms] = await Promise.all([
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params })),
-    loadNominations(place, { names: true }),
-    loadForms(place),
+    loadNominations(props, { names: true }),
+    loadForms(props),
   ]);
   return { poll, proposal, all, forms };
 });
 
-const currentPlace = usePlace();
-const canReview = computed(() => isInGroup(currentPlace.community.value));
+const selection = usePlace();
+const canReview = computed(() => isInGroup(selection.community.value));
 const nominations = computed(() => screenQuery.value?.all ?? []);
 const state = computed(() => screenQuery.value?.poll.state ?? '');
 const hasElection = computed(() => screenQuery.value?.poll.items.some(({ type }) => type === 'committee') ?? true);
 const isBeforeReviews = computed(() => state.value === 'draft' || state.value === 'roll_published');
 /** Candidates can be struck off after the ballot is fixed and before the votes are counted. */
-const isStrikePeriod = computed(() => ['announced', 'open', 'closed'].includes(state.value));
-const isChair = computed(() => rolesIn(currentPlace.community.value).includes('chair'));
+const canStrikeCandidates = computed(() => ['announced', 'open', 'closed'].includes(state.value));
+const isChair = computed(() => rolesIn(selection.community.value).includes('chair'));
 const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 /** A run-off between tied candidates does not accept new nominations. */
 const canEnterForms = computed(
@@ -76,7 +76,7 @@ const isPublished = computed(
 const inReviewSummary = computed(() =>
   said(
     `${inReviewCount.value} 份报名在审查。每份要两位同事审查。`,
-    `${inReviewCount.value} under review. Each needs two colleagues.`,
+    `${inReviewCount.value} under review. Each needs two reviewers.`,
   ),
 );
 const acceptedSummary = computed(() =>
@@ -103,7 +103,7 @@ useKeys({
   k: () => moveSelection(-1),
   enter() {
     const row = nominations.value[selectedIndex.value];
-    if (row) return router.push(linkToNomination(place, row.id));
+    if (row) return router.push(linkToNomination(props, row.id));
     return undefined;
   },
 });
@@ -127,14 +127,14 @@ useKeys({
             >{{ say(acceptedSummary) }} {{ isPublished ? say(T.published) : '' }}</component
           >
           <p v-if="value.proposal.differs" class="panel warn">{{ say(T.differs) }}</p>
-          <RouterLink v-if="toReview" class="button main" :to="linkToNomination(place, toReview.id)">{{
+          <RouterLink v-if="toReview" class="button main" :to="linkToNomination(props, toReview.id)">{{
             say(T.review)
           }}</RouterLink>
           <RouterLink
             v-if="accepted.length > 0"
             class="button"
             :class="{ main: inReviewCount === 0 && !toReview && !isPublished }"
-            :to="nominationsPath(place, 'list')"
+            :to="nominationsPath(props, 'list')"
             >{{
               say(isPublished ? T.seeList : T.toList)
             }}</RouterLink
@@ -142,7 +142,7 @@ useKeys({
         </template>
         <p v-else>{{ say(state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
         <template v-if="canEnterForms">
-          <RouterLink class="button" :class="{ main: isEmpty }" :to="nominationsPath(place, 'new')">{{
+          <RouterLink class="button" :class="{ main: isEmpty }" :to="nominationsPath(props, 'new')">{{
             say(T.paper)
           }}</RouterLink>
           <SheetButton :community="community" :poll="poll" sheet="nomination_form" :name="say(T.blankForm)" />
@@ -179,7 +179,7 @@ useKeys({
                     class="tag"
                     :class="{ good: row.standing === 'accepted', warn: row.standing === 'in_review' }"
                     >{{
-                      say(standingOf(row))
+                      say(formatNominationStatus(row))
                     }}</span
                   >
                   <small v-if="row.standing === 'in_review' && isReviewedByMe(row)"
@@ -189,7 +189,7 @@ useKeys({
                 <td class="minor">{{ say(ORIGINS[row.origin]) }}</td>
                 <td class="minor">{{ say(day(row.created_at)) }}</td>
                 <td
-                  ><RouterLink class="small-button" :to="linkToNomination(place, row.id)">{{
+                  ><RouterLink class="small-button" :to="linkToNomination(props, row.id)">{{
                     say(T.look)
                   }}</RouterLink></td
                 >
@@ -199,9 +199,9 @@ useKeys({
         </div>
         <p v-if="usesKeyboard && nominations.length > 1" class="hint minor">{{ say(T.keys) }}</p>
       </section>
-      <UncheckedForms v-if="value.forms.count" :place="place" :first-page="value.forms" />
+      <UncheckedForms v-if="value.forms.count" :place="props" :first-page="value.forms" />
       <StrikePart
-        v-if="isStrikePeriod"
+        v-if="canStrikeCandidates"
         :community="community"
         :poll="value.poll"
         :is-chair="isChair"

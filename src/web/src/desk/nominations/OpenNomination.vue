@@ -21,9 +21,9 @@ import './nominations.css';
 import { openedNominations, type Nomination } from './nominations.ts';
 import ReviewPart from './ReviewPart.vue';
 import { FORM_OBSTACLES, FORM_STATES } from './unchecked.ts';
-import { ORIGINS, standingOf, T } from './words.ts';
+import { ORIGINS, formatNominationStatus, T } from './words.ts';
 
-const place = defineProps<{
+const props = defineProps<{
   community: string;
   poll: string;
   nomination: string;
@@ -31,12 +31,12 @@ const place = defineProps<{
   next: Nomination | undefined;
 }>();
 const emit = defineEmits<{ changed: [] }>();
-const names = ask(() => staffNames(place.community));
-const path = { community: place.community, poll: place.poll, nomination: place.nomination };
-const currentPlace = usePlace();
-const canEdit = computed(() => isInGroup(currentPlace.community.value));
-const isChair = computed(() => rolesIn(currentPlace.community.value).includes('chair'));
-const state = computed(() => currentPlace.poll.value?.state ?? '');
+const names = ask(() => staffNames(props.community));
+const path = { community: props.community, poll: props.poll, nomination: props.nomination };
+const selection = usePlace();
+const canEdit = computed(() => isInGroup(selection.community.value));
+const isChair = computed(() => rolesIn(selection.community.value).includes('chair'));
+const state = computed(() => selection.poll.value?.state ?? '');
 /** Reviews and forms can be changed until the meeting is announced. */
 const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 const acceptsForms = computed<boolean>(() => isReviewPeriod.value || state.value === 'roll_published');
@@ -72,7 +72,7 @@ async function reload(): Promise<void> {
     <h1>
       <span lang="zh-CN">{{ value.nominee?.form.name ?? value.nomination.number }}</span>{{ ' '
       }}<span class="tag">{{
-        say(value.form_state ? FORM_STATES[value.form_state] : standingOf(value.nomination))
+        say(value.form_state ? FORM_STATES[value.form_state] : formatNominationStatus(value.nomination))
       }}</span>
     </h1>
     <p class="soft">{{ groupedSerial(value.nomination.number) }} · {{ say(ORIGINS[value.nomination.origin]) }}</p>

@@ -31,7 +31,7 @@ import RecommenderField from './RecommenderField.vue';
 import { sendIdentity, sendPhoto } from './requests.ts';
 import { T as W } from './words.ts';
 
-const place = defineProps<{ community: string; poll: string }>();
+const props = defineProps<{ community: string; poll: string }>();
 
 type Entry = PaperForm & {
   origin: 'self_nominated' | 'owners' | 'body' | '';
@@ -56,7 +56,7 @@ const emptyEntry: Entry = {
   phone: '',
   signed: '',
 };
-const { fields, clear } = useDraft<Entry>(`nomination/${place.poll}`, emptyEntry);
+const { fields, clear } = useDraft<Entry>(`nomination/${props.poll}`, emptyEntry);
 /** The ID number is sensitive, so it is never saved in the draft. */
 const idNumber = ref('');
 const wasSeenInPerson = ref(false);
@@ -126,7 +126,7 @@ const save = (): Promise<void> =>
       form,
     };
 
-    const path = { community: place.community, poll: place.poll };
+    const path = { community: props.community, poll: props.poll };
     const access = await read(
       api.POST('/api/v1/communities/{community}/polls/{poll}/nominations', {
         params: { path, header: key(body) },
@@ -180,7 +180,7 @@ const save = (): Promise<void> =>
     @another="createdNomination = undefined"
   />
   <form v-else class="paper-form" novalidate @submit.prevent="save">
-    <p class="back"><RouterLink :to="nominationsPath(place)">← {{ say(W.back) }}</RouterLink></p>
+    <p class="back"><RouterLink :to="nominationsPath(props)">← {{ say(W.back) }}</RouterLink></p>
     <h1>{{ say(T.heading) }}</h1>
     <p class="soft">{{ say(T.intro) }}</p>
     <section class="card">

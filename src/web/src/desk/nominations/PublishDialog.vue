@@ -21,7 +21,7 @@ import CandidateCards from './CandidateCards.vue';
 import { T } from './list-words.ts';
 import { loadNominations } from './nominations.ts';
 import { ageBand, type ListedCandidate } from './order.ts';
-import { loadForms, warnOfFormsLeftOut } from './unchecked.ts';
+import { loadForms, describeOmittedForms } from './unchecked.ts';
 
 const { community, poll, version, order, publication, warnings } = defineProps<{
   community: string;
@@ -97,7 +97,7 @@ const publish = (): Promise<void> =>
         <h3>{{ say(T.warnings) }}</h3>
         <p v-for="warning in warnings" :key="warning.code">{{ say(warning.words) }}</p>
       </div>
-      <p v-if="value.formsLeftOut" class="panel warn">{{ say(warnOfFormsLeftOut(value.formsLeftOut)) }}</p>
+      <p v-if="value.formsLeftOut" class="panel warn">{{ say(describeOmittedForms(value.formsLeftOut)) }}</p>
       <h3>{{ say(T.ownersSee) }}</h3>
       <CandidateCards :candidates="value.shown" />
       <p v-if="publication.reason"

@@ -45,9 +45,9 @@ const { path, version, details, nominee, names, canEdit, next } = defineProps<{
 const emit = defineEmits<{ done: [] }>();
 
 const identified = computed(() => nominee.identified_by_code || nominee.identified_by.length >= 2);
-const isForm = computed<boolean>(() => details.form_state !== undefined);
+const isUncheckedForm = computed<boolean>(() => details.form_state !== undefined);
 /** A dismissed form can still be reviewed. */
-const inReview = computed(() => isForm.value || details.nomination.standing === 'in_review');
+const inReview = computed(() => isUncheckedForm.value || details.nomination.standing === 'in_review');
 const hasReviewed = computed(() => nominee.reviews.some(({ by }) => by === session.me?.id));
 const needsMyReview = computed(() => canEdit && inReview.value && !hasReviewed.value);
 const router = useRouter();
@@ -75,7 +75,7 @@ const submitReview = (verdict: 'accept' | 'reject'): Promise<void> =>
     if (problems.length > 0) throw new Refused('fields', say(T.fix), 422, 0, '', problems);
 
     const { note } = fields;
-    const sawDocument = verdict === 'accept' ? !identified.value : isForm.value;
+    const sawDocument = verdict === 'accept' ? !identified.value : isUncheckedForm.value;
     const body = {
       verdict,
       saw_document: sawDocument,
@@ -188,7 +188,7 @@ const accept = ({ detail: clicks }: MouseEvent): Promise<void> | undefined =>
       </FoldPart>
       <ChangeProblem :problem="problem" @stale="$emit('done')" />
       <button v-if="fields.rejects" type="submit" class="button main" :disabled="sending">{{
-        say(isForm ? T.rejectInPerson : T.give)
+        say(isUncheckedForm ? T.rejectInPerson : T.give)
       }}</button>
     </form>
   </section>

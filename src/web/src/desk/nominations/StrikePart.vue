@@ -24,7 +24,7 @@ const { community, poll } = defineProps<{
 const emit = defineEmits<{ done: [] }>();
 
 const T = {
-  heading: said('候选人退出或不能任职', 'Candidates who withdraw or may not serve'),
+  heading: said('候选人退出或不能任职', 'Candidates who withdraw or are ineligible to serve'),
   hint: said(
     '选票已经定下，名字留在选票上。登记以后不能当选，由得票在后的依次递补；立刻向所有业主公布，不能撤回。',
     'The name stays on the ballot, but the seat goes to the next candidate by votes. This is published immediately and cannot be undone.',

@@ -18,7 +18,7 @@ const W = {
   heading: said('网上交来的报名表', 'Forms sent online'),
   hint: said(
     '谁都能交表，看过本人和证件才算报名。没人来核对的，不耽误公布候选人。',
-    'Anyone can send a form, so it counts only once you have seen the person and their ID. The rest do not delay the list.',
+    'Anyone can send a form, so it counts only once you have seen the person and their ID. You can publish the candidate list without waiting for unchecked forms.',
   ),
   query: said('回执编号或姓名', 'Receipt number or name'),
   search: said('查找', 'Search'),

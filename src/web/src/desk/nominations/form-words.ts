@@ -42,7 +42,7 @@ export const T = {
   surname: said('姓有几个字', 'Characters in the surname'),
   surnameHint: said(
     '按姓氏笔画排顺序时要用。常见的姓不用填。',
-    'Used for stroke order. Leave it empty for common surnames.',
+    'Used to sort candidates by the strokes in their surname. Leave it empty for common surnames.',
   ),
   form: said('报名表', 'The form'),
   year: said('出生年份', 'Year of birth'),
@@ -116,11 +116,11 @@ export const T = {
   ),
   noteOnPaper: said(
     '报名表已经收到。要问结果或退出，请带这张回条找工作人员。',
-    'Your form has been received. Take this receipt to the staff to ask for the result or to withdraw.',
+    'Your form has been received. Take this receipt to a staff member to ask for the result or to withdraw.',
   ),
   noteAskOnPaper: said(
     '有人推荐您当业主委员会候选人。同意的话，请带身份证找工作人员，在报名表上签字。',
-    'You have been recommended for the owners’ committee. If you agree, take your ID card to the staff and sign the form.',
+    'You have been recommended for the owners’ committee. If you agree, take your ID card to a staff member and sign the form.',
   ),
   noteNumber: said('编号', 'Number'),
   print: said('打印回条', 'Print the receipt'),

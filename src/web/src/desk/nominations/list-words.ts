@@ -19,7 +19,7 @@ export const T = {
   publicPage: said('业主看到的名单', 'The list that owners see'),
   differs: said(
     '公布以后候选人有变动。请重新公布，公示从头算。',
-    'The candidates have changed since the list was published. Publish it again; the period restarts.',
+    'The candidates have changed since the list was published. Publish it again, which restarts the display period.',
   ),
   rule: said('按什么排顺序？', 'What decides the order?'),
   strokes: said('按姓氏笔画（通常的做法）', 'Surname stroke order (the usual method)'),
@@ -36,7 +36,10 @@ export const T = {
     '先公告：用哪个号码来抽签。这个号码要大家都能查到、现在谁也不知道，例如下一期双色球的开奖号码。开奖以后填进来，系统按公开的算法排出顺序，谁都可以自己再算一遍。',
     'First announce a public number that nobody knows yet, such as the next state lottery result. Enter it once it is known. The order is then calculated with a published method, so anyone can check it.',
   ),
-  doubt: said('这几位里，至少有一位按笔画定不了位置：', 'Stroke order cannot place at least one of these names: '),
+  doubt: said(
+    '这几位里，至少有一位按笔画定不了位置：',
+    'At least one of these names cannot be sorted by stroke order: ',
+  ),
   decide: said(
     '只有这几位的先后由召集人定，例如按房号：用“上移”排好，并写明理由。也可以改用公开抽签。',
     'The convener decides the order of these names only, for example by flat number. Use “Up” to arrange them and give a reason, or hold a public draw instead.',
@@ -59,7 +62,7 @@ export const T = {
   publish: said('公布候选人', 'Publish the candidates'),
   done: said(
     '候选人已经公布。公示期从公告贴好的第二天算起。',
-    'The candidates are published. The period begins the day after the notice is posted.',
+    'The candidates are published. The display period begins the day after the notice is posted.',
   ),
   stale: said(
     '名单或表决刚刚有变动。请关掉这个窗口，看过新的名单再公布。',
@@ -67,7 +70,7 @@ export const T = {
   ),
 
   announce: said('公告抽签', 'Announce the draw'),
-  announceWhen: said('所有报名审查完以后才公告。', 'Announce it once all nominations are decided.'),
+  announceWhen: said('所有报名审查完以后才公告。', 'Announce the draw once all nominations are decided.'),
   more: said(
     '上次抽签以后多了候选人，要再抽一次。',
     'Candidates have been added since the last draw, so another draw is needed.',
@@ -101,7 +104,7 @@ export const T = {
   seedDiffers: said('两次填的不一样。', 'The two entries do not match.'),
   seedFixed: said(
     '只能填一次，填错了不能改。请对照官方公布的号码。',
-    'It can be entered once and never changed. Compare it with the official result.',
+    'You cannot change the number after you submit it. Compare it with the official result.',
   ),
   drawn: said('抽签完成，顺序已经排好。', 'The draw is complete and the order is set.'),
   empty: said('这里还没有填。', 'This field is required.'),

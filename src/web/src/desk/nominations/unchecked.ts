@@ -23,7 +23,7 @@ export function selectReady({ items }: FormPage): Nomination[] {
 
 export const FORM_STATES: Readonly<Record<FormState, Said>> = {
   ready: said('等待核对本人', 'Waiting for an ID check'),
-  bulk: said('同一网络交了很多份', 'One of many from one network'),
+  bulk: said('同一网络交了很多份', 'One of many forms sent from the same network'),
   unmatched: said('和名册对不上', 'Does not match the roll'),
   duplicate: said('这位业主已有报名', 'Already nominated'),
   dismissed: said('已退回', 'Dismissed'),
@@ -33,7 +33,7 @@ export const FORM_STATES: Readonly<Record<FormState, Said>> = {
 export const FORM_OBSTACLES: Readonly<Partial<Record<FormState, Said>>> = {
   unmatched: said(
     '名册上这一户没有这个人。表填错了，请本人再交一份；名册错了，请先更正名册。',
-    'The roll has no such owner of this flat. Ask the sender for a new form, or correct the roll if it is wrong.',
+    'The roll does not list this person as an owner of this flat. Ask the sender for a new form, or correct the roll if it is wrong.',
   ),
   duplicate: said(
     '这位业主已经有一份报名，请到“全部报名”里办那一份。',
@@ -41,7 +41,7 @@ export const FORM_OBSTACLES: Readonly<Partial<Record<FormState, Said>>> = {
   ),
 };
 
-export function warnOfFormsLeftOut(count: number): Said {
+export function describeOmittedForms(count: number): Said {
   return said(
     `有 ${count} 份网上报名表没有进入审查，不在名单里。《候选人公示》会写明份数。`,
     `Online forms that were not reviewed and are left out: ${count}. The notice will give this number.`,

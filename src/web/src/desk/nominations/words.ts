@@ -22,7 +22,7 @@ export const T = {
   ),
   reviewLater: said(
     '名册公示期满后才能审查。本人现在来了，可以先看证件，到时再记下意见。',
-    'Reviews begin after the roll’s display period. You can check the person’s ID now and record your verdict then.',
+    'Reviews begin after the roll’s display period. You can check the person’s ID now and record your decision once reviews begin.',
   ),
   toRoad: said('去“进度”', 'Go to “Progress”'),
   nobody: said(
@@ -99,7 +99,7 @@ export const T = {
   nothing: said('表上没有要特别核对的地方。', 'Nothing in the form stands out.'),
   phoneWasChanged: said(
     '工作人员改过本人的手机号，请另外核对是不是本人。',
-    'The staff changed this person’s phone number. Confirm their identity another way.',
+    'Staff changed this person’s phone number. Confirm their identity another way.',
   ),
   saysYes: said('本人写明：', 'Stated on the form: '),
   holds: said('本人现在担任工作，要先退出才能参选：', 'Must give up this role before standing: '),
@@ -203,7 +203,7 @@ export const T = {
   withdrawn: said('退出已经记下。', 'The withdrawal is recorded.'),
   withdrawalWaits: said(
     '一位同事记下了书面退出。另一位也记下以后才生效。',
-    'One colleague has recorded a written withdrawal. It takes effect when a second one records it.',
+    'One colleague has recorded a written withdrawal. It takes effect when a second colleague records it.',
   ),
   onlyNominee: said(
     '本人用手机报的名，退出和换照片由本人在公开页上做。',
@@ -217,7 +217,10 @@ export const STATEMENTS: Readonly<Record<Statement, Said>> = {
   owes_property_fee: said('欠缴物业费吗', 'Owes property fees?'),
   owes_maintenance_fund: said('欠缴维修资金吗', 'Owes maintenance fund contributions?'),
   illegal_building: said('有违法搭建吗', 'Has built illegally?'),
-  dishonest_or_convicted: said('是失信被执行人，或受过刑事处罚吗', 'Listed as a dishonest debtor, or convicted?'),
+  dishonest_or_convicted: said(
+    '是失信被执行人，或受过刑事处罚吗',
+    'Listed as a court judgment defaulter, or convicted of a crime?',
+  ),
 };
 
 export const ORIGINS: Readonly<Record<NominationOrigin, Said>> = {
@@ -227,14 +230,14 @@ export const ORIGINS: Readonly<Record<NominationOrigin, Said>> = {
 };
 
 /** Returns a nomination's status for staff, who see "awaiting consent" where the nominee is asked for their consent. */
-export const standingOf = ({ standing }: { readonly standing: string }): Said =>
+export const formatNominationStatus = ({ standing }: { readonly standing: string }): Said =>
   standing === 'awaits_consent' ? T.awaits : (STANDINGS[standing] ?? T.standing);
 
 /** Warnings for reviewers about nominees who have served on the current committee. */
 export const SEAT_REMARKS = {
   sitting: said(
     '本人是在任委员，不能参加补选。请选“不通过”，理由选“不符合议事规则或地方规定”，并写明“在任委员”。',
-    'This is a sitting member, who cannot stand in a by-election. Reject it as excluded by local rule, and note why.',
+    'This is a sitting member, who cannot stand in a by-election. Reject the nomination as excluded by local rule, and note why.',
   ),
   recalled: said(
     '本人在本届被业主大会罢免过。请对照议事规则，看能不能再参选。',
