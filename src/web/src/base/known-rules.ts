@@ -27,7 +27,7 @@ export const KNOWN: Readonly<Record<string, Said>> = {
     '没有查到本地规定；清远至少 15 天。',
     'No local rule was found. Qingyuan requires 15 days.',
   ),
-  seats: said('指导规则第三十一条：5 到 11 人，单数。', 'Guiding rules, article 31: 5 to 11, an odd number.'),
+  seats: said('指导规则第三十一条：5 到 11 人，单数。', 'National guidelines, article 31: 5 to 11, an odd number.'),
   alternates: said(
     '没有查到本地规定；湖州最多是委员人数的一半。',
     'No local rule was found. Huzhou allows up to half the number of seats.',
@@ -40,11 +40,11 @@ export const KNOWN: Readonly<Record<string, Said>> = {
   tie: said('没有查到本地规定；吉林省是抽签。', 'No local rule was found. Jilin draws lots.'),
   blank_or_invalid: said(
     '没有查到明文规定；两种算法的结果都会公布。',
-    'No rule was found. The result is published both ways.',
+    'No rule was found. The result is published with and without these ballots.',
   ),
   parking_as_area: said(
     '指导规则第二十五条：由议事规则决定。两种算法的结果都会公布。',
-    'Guiding rules, article 25: the rules of procedure decide. The result is published both ways.',
+    'National guidelines, article 25: the rules of procedure decide. The result is published with and without these ballots.',
   ),
   channel: said(
     '国家法律没有规定投票方式；北京、潍坊、清远另有规定。',

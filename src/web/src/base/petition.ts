@@ -38,7 +38,7 @@ export const EVIDENCE = {
   ),
 };
 export const DIGEST_LABEL = said('签名册校验码', 'Signature list checksum');
-export const ENTERED_AGAIN = said('撤回后重新登记', 'Entered again after a withdrawal');
+export const ENTERED_AGAIN = said('撤回后重新登记', 'Signature re-entered after it was withdrawn');
 
 /** Whether the threshold is set by law. Other thresholds are only recommendations. */
 export const isBinding = ({ citation }: Petition['threshold']): boolean => citation.basis === 'L';

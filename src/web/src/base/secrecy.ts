@@ -44,7 +44,7 @@ export function describeChannels({
       return [
         said(
           `${zh}投票的只有 1 人：合计就是这个人的选择。`,
-          `Only 1 voted ${en}: the totals are that voter's choices.`,
+          `Only 1 owner voted ${en}: the totals are that voter's choices.`,
         ),
       ];
     return [

@@ -31,7 +31,7 @@ const replaced = computed(() => {
   return slips.value.filter(({ serial }) => !before.has(serial));
 });
 const renewal = computed(() =>
-  said(`有 ${replaced.value.length} 张换了编号。`, `Slips with a new serial: ${replaced.value.length}.`),
+  said(`有 ${replaced.value.length} 张换了编号。`, `Slips with a new serial number: ${replaced.value.length}.`),
 );
 
 const search = ref('');

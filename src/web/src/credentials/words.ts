@@ -113,7 +113,7 @@ export const T = {
   single: said('补印一张', 'Reprint a slip'),
   singleWhy: said(
     '印坏了的，直接补印。丢了的，要先请工作人员作废、换编号，再向负责人要一份新的 voters.json 放进来。',
-    'You can reprint a misprinted slip straight away. If a slip is lost, ask the staff to replace it first. Then add a new voters.json from the chair, which contains the new serial number.',
+    'You can reprint a misprinted slip straight away. If a slip is lost, ask staff to replace it first. Then add a new voters.json from the chair, which contains the new serial number.',
   ),
   newer: said('放进新的 voters.json', 'Add a newer voters.json'),
   search: said('房号或通知单编号', 'Flat or serial number'),

@@ -72,11 +72,11 @@ export const CANDIDACY_HINTS: Readonly<Record<Candidacy['step'], Said>> = {
   ),
   review: said(
     '每份报名要两个人审查。副主任审一次，请您替主任点“通过”。您刚登记了手机号，所以会有一条提醒。',
-    'Each nomination needs two reviews. The deputy provides one, so now accept it as the director. The phone warning appears because you have only just registered.',
+    'Each nomination needs two reviews. The deputy does the first review, and you do the second as the director. The phone warning appears because you have only just registered.',
   ),
   publish: said(
     '核对名单，然后公布。演示里不用等报名截止，看到提醒，打个勾就行。',
-    'Check the list and publish it. A name in Latin letters has no stroke order, so type any reason for its place. You can accept the warning that nominations are still open.',
+    'Check the list and publish it. A name in Latin letters has no stroke order, so type any reason for its position in the list. You can accept the warning that nominations are still open.',
   ),
   done: said(
     '候选人公布了，业主都能看到。这一部分到此完成。',

@@ -59,7 +59,7 @@ export const T = {
   ),
   unknown: said(
     '没找到这张通知单：不是您楼栋的、已经作废，或者是补发的。补发的请返回，点房号。',
-    'This slip is not for your stairwells, is void, or is a replacement. For a replacement, go back and tap the door.',
+    'This slip is not for your stairwells, is void, or is a replacement. For a replacement, go back and tap the flat.',
   ),
   noCamera: said(
     '打不开相机。请允许使用相机；或者返回，直接点房号。',
@@ -80,11 +80,11 @@ export const T = {
   ),
   paperOnly: said(
     '这次只用纸质选票。送到了的，请计票人在截止以前到“收票台”登记；没送到的，记在这里。',
-    'This poll is on paper only. A teller must record each hand-over at the envelope desk before voting ends. Note failed visits here.',
+    'This poll is on paper only. A teller must record each hand-over in the staff console before voting ends. Note failed visits here.',
   ),
   witnessWarning: said(
     '您核验过这一户的业主吗？核验过的，请让同事来送、来登记，不然业主要另找人再核验。',
-    'If you checked this owner’s ID, let a colleague deliver the slip and record it. Otherwise the owner will need a new check.',
+    'If you checked this owner’s ID, let a colleague deliver the slip and record it. Otherwise the owner will need a new ID check.',
   ),
   slipLost: said('通知单丢了', 'Slip is lost'),
   slipLostNeedsSignal: said(

@@ -93,7 +93,7 @@ export const TROUBLES = {
   ),
   shape: said(
     '人数不对：开票要的人数须超过一半、少于全体，自己的号数不能大于总人数。',
-    'The trustees needed must be more than half but fewer than all, and your number cannot exceed the total.',
+    'The number of trustees needed to decrypt must be more than half, but fewer than all. Your own trustee number cannot be higher than the number of trustees.',
   ),
 } satisfies Record<string, Said>;
 
@@ -162,7 +162,7 @@ export const T = {
 
   where: said(
     '文件名以“业票钥匙”开头，一般在“下载”文件夹里。有好几个，就选写着这次表决名称的、最新的那个。',
-    'Its name begins with “yepiao-key”, and it is usually in Downloads. If there are several, choose the newest that names this vote.',
+    'Its name begins with “yepiao-key”, and it is usually in Downloads. If there are several, choose the newest that has this vote’s title in its name.',
   ),
   notMine: said(
     '您从来没有做过钥匙？那就是别人用了您的名义，请马上告诉街道、社区。',
@@ -205,7 +205,7 @@ export const T = {
   savePart: said('存下算好的文件', 'Save your partial decryption'),
   compareKeys: said(
     '请当面扫每一位本人的屏幕，确认没有人冒名顶替。转发来的图片不算数。',
-    'Scan each colleague’s own screen in person, to be sure that nobody has taken their place. A forwarded picture proves nothing.',
+    'Scan each colleague’s own screen in person, to be sure that nobody is impersonating them. A forwarded picture proves nothing.',
   ),
   ownCode: said('这是您的二维码，请别的保管人来扫', 'Your QR code, for the other trustees to scan'),
   stopScan: said('关掉摄像头', 'Close the camera'),
@@ -271,7 +271,7 @@ export const T = {
   kept: said('投票期间存过防改码？', 'Did you save checkpoints during voting?'),
   noneKept: said(
     '没有比对防改码：有没有删过选票，只能看别人保存的。',
-    'You have not added any checkpoints, so you are relying on other people’s to detect removed ballots.',
+    'You have not added any checkpoints, so you are relying on other people’s checkpoints to detect removed ballots.',
   ),
   takeKept: said('放进防改码', 'Add checkpoints'),
   lostEntries: said(
@@ -285,7 +285,7 @@ export const T = {
   ),
   copy: said(
     '您打开的是签名以前的备份。请只为这一份档案开票，不要用它签别的。',
-    'You opened a copy from before you signed. Use it for this one record and nothing else.',
+    'You opened a copy of your key saved before you signed. Use it for this one record and nothing else.',
   ),
   unlocked: said(
     '一次表决只签一次名。第一次签，请往下做；如果这次表决您已经签过，又有人请您再签，请停下，告诉街道、社区。',

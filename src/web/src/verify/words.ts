@@ -84,7 +84,7 @@ export const W = {
   favour: said('同意', 'In favour'),
   against: said('反对', 'Against'),
   abstain: said('弃权', 'Abstained'),
-  byPeople: said('人数档案', 'By people'),
+  byPeople: said('人数档案', 'By headcount'),
   byArea: said('面积档案', 'By area'),
   byAuthority: said('投票通知单上的二维码由投票系统以外的人制作。', 'The codes on the slips were generated outside the service.'),
   byService: said(
@@ -217,7 +217,7 @@ export const W = {
   ),
   revealBad: said(
     '手机封好的不是下面的选择！请不要用那部手机投票，保留这个画面，联系工作人员，或改用纸质选票。',
-    'The phone did NOT encrypt the choices below! Do not vote with that phone. Keep this screen open and tell the staff, or vote on paper.',
+    'The phone did NOT encrypt the choices below! Do not vote with that phone. Keep this screen open and tell staff, or vote on paper.',
   ),
   revealText: said('这不是检查码。', 'This is not a valid check code.'),
   revealOther: said('这个检查码是另一次表决的。', 'This check code is for a different vote.'),

@@ -25,7 +25,7 @@ export const ASIDES = {
   secrecy: {
     title: said('别人能知道我选了什么吗', 'Who can see my choices?'),
     parts: [
-      said('选票在这部手机上加密以后才发出。没有钥匙，工作人员和邻居都打不开它。', 'Your ballot is encrypted on this phone before it is sent. Without the key, neither the staff nor your neighbours can open it.'),
+      said('选票在这部手机上加密以后才发出。没有钥匙，工作人员和邻居都打不开它。', 'Your ballot is encrypted on this phone before it is sent. Without the key, neither staff nor your neighbours can open it.'),
       said('钥匙由事先指定的人保管，按规定只用来打开合计。他们如果串通，就能打开单张选票；只有一位保管人时，他自己就能。', 'Trustees hold the key and must decrypt only the totals. If they colluded, they could read a ballot. A sole trustee could do so alone.'),
       TOTALS_MAY_SHOW,
       PAPER_MAY_SHOW,

@@ -15,7 +15,7 @@ export interface Words {
   readonly helper?: true;
 }
 
-const STAFF = said('请打通知单上的电话，找工作人员。', 'Call the staff; their number is on your slip.');
+const STAFF = said('请打通知单上的电话，找工作人员。', 'Call staff; their number is on your slip.');
 const PAPER = said('您可以用纸质选票投票。', 'You can vote on paper.');
 
 export const TROUBLES: Readonly<Record<string, Words>> = {
@@ -34,7 +34,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   differs: {
     title: said('先不要投票', 'Do not vote yet'),
     what: said('网站给出的选票资料前后不一致，可能被改动过。您的票还没有投出。', 'The ballot details are inconsistent and may have been altered. Your ballot was not cast.'),
-    next: said('请告诉工作人员和计票人，或用纸质选票投票。', 'Tell the staff and the tellers, or vote on paper.'),
+    next: said('请告诉工作人员和计票人，或用纸质选票投票。', 'Tell staff and the tellers, or vote on paper.'),
     helper: true,
   },
   receipt_false: {
@@ -114,7 +114,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   nobody_confirms: {
     title: said('手机上不能确认您的身份', 'We cannot check your ID online'),
     what: said('本次表决的规则里，没有适合您的确认方法。您还没有投票。', 'None of this poll’s ID methods is available to you. You have not voted.'),
-    next: said('请用纸质选票投票，或打通知单上的电话，找工作人员。', 'Vote on paper, or call the staff; their number is on your slip.'),
+    next: said('请用纸质选票投票，或打通知单上的电话，找工作人员。', 'Vote on paper, or call staff; their number is on your slip.'),
     helper: true,
   },
   voted_already: {

@@ -26,7 +26,7 @@ export const W = {
   leaveNow: said('删掉并离开', 'Remove and leave'),
   forwardNot: said('不要转发这一页：拿到它的人可能替您投票。', 'Do not forward this page: whoever has it may vote for you.'),
   notMine: said('不是我家？', 'Not yours?'),
-  notMineHint: said('请不要投票，把通知单交还工作人员，或打通知单上的电话。', 'Do not vote. Give the slip back to the staff, or call the number on it.'),
+  notMineHint: said('请不要投票，把通知单交还工作人员，或打通知单上的电话。', 'Do not vote. Give the slip back to staff, or call the number on it.'),
   ends: said('截止时间', 'Closes'),
 
   prove: said('请证明是您本人', 'Confirm your identity'),
@@ -42,8 +42,8 @@ export const W = {
   resendIn: (seconds: number) => said(`${seconds} 秒后可以再次发送验证码`, `Resend code in ${seconds} s`),
   resendInMinutes: (minutes: number) => said(`${minutes} 分钟后可以再次发送验证码`, `Resend code in ${minutes} min`),
   incomplete: said('请先把格子填满。', 'Please fill in all boxes first.'),
-  outageOtherWay: said('请点下面的按钮，换一种办法证明；也可以用纸质选票。', 'Choose another way below, or vote on paper.'),
-  outagePaper: said('请过一会儿再试，或者找工作人员要纸质选票。', 'Try again later, or ask the staff for a paper ballot.'),
+  outageOtherWay: said('请点下面的按钮，换一种办法证明；也可以用纸质选票。', 'Choose another method below, or vote on paper.'),
+  outagePaper: said('请过一会儿再试，或者找工作人员要纸质选票。', 'Try again later, or ask staff for a paper ballot.'),
   witness: said('请工作人员看证件', 'Show the staff your ID'),
   unchecked: said('还不能确认是您本人', 'We cannot confirm it is you yet'),
   witnessHow: said('请计票人，或您的楼栋长、单元长、网格长看身份证，并把这两个号码告诉他。', 'Show your ID and both numbers to a teller or your building’s canvasser.'),
@@ -106,7 +106,7 @@ export const W = {
   noBallot: said('到现在，您家没有选票计入。', 'No ballot has been recorded for your household yet.'),
   noBallotHint: said(
     '交了纸质选票的，可能还没登记，也可能被记为作废：请马上问工作人员。用手机投过的，请带着回执找工作人员。',
-    'If you voted on paper, your ballot may not have been entered yet, or may have been voided. Ask the staff now. If you voted by phone, show them your receipt.',
+    'If you voted on paper, your ballot may not have been entered yet, or may have been voided. Ask staff now. If you voted by phone, show them your receipt.',
   ),
   soon: said('请大约等', 'Wait about'),
   minutes: said('分钟。', 'minutes.'),

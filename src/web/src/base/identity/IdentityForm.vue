@@ -89,7 +89,7 @@ const T = {
   sendCode: said('发验证码', 'Send the code'),
   enterCode: said('请填短信验证码', 'Enter the code from the SMS'),
   change: said('修改', 'Change'),
-  onlyIfOnRoll: said('短信只发到名册上登记的手机', 'Codes are only sent to the number on the roll'),
+  onlyIfOnRoll: said('短信只发到名册上登记的手机', 'Codes are only sent to the phone number on the roll'),
   next: said('下一步', 'Next'),
 };
 /** If the owner goes back and forward again within this time, no new code is sent. */

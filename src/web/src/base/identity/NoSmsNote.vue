@@ -11,7 +11,7 @@ const { community } = defineProps<{ community: string }>();
 const T = {
   why: said(
     '本小区没有开通短信，这件事不能在手机上办。请带上身份证，找工作人员或居委会当面办。',
-    'This community does not use SMS, so you cannot do this on your phone. Take your ID card to the staff or the residents’ committee.',
+    'This community does not use SMS, so you cannot do this on your phone. Take your ID card to staff or the residents’ committee.',
   ),
   call: said('打电话', 'Call'),
 };

@@ -50,7 +50,7 @@ const CheckFlow = defineAsyncComponent(() => import('./check/CheckFlow.vue'));
 const T = {
   byCheck: said('不用短信，改用当面核验', 'Show staff your ID instead'),
   remember: said('记住这部手机', 'Remember this phone'),
-  notIfBorrowed: said('借别人的手机，不要勾', 'Not on a borrowed phone'),
+  notIfBorrowed: said('借别人的手机，不要勾', 'Do not choose this on a borrowed phone'),
   expired: said(
     '时间久了，请再验证一次。您填的内容还在。',
     'Your session has expired. Please sign in again. What you wrote is still here.',
@@ -112,7 +112,7 @@ function describeLimit(until: string): Said {
   const { zh, en } = short(moment(Date.parse(until) + 60_000));
   return said(
     `您的手机号收的验证码太多，这次没有发。可能有人填了您的房号和姓名。请在 ${zh} 以后再试，或者找工作人员当面办。`,
-    `No code was sent, because your number has had too many. Someone else may have entered your flat and name. Try again after ${en}, or see the staff in person.`,
+    `No code was sent, because too many have been sent to your phone. Someone else may have entered your flat and name. Try again after ${en}, or see the staff in person.`,
   );
 }
 

@@ -27,7 +27,7 @@ const T = {
   suggested: said('建议达到', 'suggested:'),
   areaWithheld: said(
     '签名的面积由系统按名册计算，不显示，免得有人借联名查邻居的面积。',
-    'The area is added up but not shown, so that nobody can look up a neighbour’s.',
+    'The area is added up but not shown, so that nobody can look up a neighbour’s floor area.',
   ),
   isEnough: said('签名已经够了。', 'There are enough signatures.'),
   areaShort: said(

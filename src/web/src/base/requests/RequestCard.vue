@@ -23,7 +23,7 @@ const T = {
   slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is ready, and the old one no longer works.'),
   mustReturnPaper: said(
     '这还不是投票：请填好选票，在截止前交回。用手机投了票，就不用再填。',
-    'To vote, return the paper ballot before the deadline. There is no need if you vote by phone.',
+    'To vote, return the paper ballot before the deadline. You do not need it if you vote by phone.',
   ),
 };
 

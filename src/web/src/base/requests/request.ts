@@ -75,7 +75,7 @@ function describePending(request: OwnRequest, due: string): Progress {
     return {
       tag: said(`${when.zh}回电话`, `Call ${when.en}`),
       tone: 'warn',
-      line: said(`工作人员给您打电话，${clock.zh}前`, `The staff will call you by ${clock.en}`),
+      line: said(`工作人员给您打电话，${clock.zh}前`, `Staff will call you by ${clock.en}`),
     };
   }
 

@@ -11,7 +11,7 @@ export const W = {
   ),
   wholeFlat: said('请连楼栋、单元一起填，如 3-2-501。', 'Include the building and stairwell, e.g. 3-2-501.'),
   send: said('告诉工作人员', 'Tell the staff'),
-  taken: said('工作人员已经收到', 'The staff have your request'),
+  taken: said('工作人员已经收到', 'Staff have received your request'),
   whoDoesWhat: said('接下来怎么办', 'What comes next'),
   ifBallotCame: said('如果收到了选票', 'If a ballot reaches you'),
   lookAgain: said('办到哪一步，用这部手机再打开这一页就能看到。', 'Reopen this page on this phone to check progress.'),

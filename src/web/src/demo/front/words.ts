@@ -11,7 +11,7 @@ export const T = {
   startVoting: said('开始投票', 'Start voting'),
   noNominations: said(
     '现在没有可以报名的选举，重新开始就有了。',
-    'No election is taking nominations. Start over to get one.',
+    'No election is taking nominations. Start over to try this step.',
   ),
   cancelled: said('这次表决已经取消，不会有结果了。', 'This vote was cancelled and will have no result.'),
   scanStep: {

@@ -46,7 +46,7 @@ const T = {
   viewCorrectedEntry: said('这是一份更正，看原来的公告', 'This is a correction: read the earlier entry'),
   counted: said(
     '这是系统按业主的答复算出来的，工作人员不能改，也不能撤下。',
-    'The service counted this from the owners’ answers. The staff can neither change it nor take it down.',
+    'The service counted this from the owners’ answers. Staff can neither change it nor take it down.',
   ),
   typedResult: said(
     '这份公告由工作人员填写，不是本系统计票的结果。',

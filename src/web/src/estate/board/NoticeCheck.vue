@@ -22,7 +22,7 @@ const outcomeQuery = ask(async (): Promise<Finding> => {
 const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> = {
   included: {
     tone: 'good',
-    verdict: said('✓ 和纸上的二维码对得上。', '✓ This matches the printed QR code.'),
+    verdict: said('✓ 和纸上的二维码对得上。', '✓ This notice matches the printed QR code.'),
     advice: said(
       '这份公告印出来以后没有改过，更早的公告也没有少。纸上的正文和数字应当和下面的一样；系统加的说明，写法会有不同。',
       'This entry has not changed since it was printed, and no earlier entry is missing. The printed text and figures should match those below, though automatic notes may be worded differently.',
@@ -47,12 +47,12 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
     ),
     advice: said(
       '这个说法无法证实。请留着这张纸；公告不见了或者不一样的，请业委会重新发布，并告诉街道、社区。',
-      'That cannot be confirmed. Keep the paper. If the entry is gone or differs, ask the committee to post it again, and tell the subdistrict office.',
+      'This explanation cannot be verified. Keep the printed notice. If the entry is gone or differs, ask the committee to post it again, and tell the subdistrict office.',
     ),
   },
   fork: {
     tone: 'bad',
-    verdict: said('✗ 和纸上的二维码对不上。', '✗ This does not match the printed QR code.'),
+    verdict: said('✗ 和纸上的二维码对不上。', '✗ This notice does not match the printed QR code.'),
     advice: said(
       '这份公告或者更早的公告，印出来以后被改过或删掉了。请把这张纸连二维码拍下来，告诉居委会。',
       'This entry or an earlier one was changed or deleted after printing. Photograph the notice and its QR code, and tell the residents’ committee.',

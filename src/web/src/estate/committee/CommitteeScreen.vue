@@ -25,7 +25,7 @@ const T = {
   ),
   unconfirmed: said(
     '本届的任期或成员有业委会自行登记的内容，未经街道确认。',
-    'This term, an extension or a member was entered by the committee itself and is not confirmed by the subdistrict office.',
+    'The committee entered its own term, extension or membership details. The subdistrict office has not confirmed them.',
   ),
   tooFewMembers: said(
     '在任委员人数不足，需要重新选举。',

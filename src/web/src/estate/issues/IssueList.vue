@@ -65,7 +65,7 @@ const openByNumber = (): void =>
     say(
       said(
         `全小区有 ${counts.waiting} 件等待受理，受理以后公开摘要。`,
-        `${counts.waiting} not taken up yet; a summary is published once they are.`,
+        `${counts.waiting} awaiting review. A summary is published once staff accept an issue.`,
       ),
     )
   }}</p>

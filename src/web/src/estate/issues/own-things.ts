@@ -41,7 +41,7 @@ export function describeOwnIssue(issue: Schema<'OwnIssue'>): CardRow {
   const author =
     reply &&
     (reply.relayed
-      ? said(`${PARTIES[reply.party].zh}（代录）`, `${PARTIES[reply.party].en} (entered by the staff)`)
+      ? said(`${PARTIES[reply.party].zh}（代录）`, `${PARTIES[reply.party].en} (entered by staff)`)
       : PARTIES[reply.party]);
   return {
     ...describeStatement(

@@ -43,7 +43,7 @@ export const T = {
   reportOrRaise: said('报修、提问题', 'Report a fault or raise an issue'),
   noIssues: said(
     '小区里有事要办，点“提问题”。办到哪一步、怎么答复，都在这里公开。',
-    'If something needs doing in the community, raise an issue. Progress and answer are published here.',
+    'If something needs doing in the community, raise an issue. Its progress and the answer are published here.',
   ),
   myIssues: said('我提的', 'Raised by me'),
   myObjection: said('我的异议', 'My objection'),
@@ -69,7 +69,7 @@ export const T = {
   firstDue: said('原定期限', 'Original deadline'),
   raisedOn: said('提出时间', 'Raised on'),
   progress: said('进展和答复', 'Progress and answer'),
-  takenDown: said('这一条已由工作人员撤下。', 'The staff have taken this down.'),
+  takenDown: said('这一条已由工作人员撤下。', 'Staff have taken this down.'),
   noObjections: said('还没有人提出异议', 'Nobody has objected so far'),
   objectionNote: said(
     '受影响的人都可以提，不住在这个范围里也可以。异议和结果分开记，不改变结果。',
@@ -78,7 +78,7 @@ export const T = {
   raiseObjection: said('我有异议', 'Object'),
   toList: said('看异议针对的事项', 'See the proposal'),
   photos: said('照片（可以不加）', 'Photos (optional)'),
-  photosHint: said('最多 3 张，不公开。', 'Three at most; not published.'),
+  photosHint: said('最多 3 张，不公开。', 'Add up to three photos. They are not published.'),
   photo: said('照片', 'Photo'),
   removePhoto: said('去掉', 'Remove'),
   sharedDetails: said('如果交给物业办，可以告诉物业哪些？', 'Which details may we share with the property company?'),
@@ -109,7 +109,7 @@ export const OWN = {
   typedWords: said('提交的原话（不公开）', 'The submitted text (not published)'),
   typed: said(
     '这一条是用您的姓名和手机号填的，没有收验证码。不是您提的，请告诉工作人员。',
-    'It was sent with your name and number, without a code. If it is not yours, tell the staff.',
+    'This was sent with your name and phone number, but was not confirmed by an SMS code. If it is not yours, tell staff.',
   ),
   signIn: said('是您提的？业主到“我家”看原话、补充', 'Did you raise this? Owners can read and add to it in My Home'),
   onlyOwners: said(
@@ -120,7 +120,7 @@ export const OWN = {
     '以后只有名册上的业主能在“我家”再看原话。租户等其他人要留底，请现在截屏。',
     'Only owners on the roll can view this message later, in My Home. If you are not on the roll, take a screenshot now.',
   ),
-  noCode: said('也可以当面告诉工作人员。', 'You can also tell the staff in person.'),
+  noCode: said('也可以当面告诉工作人员。', 'You can also tell staff in person.'),
   notYours: said('这条异议不是您提的。', 'This objection is not yours.'),
   add: said('补充', 'Add to it'),
   addition: said('还要说什么', 'Further details'),

@@ -30,7 +30,7 @@ const T = {
   ownEstimated: said('您家预计出', 'Your estimated share'),
   total: said('总价', 'Total cost'),
   describeTotal: ({ zh, en }: Said): Said => said(`总价 ${zh}，`, `${en} in all. `),
-  signaturesCount: said('出资以签字为准', 'Only a signature binds you to pay.'),
+  signaturesCount: said('出资以签字为准', 'You only have to pay if you sign an agreement.'),
   showPlan: said('看方案和各层分摊', 'The plan, and each floor’s share'),
   agreedHeading: said('费用分摊', 'Shares of the cost'),
   estimatedHeading: said('预计分摊', 'Estimated shares'),

@@ -31,7 +31,7 @@ export const T = {
   totalsLater: said('结束以后，总数在这一页公布。', 'The totals will be published here after closing.'),
   alternativesToPhone: said(
     '不方便用手机的，可以请工作人员上门，或者填纸质表。',
-    'Instead of using a phone, ask the staff to come to your door, or fill in a paper form.',
+    'Instead of using a phone, ask staff to come to your door, or fill in a paper form.',
   ),
   cancelledPrefix: said('已经取消，不公布结果。理由：', 'Cancelled with no result. Reason: '),
   cancelledWithCountPrefix: said('已经取消，不产生决定。理由：', 'Cancelled with no decision. Reason: '),
@@ -86,23 +86,23 @@ export const T = {
   ),
   fromRemembered: said(
     '这一条来自记住的手机，没有另收验证码。',
-    'This entry came from a remembered phone, without a new code.',
+    'This response was sent from a phone that was already signed in, without a new SMS code.',
   ),
   addComment: said('再提一条', 'Add another'),
   noResponse: said('没有您家的记录。', 'There is no entry for your flat.'),
   mayChange: said(
     '结束以前可以修改或撤回，以最后一次为准。',
-    'Until it ends you can change or withdraw it; the last entry counts.',
+    'You can change or withdraw your response until the deadline. Only your latest response counts.',
   ),
   surveyEndsEarly: said('调查可能提前结束。', 'A survey can be closed early.'),
-  voteEndsEarly: said('每户都表决了，就可能提前结束。', 'It can be closed early once every home has voted.'),
+  voteEndsEarly: said('每户都表决了，就可能提前结束。', 'This vote can be closed early once every home has voted.'),
   replyNote: said(
     '答复会登在这里，也会不记名地公布。',
     'The answer will appear here, and will be published without your name.',
   ),
   enteredByStaff: said(
     '这一条是工作人员登记的。如果不是您的意思，请告诉居委会或街道。',
-    'The staff entered this. If it is not what you said, tell the residents’ committee or the subdistrict office.',
+    'Staff entered this. If it is not what you said, tell the residents’ committee or the subdistrict office.',
   ),
   numberChanged: said(
     '您的手机号是发布以后更改或补登的，这一条在汇总表上会注明。',
@@ -110,13 +110,13 @@ export const T = {
   ),
   changeHeldBack: said(
     '从改过的手机号发来的答复没有计入，算的是这里显示的。您本人要改，请上门签字或填纸质表；不是您发的，请告诉居委会或街道。',
-    'A response from a changed phone number was not counted. The one shown here counts. To change it, sign in person or on paper. If you did not send it, tell the subdistrict office.',
+    'A response from a changed phone number was not counted. The one shown here counts. To change it, sign in person or on paper. If you did not send the uncounted response, tell the subdistrict office.',
   ),
   entryCorrected: said(
     '工作人员改过您家的登记，以这一条为准。',
     'Staff corrected your flat’s response. The one shown here counts.',
   ),
-  ownLineReplaced: said('这一条取代了您家用手机作的答复。', 'This entry replaced your answer by phone.'),
+  ownLineReplaced: said('这一条取代了您家用手机作的答复。', 'This entry replaced the answer that you sent by phone.'),
   leftOut: said(
     '发布以后，您被从名册上去掉了，这一次不计入。如果不对，请告诉居委会或街道。',
     'You were removed from the roll after publication, so your response does not count. If this is a mistake, tell the subdistrict office.',
@@ -127,14 +127,14 @@ export const T = {
   circumstances: said('名册变动和答复方式', 'Roll changes and response methods'),
   verdictDepends: said(
     '工作人员的更正或登记影响了这个结果，详见下面。',
-    'Corrections or entries by staff decided this result; see below.',
+    'The outcome depends on corrections or responses entered by staff. See below.',
   ),
   objectionsPrefix: said('另有', 'Also: '),
   didNotAnswer: said('没有回答', 'Did not answer'),
   percentOfAll: said('百分比按范围内的全体业主计算。', 'Percentages are of all owners who were asked.'),
   percentOfParticipants: said(
     '同意、反对、弃权的百分比，按参与的业主计算。',
-    'Percentages of the answers are of those who took part.',
+    'The percentage for each answer is based on those who took part.',
   ),
   roundingNote: said(
     '百分比只留一位小数，加起来可能不正好是 100%。',
@@ -146,7 +146,7 @@ export const T = {
   ),
   noticePeriodNote: said(
     '表决要至少提前 15 天通知业主（《物业管理条例》第 14 条），发布当天不算，所以先公示，期满才开始。',
-    'Owners get at least 15 days’ notice of a vote (Property Management Regulation, article 14), not counting the day of publication. It opens after that.',
+    'Owners get at least 15 days’ notice of a vote (Property Management Regulation, article 14), not counting the day of publication. Voting opens after that.',
   ),
   notCarriedNote: said(
     '这次没有通过，不能照这个方案办。商量以后，可以请发起方重新表决。',
@@ -301,11 +301,11 @@ export const describeLapsedCount = (lines: number): Said =>
 const MAJORITIES = {
   ordinary: said(
     '通过的条件：参与的人数和面积都到三分之二，其中同意的人数和面积都过半。',
-    'To pass, two thirds must take part and more than half of them agree, by people and by area.',
+    'To pass, two thirds must take part and more than half of them agree, by headcount and by area.',
   ),
   special: said(
     '通过的条件：参与的人数和面积都到三分之二，其中同意的人数和面积都到四分之三。',
-    'To pass, two thirds must take part and three quarters of them agree, by people and by area.',
+    'To pass, two thirds must take part and three quarters of them agree, by headcount and by area.',
   ),
 };
 

@@ -25,7 +25,7 @@ export const T = {
   recommended: said('有人推荐您当候选人', 'You were recommended as a candidate'),
   receipt: said('回执', 'Receipt'),
   enteredByStaff: said('由工作人员录入', 'Entered by the staff'),
-  leftOut: said('您已不在名册上，这条不计入', 'You were taken off the roll, so it does not count'),
+  leftOut: said('您已不在名册上，这条不计入', 'You were taken off the roll, so your response does not count'),
   data: said('我的资料', 'My data'),
   phone: said('手机号', 'Phone'),
   noPhone: said('名册上没有您的手机号。', 'The roll has no phone number for you.'),
@@ -56,13 +56,13 @@ export const ACTS = {
       ),
       said(
         '如果用这个手机号发起过联名，也一起退出，联名照常进行。用别的号码发起的，请到“我发起的联名”里勾“手机丢了”。',
-        'This also signs you out of any petition started with this number, without ending it. If you used another number, tick “I lost my phone” when you sign in to your petitions.',
+        'This also signs you out of any petition started with this phone number. The petition stays open. If you used another number, tick “I lost my phone” when you sign in to your petitions.',
       ),
     ],
     done: said('已在所有手机上退出', 'Signed out everywhere'),
     next: said(
       '手机卡也丢了的，请挂失，或者在小区主页点“换手机号”。',
-      'If the SIM card was lost too, have it blocked, or ask for a new number on the community page.',
+      'If the SIM card was lost too, have it blocked, or change your phone number on the community page.',
     ),
   },
   'remove-phone': {

@@ -21,7 +21,7 @@ const ADVICE = {
   ),
   list: said(
     '这段时间答复、修改或者撤回过的，请查看自己的答复，不对就再办一次；交了纸的，请告诉工作人员。',
-    'If you sent, changed or withdrew a response in that period, check it and resubmit if needed. If you responded on paper, tell the staff.',
+    'If you sent, changed or withdrew a response in that period, check it and resubmit if needed. If you responded on paper, tell staff.',
   ),
   petition: said(
     '这段时间签的名可能不见了，撤回的又算数了。请查看自己的签名，不对就再办一次；发起人请重新录入这段时间的纸上签名。',

@@ -32,7 +32,7 @@ export const T = {
   ),
   operatorNote: said(
     '管这个网站的人在技术上能看到，信得过再签。',
-    'Whoever runs this site could technically read them, so you have to trust them.',
+    'Whoever runs this site could technically read the names, so you have to trust them.',
   ),
   trustInitiator: said(
     '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
@@ -96,20 +96,20 @@ export const T = {
   signatureWithdrawn: said('已撤回，现在算您没有签名。', 'Withdrawn: you count as not having signed.'),
   phoneSignedOther: said(
     '这个手机号已经为另一户签过名，您这一户没有记上。',
-    'This number has signed for another flat. Yours is not recorded.',
+    'This phone number has signed for another flat. Yours is not recorded.',
   ),
   signOnPaper: said(
     '一个手机号只能签一户。请换一个手机号，或者签在纸上，交给发起人。',
-    'Each number can sign for only one flat. Use another, or sign on paper and give it to the initiator.',
+    'Each phone number can sign for only one flat. Use another, or sign on paper and give it to the initiator.',
   ),
-  withdrawOther: said('上面的房号填错了，撤回', 'The flat above was a mistake: withdraw'),
-  phoneNotSigned: said('这个手机号没有签过名。', 'This number has not signed.'),
-  phoneWithdrawn: said('已撤回这个手机号的签名。', 'This number’s signature is withdrawn.'),
+  withdrawOther: said('上面的房号填错了，撤回', 'I entered the wrong flat: withdraw this signature'),
+  phoneNotSigned: said('这个手机号没有签过名。', 'Nobody has signed with this phone number.'),
+  phoneWithdrawn: said('已撤回这个手机号的签名。', 'The signature made with this phone number was withdrawn.'),
   paperSignatureNote: said(
     '签在纸上或发起人手机上的，这里查不到，也撤不了；要撤回，请在递交以前找发起人去掉。',
     'You cannot view or withdraw a signature made on paper or on the initiator’s phone. Ask the initiator to remove it before submitting.',
   ),
-  mayWithdraw: said('发起人递交以前，随时可以撤回。', 'You can withdraw until it is handed in.'),
+  mayWithdraw: said('发起人递交以前，随时可以撤回。', 'You can withdraw your signature until the petition is submitted.'),
   enteredByInitiator: said(
     '这是发起人登记的。如果您家没有人签过，请告诉街道。',
     'The initiator entered this. If nobody in your home signed, tell the subdistrict office.',
@@ -126,7 +126,7 @@ export const T = {
   ),
   passExpired: said('时间有点久了，请再收一次验证码。', 'Your session has expired. Please get a new code.'),
 
-  phoneHint: said('请填发起时收验证码的手机号。', 'Enter the number that you used to start the petition.'),
+  phoneHint: said('请填发起时收验证码的手机号。', 'Enter the phone number that you used to start the petition.'),
   signOutOthers: said('手机丢了，让别的手机都退出', 'I lost my phone: sign out all other devices'),
   noCodeForInitiator: said(
     '发起过联名的手机号，才会收到短信。用发起时的那部手机打开，不用验证码。',
@@ -160,13 +160,13 @@ export const T = {
   ),
   doubtfulWithdrawals: said(
     '下面的签名被撤回了，但用的手机号在联名发起前不久改过，不一定是业主本人。请当面问一问；业主还愿意签的，请签在纸上，再登记一次。',
-    'These signatures were withdrawn from a number that was changed shortly before the petition, so perhaps not by the owner. Ask them in person; if they still agree, let them sign on paper and enter it again.',
+    'These signatures were withdrawn using a phone number that changed shortly before the petition began, so someone else may have withdrawn them. Ask the owners in person. If they still agree, have them sign on paper and re-enter their signatures.',
   ),
   removeSignature: said('去掉', 'Remove'),
   removeWarning: said('去掉以后，这个签名不再计入。', 'This signature will no longer count.'),
   confirmRemove: said('确定去掉', 'Remove it'),
   namesNotRead: said('街道、社区还没有人看过名单。', 'No supervisor has read the names yet.'),
-  tooFewSignatures: said('签名还不够，够了才能递交。', 'There are too few signatures to hand it in.'),
+  tooFewSignatures: said('签名还不够，够了才能递交。', 'There are too few signatures to submit the petition.'),
   handIn: said('递交联名', 'Submit the petition'),
   handInWarning: said(
     '递交以后，不能再签名或撤回，办理的期限开始计算。业委会和其他业主能看到内容和总数，仍然看不到名单。签名册要您自己送到街道。',
@@ -225,7 +225,7 @@ export const T = {
     '签名纸的原件请留好，递交时一起交给街道。',
     'Keep the signed sheet; it goes to the subdistrict office.',
   ),
-  ownerIsTold: said('名册上有手机的业主，会收到一条短信通知。', 'An owner with a phone on the roll is told by SMS.'),
+  ownerIsTold: said('名册上有手机的业主，会收到一条短信通知。', 'Owners whose phone number is on the roll are notified by SMS.'),
   signatureMissing: said('请业主先在框里签名。', 'The owner has to sign in the box first.'),
   recordSignature: said('登记', 'Enter'),
   notEntered: said(
@@ -295,7 +295,7 @@ export const describeDelivery = ({ sent, repeated }: { sent: number; repeated: n
     ? said(`刚上传了 ${sent} 个签名。`, `Signatures just sent: ${sent}.`)
     : said(
         `刚上传了 ${sent} 个签名，其中 ${repeated} 个已经签过，不重复计算。`,
-        `Signatures just sent: ${sent}, of which ${repeated} had signed already.`,
+        `Signatures just sent: ${sent}. Duplicates among them: ${repeated}.`,
       );
 
 export const describeFailure = (signer: Said): Said => said(`没有登记上：${signer.zh}`, `Not entered: ${signer.en}`);

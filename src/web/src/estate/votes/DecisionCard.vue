@@ -26,7 +26,7 @@ const outcomes = ask(async () => {
 
 const T = {
   resultNotFinal: said('结果还在公示，没有生效', 'Published, not yet final'),
-  undecided: said('同意的不够，不能实施', 'Too few are in favour to carry it out'),
+  undecided: said('同意的不够，不能实施', 'Not enough votes in favour to go ahead'),
   closedOn: said('投票截止于', 'voting ended '),
   resultFinal: said('结果已生效', 'Final'),
 };

@@ -34,7 +34,7 @@ const AWAY: Topic = {
   ways: ['sms', 'post', 'proxy'],
   intro: saidIf(
     hasSms,
-    said('这次投票只认名册上原来的手机号。', 'This vote uses the number that was on the roll.'),
+    said('这次投票只认名册上原来的手机号。', 'This vote uses the phone number that was on the roll.'),
     said('留下电话，工作人员会联系您。', 'Leave your number, and staff will call you.'),
   ),
   inLists: [
@@ -46,12 +46,12 @@ const AWAY: Topic = {
       ),
       said(
         '当面核验过的手机，在哪里都能答意见调查。',
-        'Once staff have checked you in person, you can answer surveys from anywhere.',
+        'Once staff have checked your ID in person, you can answer surveys from anywhere.',
       ),
     ),
     said(
       '也可以写一份委托书，签上名，请亲友带给工作人员，替您在纸上签字。',
-      'Or sign a proxy authorisation, so that someone can see the staff and sign on paper for you.',
+      'Or sign a proxy authorisation, so that someone can sign a paper form for you.',
     ),
   ],
 };
@@ -66,7 +66,7 @@ const PAPER: Topic = {
   inLists: [
     said(
       '请找楼栋长或工作人员：上门记下您的回答，或者给您一张表，由您签字。',
-      'Ask the staff or your building’s canvasser. They can record your answer at your door, or give you a form to sign.',
+      'Ask staff or your building’s canvasser. They can record your answer at your door, or give you a form to sign.',
     ),
     said('经手的人看得到您的回答。', 'The person who records your answer will see it.'),
   ],
@@ -75,7 +75,7 @@ const SLIP: Topic = {
   title: said('补领通知单', 'A new slip'),
   heading: said('通知单丢了，或没收到？', 'Slip lost or not received?'),
   ways: ['slip'],
-  intro: said('填上房号，工作人员给您送一张上门。', 'Enter your flat, and the staff will bring you one.'),
+  intro: said('填上房号，工作人员给您送一张上门。', 'Enter your flat, and staff will bring you one.'),
   inLists: [],
 };
 const T = {

@@ -35,10 +35,10 @@ const W = {
   over: said('已满', 'over'),
   open: said('期限未到', 'not yet due'),
   past: said('期限已过', 'past'),
-  handIn: said('以材料交到街道的那天为准；准予备案以后，这里才显示是否按期。', 'The submission date counts. Once the filing is accepted, this shows whether it was on time.'),
+  handIn: said('以材料交到街道的那天为准；准予备案以后，这里才显示是否按期。', 'The deadline applies to the date of submission. Once the filing is accepted, this shows whether it was on time.'),
   handedIn: said(
     '以材料交到街道的那天为准。这一天是工作人员自己填的，系统无法核实，有疑问请问街道。下面“备案”的日期，是街道答复以后登记的日期。',
-    'The submission date counts. Staff entered it, and only the subdistrict office can confirm it. The filing date below is when the office’s answer was entered.',
+    'The deadline applies to the date of submission. Staff entered that date, and only the subdistrict office can confirm it. The filing date below is when the office’s answer was entered.',
   ),
   met: said('已按期完成', 'done in time'),
   missed: said('逾期完成', 'done late'),
@@ -77,7 +77,7 @@ function describeHanging(step: Step, steps: readonly Step[]): Said | undefined {
   const began = period(poll, PERIOD_OF[step.action] ?? '')?.began;
   const isLast = steps.filter(({ action }) => action === step.action).pop() === step;
   if (!began || !isLast || day(began).zh === day(step.at).zh) return undefined;
-  return said(`这是网上公布的时间；公告${day(began).zh}贴好，期限按这个日子算。`, `This is the online date. The period runs from ${day(began).en}, when the notice was posted.`);
+  return said(`这是网上公布的时间；公告${day(began).zh}贴好，期限按这个日子算。`, `This is the date of online publication. The period runs from ${day(began).en}, when the notice was posted.`);
 }
 
 /** The voting ends as announced, even if the service closes it later. */

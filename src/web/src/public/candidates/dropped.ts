@@ -5,7 +5,7 @@ import type { Schema } from '../../base/asked.ts';
 export const REMOVALS = {
   died: said('已登记去世，报名取消。', 'Recorded as deceased, so the nomination was removed.'),
   not_on_roll: said('已不在业主名册上，报名取消。', 'No longer on the roll, so the nomination was removed.'),
-  duplicate: said('重复报名，以另一份为准。', 'Nominated twice. The other nomination stands.'),
+  duplicate: said('重复报名，以另一份为准。', 'Nominated twice. The other nomination remains valid.'),
 } satisfies Record<string, Said>;
 
 export function describeDropped({ standing, removal }: Schema<'DroppedCandidate'>): Said {
@@ -16,6 +16,6 @@ export function describeDropped({ standing, removal }: Schema<'DroppedCandidate'
 export function describeFormsLeftOut({ unchecked_forms, dismissed_forms }: Schema<'CandidateList'>): Said {
   return said(
     `没有进入审查的网上报名表：未核对本人 ${unchecked_forms} 份，已退回 ${dismissed_forms} 份。`,
-    `Online forms that were not reviewed: ${unchecked_forms} without an ID check, and ${dismissed_forms} dismissed.`,
+    `Online forms that were not reviewed: ${unchecked_forms} had no ID check, and ${dismissed_forms} were dismissed.`,
   );
 }

@@ -2,7 +2,7 @@
 import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
-  intro: said('排在前面不代表推荐，排序办法见文末。', 'The order is not a recommendation. It is explained below.'),
+  intro: said('排在前面不代表推荐，排序办法见文末。', 'Candidates are not listed in order of preference. The order is explained below.'),
   photoOf: said('照片：', 'Photo of '),
   noPhoto: said('没有照片', 'no photo'),
   resume: said('简历', 'Résumé'),
@@ -10,7 +10,7 @@ export const W = {
   details: said('看简历和想法', 'Résumé and plans'),
   order: said('为什么是这个顺序', 'How the order was decided'),
   strokes: said('按姓氏笔画排列：笔画少的在前，笔画相同的按起笔笔形。', 'By the stroke count of their surnames, fewest first.'),
-  undecided: said('这几位里，至少有一位按笔画定不了位置：', 'Stroke order cannot place at least one of these names: '),
+  undecided: said('这几位里，至少有一位按笔画定不了位置：', 'At least one of these names cannot be sorted by stroke count: '),
   because: said('这样排的理由：', 'The reason for their order: '),
   draw: said('公开抽签决定。抽签用的数字（种子）从哪里来，在它公布之前就公告了，谁也不能挑。', 'By public lot. The source of the random seed was announced before its value was known, so nobody could choose it.'),
   source: said('种子来自', 'The seed comes from'),

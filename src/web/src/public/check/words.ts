@@ -11,7 +11,7 @@ export const W = {
   notACode: said('查票码是 12 个字母和数字，请对照回执再输一次。', 'A tracker has 12 letters and digits. Compare it with the receipt.'),
   missingNext: said(
     '可能是输错了一位。请对照回执再输一次，或者直接扫二维码。还是没有，请把回执拿给工作人员看。',
-    'One character may be mistyped. Compare it with the receipt, or scan the code instead. If it is still missing, show the receipt to the staff.',
+    'One character may be mistyped. Compare it with the receipt, or scan the code instead. If it is still missing, show the receipt to staff.',
   ),
   several: said('有几张票的查票码相同。请对照回执文件，选您的完整查票码：', 'Several ballots share this short tracker. Choose the full one from your receipt file:'),
   otherPoll: said('这张回执写的是另一次表决，请到那一次的页面去查。', 'This receipt is for another poll. Check it on that poll’s page.'),
@@ -42,7 +42,7 @@ export const W = {
   voided: said('这张票后来被作废，原因：', 'This ballot was later voided. Reason: '),
   replaced: said('同一张通知单后来又投过一次，按规则以后一次为准', 'This slip was used again, and the later ballot counts'),
   onPaper: said('同一位业主另外投了纸质选票，算哪一张按规则定', 'The same owner also voted on paper; the rules say which one counts'),
-  over: said('公开期已满，这里不再显示它有没有被作废。', 'The public period is over, so this page no longer shows whether it was voided.'),
+  over: said('公开期已满，这里不再显示它有没有被作废。', 'The log’s details are no longer public, so this page cannot show whether your ballot was voided.'),
   later: said('您不用再做什么。想看全部记录的话，可以等计票完成再来。', 'There is nothing more to do. The full log is published after the count.'),
   handInWhy: said('如果这张票是在服务器故障时丢的，请交回回执，让档案写明您投过票。回执上不写您选了什么。', 'If your ballot was lost when the server failed, submit your receipt to record that you voted. It does not show your choices.'),
   handIn: said('交回回执', 'Submit the receipt'),

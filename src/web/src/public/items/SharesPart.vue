@@ -69,7 +69,7 @@ const T = {
   ),
   outside: said(
     '这个房号不在这次的表决范围里：不用分摊这笔钱，也不用投票。',
-    'This flat is outside the vote’s scope, so it neither pays nor votes.',
+    'This flat is outside the vote’s scope, so its owners do not pay or vote.',
   ),
   incomplete: said(
     '没有查到。请点上面列出的房号，或者把楼栋、单元都填上，再查一次。',

@@ -28,7 +28,7 @@ export const W = {
   keep: said('保存现在的防改码', 'Save this checkpoint'),
   list: said('一条一条看', 'Entry by entry'),
   content: said('记录的内容', 'Log entries'),
-  hashesAgain: said('公开期已满，关于某一户的记录只显示记录校验码。', 'The public period is over, so entries about individual voters show only a fingerprint.'),
+  hashesAgain: said('公开期已满，关于某一户的记录只显示记录校验码。', 'The log’s details are no longer public, so entries about individual voters show only a fingerprint.'),
   hashes: said('投票结束前只显示每条的记录校验码，结束以后显示每条记的是什么事，也不显示选择。', 'Until voting ends, entries show only a fingerprint. They then show what happened, but never anyone’s choices.'),
   number: said('第', 'Entry '),
   numberEnd: said('条', ''),

@@ -27,7 +27,7 @@ const LEFT_OUT: Progress = {
   heading: said('没有进入审查', 'Not reviewed'),
   advice: said(
     '候选人已经公布，这份报名表没有核对过本人。有疑问，请马上凭回执找工作人员，或者提出异议。',
-    'The candidates were published before anyone recorded your ID check. If this is a mistake, take your receipt to the staff now, or object.',
+    'The candidates were published before anyone recorded your ID check. If this is a mistake, take your receipt to staff now, or object.',
   ),
   showsContact: true,
 };

@@ -4,12 +4,12 @@ import { said, type Said } from '../../audit/said.ts';
 export const W = {
   intro: said(
     '先确认是您本人，再填报名表、传照片。报过名或被人推荐的，也从这里查看。',
-    'Confirm your identity, then fill in the form and add a photo. Existing nominations and recommendations are here too.',
+    'Confirm your identity, then fill in the form and add a photo. You can also view your nomination, or see whether someone has recommended you.',
   ),
-  introWithoutCode: said('先填报名表，再带身份证找工作人员当面核对。', 'Fill in the form, then show your ID card to the staff.'),
+  introWithoutCode: said('先填报名表，再带身份证找工作人员当面核对。', 'Fill in the form, then show your ID card to staff.'),
   withoutCode: said('不用验证码，直接填表', 'Fill in the form without a code'),
   withCode: said('改用验证码', 'Use an SMS code instead'),
-  consentOnPaper: said('请带身份证找工作人员，在纸质报名表上签字。', 'Take your ID card to the staff and sign a paper form.'),
+  consentOnPaper: said('请带身份证找工作人员，在纸质报名表上签字。', 'Take your ID card to staff and sign a paper form.'),
   manageByReceipt: said('要修改或退出，请打开报名回执。回执丢了，可以找工作人员书面退出。', 'Open your receipt to edit or withdraw. If you have lost it, give the staff a written withdrawal.'),
   wrongIdentity: said('姓名或房号填错了，请退出报名，再填一份。', 'If the name or flat is wrong, withdraw and send a new form.'),
   recommended: said('有人推荐您当候选人。同意的话，请填报名表；不同意，不用填。', 'Somebody recommended you. If you agree, fill in the form; if not, do nothing.'),
@@ -27,7 +27,7 @@ export const W = {
   closed: said('现在不能报名。', 'Nominations are closed.'),
   mine: said('查看我的报名', 'See my nomination'),
   form: said('报名表', 'The form'),
-  publicNote: said('审查通过以后公开：姓名、照片、楼栋（有同名候选人时，加上单元或房号）、年龄段、政治面貌、职业、简历、想法。其他内容只给审查的人看。', 'After the review these become public: name, photo, building (with stairwell or flat if a candidate has the same name), age band, political status, occupation, résumé and plans. Everything else is seen only by those who review.'),
+  publicNote: said('审查通过以后公开：姓名、照片、楼栋（有同名候选人时，加上单元或房号）、年龄段、政治面貌、职业、简历、想法。其他内容只给审查的人看。', 'After the review these become public: name, photo, building (with stairwell or flat if a candidate has the same name), age band, political status, occupation, résumé and plans. Everything else is seen only by the reviewers.'),
   sex: said('性别', 'Sex'),
   male: said('男', 'male'),
   female: said('女', 'female'),
@@ -74,7 +74,7 @@ export const STATEMENTS = {
   owes_property_fee: said('您欠缴物业费吗？', 'Do you owe property fees?'),
   owes_maintenance_fund: said('您欠缴维修资金吗？', 'Do you owe money to the maintenance fund?'),
   illegal_building: said('您有违法搭建吗？', 'Have you built illegally?'),
-  dishonest_or_convicted: said('您是失信被执行人，或受过刑事处罚吗？', 'Are you a listed judgment defaulter, or do you have a criminal record?'),
+  dishonest_or_convicted: said('您是失信被执行人，或受过刑事处罚吗？', 'Are you on the courts’ list of defaulters, or do you have a criminal record?'),
 } satisfies Record<string, Said>;
 
 export const STANDINGS: Readonly<Record<string, Said>> = {
@@ -93,7 +93,7 @@ export const REASONS: Readonly<Record<string, Said>> = {
   owes_property_fee: said('欠缴物业费', 'owes property fees'),
   owes_maintenance_fund: said('欠缴维修资金', 'owes money to the maintenance fund'),
   illegal_building: said('有违法搭建未改正', 'illegal building not removed'),
-  dishonest_or_convicted: said('有失信或刑事记录', 'judgment defaulter or criminal record'),
+  dishonest_or_convicted: said('有失信或刑事记录', 'on the courts’ list of defaulters, or has a criminal record'),
   untrue_statement: said('报名陈述不属实', 'an untrue statement'),
   conflict_of_office: said('仍在组织本次表决，或担任监票、计票、上门工作', 'helps to run this vote'),
   objection_upheld: said('公示异议成立', 'an objection was upheld'),

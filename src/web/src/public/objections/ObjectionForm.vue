@@ -33,7 +33,7 @@ const statement = reactive(beginStatement(poll.community));
 if (flatName && isOwn) statement.room = flatName.zh;
 if (flatName && asked === 'ballot') {
   const denial = isOwn ? said('我没有投过票', 'I did not vote') : said('这一户不可能投票', 'that household cannot have voted');
-  statement.text = say(said(`参加名单上有 ${flatName.zh}，但${denial.zh}。请核查。`, `The list of participants has ${flatName.en}, but ${denial.en}. Please look into it.`));
+  statement.text = say(said(`参加名单上有 ${flatName.zh}，但${denial.zh}。请核查。`, `The list of participants includes ${flatName.en}, but ${denial.en}. Please look into it.`));
 }
 // What was written about another flat must not replace what is filled in.
 const forget = keepDraft(flat ? `objection.${link}` : 'objection', statement);

@@ -19,7 +19,7 @@ const COLON = said('：', ': ');
 
 function describeDisputed(disputed: Schema<'Weights'>): Said {
   const [owners, size] = [people(disputed.people), area(disputed.area_centi_m2)];
-  return said(`这条异议最多影响 ${owners.zh}（${size.zh}）的票。`, `It can affect the votes of ${owners.en} (${size.en}) at most.`);
+  return said(`这条异议最多影响 ${owners.zh}（${size.zh}）的票。`, `This objection can affect the votes of ${owners.en} (${size.en}) at most.`);
 }
 </script>
 

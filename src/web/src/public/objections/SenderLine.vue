@@ -19,12 +19,12 @@ async function choose(id?: string): Promise<void> {
 const T = {
   fromRoll: said(
     '工作人员能看到您的姓名、房号和名册上的手机号。',
-    'The staff see your name, your flat and your number on the roll.',
+    'Staff see your name, your flat and your number on the roll.',
   ),
   notMe: said('不是我，另外填', 'Not me: enter other details'),
   typed: said(
     '业主填名册上的姓名和手机号，以后在“我家”里能看原话、补充。',
-    'If your name and number match the roll, you can read and add to this in My Home.',
+    'If your name and phone number match the roll, you can read and add to this in My Home.',
   ),
 };
 </script>

@@ -76,7 +76,7 @@ export function describeChoice(item: Choice): Said {
   if (item.winner)
     return said(
       `“${item.winner.name}”得到的同意，人数和面积都够了。`,
-      `“${item.winner.name}” has the majority of both people and area.`,
+      `“${item.winner.name}” has a majority by both headcount and area.`,
     );
 
   const meaning = meaningOf(outcomeOf(item)) ?? said('', '');

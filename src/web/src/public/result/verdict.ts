@@ -41,22 +41,22 @@ export const VERDICTS: Readonly<Record<string, Said>> = {
 const MEANINGS: Readonly<Record<string, Said>> = {
   no_decision: said(
     '同意的不够（一般要过半，改用途、改建等大事要四分之三），反对的也没有在人数和面积上都过半。没有通过，也不算被否决；现在不能实施。',
-    'Too few are in favour (major decisions need three quarters), and those against lack a majority of both people and area. It is neither passed nor rejected, and cannot be carried out.',
+    'Too few are in favour (major decisions need three quarters), and the votes against are not a majority by both headcount and area. The proposal is neither passed nor rejected, and cannot go ahead.',
   ),
   too_few_took_part: said(
     '参与的人数或面积不到三分之二，这一项不作数。',
-    'Less than two thirds took part, by people or by area, so it is not decided.',
+    'Less than two thirds took part, by headcount or by area, so no decision was made.',
   ),
 };
 
 const CHOICE_MEANINGS: Readonly<Record<string, Said>> = {
   no_decision: said(
     '没有一个方案在人数和面积上都得到足够的同意；得票最多的也不算选中。',
-    'No offer has the majority of both people and area; coming first is not enough.',
+    'No offer has a majority by both headcount and area; coming first is not enough.',
   ),
   rejected: said(
     '选“都不同意”的，人数和面积都过半。没有第二轮。',
-    'More than half, by people and by area, want none of the offers. There is no run-off.',
+    'More than half, by headcount and by area, want none of the offers. There is no run-off.',
   ),
 };
 
@@ -144,10 +144,10 @@ const NO_QUORUM: Verdict = {
   headline: said('参与不足，没有形成有效决定', 'Too few took part: nothing is decided'),
   detail: said(
     '参与表决的人数和面积都要达到三分之二，这次没有达到。',
-    'Turnout must reach two thirds by people and by area. It fell short.',
+    'Turnout must reach two thirds by headcount and by area. It fell short.',
   ),
 };
-const QUORUM = said('参与表决的人数和面积都达到三分之二。', 'At least two thirds took part, by people and by area.');
+const QUORUM = said('参与表决的人数和面积都达到三分之二。', 'At least two thirds took part, by headcount and by area.');
 
 export function verdictOf(outcomes: readonly Outcome[]): Verdict {
   const countItems = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict).length;

@@ -4,7 +4,7 @@ import { area, count } from '../../base/figures.ts';
 import type { Standing } from './ranking.ts';
 
 export const W = {
-  signedWords: said('下面是签了名的原文，其中的“当选”只指得票过半，这几位不就任。', 'In the signed text, “elected” only means both majorities: nobody takes a seat.'),
+  signedWords: said('下面是签了名的原文，其中的“当选”只指得票过半，这几位不就任。', 'In the signed text, “elected” only means that a candidate won a majority by headcount and by area. Nobody takes a seat.'),
   tookPart: said('参与', 'Turnout:'),
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
@@ -21,7 +21,7 @@ export const W = {
 
   law: said('法律表述', 'Legal wording'),
   article: said('民法典第 278 条', 'Civil Code 278'),
-  compared: said('对照：空白票、无效票换一种算法，', 'For comparison, by the other rule for blank and invalid ballots: '),
+  compared: said('对照：空白票、无效票换一种算法，', 'For comparison, if blank and invalid ballots were counted differently: '),
   same: said('结论相同', 'the same conclusion'),
   differs: said('结论不同', 'a different conclusion'),
 
@@ -34,7 +34,7 @@ export const W = {
   blank: said('空白票', 'blank'),
   invalid: said('无效票', 'invalid'),
   shares: said('各选项的占比，按参与表决的人数和面积计算。', 'Percentages are of those who took part.'),
-  channels: said('怎么投的', 'How owners voted'),
+  channels: said('怎么投的', 'Voting methods used'),
   electronic: said('自己用手机投：', 'On their own device:'),
   paper: said('纸质选票：', 'On paper:'),
   assisted: said('请人帮忙投：', 'With help:'),
@@ -86,7 +86,7 @@ export const TIE_LOT = {
   title: said('得票相同，由公开抽签决定', 'Ties are decided by public lot'),
   among: said('参加抽签的：', 'Among: '),
   seats: said('抽中，当选：', 'Drawn, elected: '),
-  alternates: said('抽中，候补（按次序）：', 'Drawn, alternates in this order: '),
+  alternates: said('抽中，候补（按次序）：', 'Order of alternates, drawn by lot: '),
 } satisfies Record<string, Said>;
 
 /** Objections that may still change what people think of the result. */

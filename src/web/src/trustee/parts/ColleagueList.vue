@@ -64,7 +64,7 @@ const needed = computed(() => {
   const count = board.threshold + board.trustees.filter(({ member }) => !member).length;
   return said(
     `做钥匙要人人参加，开票要 ${count} 位。`,
-    `All trustees help create the key. Decrypting the totals needs ${count}.`,
+    `All trustees help create the key. It takes ${count} of them to decrypt the totals.`,
   );
 });
 </script>

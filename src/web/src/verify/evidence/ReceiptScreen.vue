@@ -29,7 +29,7 @@ const T = {
   ),
   gone: said(
     '可能是保存期满删除了，或在恢复备份时丢了。请留好回执，问工作人员；说不清的，请提出异议。',
-    'It may have been erased after its retention period, or lost in a restore. Keep the receipt and ask the staff; object if they cannot explain it.',
+    'It may have been erased after its retention period, or lost in a restore. Keep the receipt and ask staff; object if they cannot explain it.',
   ),
   erasedHeadline: said('回执是真的，记录已经到期删除', 'The receipt is genuine, but the responses have been erased'),
   erased: said(
@@ -38,11 +38,11 @@ const T = {
   ),
   running: said(
     '打开这一页时还没有结束，所以“还在”只是系统现在的说法。请留好回执，结束以后再扫一次，与签名的结果核对。',
-    'The consultation was still open when this page loaded, so this is only what the service says now. Keep the receipt, and scan it again after closing to check it against the signed result.',
+    'The consultation was still open when this page loaded, so this status comes from the service and has not been verified. Keep the receipt, and scan it again after closing to check it against the signed result.',
   ),
   noPublicFile: said(
     '这只是系统现在的说法。这件事没有公开的证据文件；从发起人或街道拿到文件，可以在这里一起核对。',
-    'This is only what the service says now. There is no public evidence file; if the initiator or the subdistrict office gives you one, check it here.',
+    'This status comes from the service and has not been verified. There is no public evidence file; if the initiator or the subdistrict office gives you one, check it here.',
   ),
   again: said('还没有结束，请再提交一次。', 'The consultation is still open, so please respond again.'),
   choose: said('打开证据文件', 'Open an evidence file'),

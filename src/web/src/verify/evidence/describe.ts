@@ -53,7 +53,7 @@ const SHARE_NOTES: Readonly<Record<Opening['purpose'], Said>> = {
 
 const DEPENDS_ON_STAFF = said(
   '文件检查通过，但结果取决于工作人员的改动',
-  'The file is valid, but the result depends on changes by the staff',
+  'The file is valid, but the result depends on changes by staff',
 );
 
 const toPassedRow = (label: Said, text: Said): Row => ({ label, text, tone: 'passed' });
@@ -176,12 +176,12 @@ function listConsultationNotes({ opening, wording, end }: ListEvidence): (Said |
     end.joined > 0 &&
       said(
         `前 ${end.joined} 条是系统升级以前记的，只能证明 ${proved.zh} 以后没有改过。`,
-        `Responses 1 to ${end.joined} predate signing, so changes before ${proved.en} cannot be detected.`,
+        `Responses 1 to ${end.joined} were recorded before the service began signing responses, so changes before ${proved.en} cannot be detected.`,
       ),
     ...end.restores.map(({ at, kept }) =>
       said(
         `系统自称 ${moment(at).zh} 从备份恢复过：备份里有前 ${kept} 条，此后到恢复时记下的都丢了。`,
-        `The service claims a restore on ${moment(at).en}, from a backup with ${kept} responses. Any recorded between the two were lost.`,
+        `The service reports that it was restored on ${moment(at).en} from a backup with ${kept} responses. Any responses recorded between the backup and the restore were lost.`,
       ),
     ),
   ];
@@ -194,13 +194,13 @@ const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
     if (event.type === 'restore')
       return said(
         `系统自称 ${zh} 从备份恢复过公告栏，备份以后发的公告丢了。`,
-        `The service claims a restore of the board on ${en}. Posts since the backup were lost.`,
+        `The service reports that the board was restored from a backup on ${en}. Posts since the backup were lost.`,
       );
     return (
       leaf.number < event.next &&
       said(
         `这条公告是系统升级以前发的，只能证明 ${zh} 以后没有改过。`,
-        `This post predates signing, so changes before ${en} cannot be detected.`,
+        `This post was published before the service began signing posts, so changes before ${en} cannot be detected.`,
       )
     );
   });
@@ -398,7 +398,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     headline: worst ? OUTCOMES[worst.outcome][0] : dependsOnStaff ? DEPENDS_ON_STAFF : passed,
     summary: worst ? undefined : summarizeEvidence(evidence),
     warnings: list ? listWarnings(list) : [],
-    caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that what it says is true.'),
+    caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that the content is true.'),
     checked: listChecks(evidence),
     kept: kept.map((note) => describeKept(note, list?.wording, evidence.form === 'public')),
     result: list?.end.totals && {

@@ -55,24 +55,24 @@ function describeResponses({ conduct, disclosure }: ListEvidence): Said[] {
   return [
     said(
       `计入的答复：手机 ${phone} 户；工作人员登记的：上门 ${door} 户、纸质 ${paper} 户、委托 ${mandate} 户。`,
-      `Counted responses by phone: ${phone}. Entered by the staff: ${door} at the door, ${paper} on paper, ${mandate} by proxy.`,
+      `Counted responses by phone: ${phone}. Entered by staff: ${door} at the door, ${paper} on paper, ${mandate} by proxy.`,
     ),
     ...describeCount(
       counts.ownReplaced,
-      said('户的手机答复被工作人员的登记取代。', 'Phone responses that the staff replaced'),
+      said('户的手机答复被工作人员的登记取代。', 'Phone responses that staff replaced'),
     ),
     ...describeCount(
       counts.enteredReplaced,
-      said('户的登记后来被工作人员改过。', 'Entries that the staff changed later'),
+      said('户的登记后来被工作人员改过。', 'Entries that staff changed later'),
     ),
     ...describeCount(counts.enteredLate, said('户是截止以后补录的。', 'Responses entered after the deadline')),
     ...describeCount(
       counts.fromChangedNumbers,
-      said('户用新改的手机号答复。', 'Responses from recently changed numbers'),
+      said('户用新改的手机号答复。', 'Responses from recently changed phone numbers'),
     ),
     ...describeCount(
       counts.heldBack,
-      said('户改号以后的答复没有计入。', 'Responses from changed numbers that did not count'),
+      said('户改号以后的答复没有计入。', 'Uncounted responses from changed phone numbers'),
     ),
   ];
 }
@@ -94,7 +94,7 @@ function describeSignatures({ lines = [], statuses, hasRoll }: ListEvidence): Sa
     ),
     ...describeCount(
       count(({ petition }) => petition?.isFromChangedNumber),
-      said('个签名来自新改的手机号。', 'Signatures from recently changed numbers'),
+      said('个签名来自新改的手机号。', 'Signatures from recently changed phone numbers'),
     ),
     ...describeCount(
       count(({ petition }) => petition?.isEnteredAgain),
@@ -134,7 +134,7 @@ function describeRestores({ end: { restores } }: ListEvidence): Said[] {
   return [
     said(
       `系统自称进行期间从备份恢复过 ${restores.length} 次，可能少了答复。这个说法无法证实。`,
-      `The service claims restores from a backup while this was open: ${restores.length}. That cannot be confirmed, and responses may be missing.`,
+      `Backup restores that the service reported during the response period: ${restores.length}. That cannot be confirmed, and responses may be missing.`,
     ),
   ];
 }
@@ -165,7 +165,7 @@ export function listWarnings(list: ListEvidence): Said[] {
       end.totals.lapsed,
       said('人答复以后不在名册上了，没有计入。', 'Responses not counted because the owner left the roll'),
     ),
-    ...(isCutShort ? [said('工作人员在截止时间以前就结束了。', 'The staff closed it before the deadline.')] : []),
+    ...(isCutShort ? [said('工作人员在截止时间以前就结束了。', 'Staff closed the consultation before the deadline.')] : []),
     ...describeRestores(list),
   ];
 }

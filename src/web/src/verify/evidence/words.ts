@@ -86,7 +86,7 @@ const FAULTS: Readonly<Record<EvidenceCheck, Said>> = {
   impossible_end: said('结束的时间或方式不合规则', 'The consultation cannot have ended at this time or in this way'),
   impossible_electorate: said(
     '业主名单有重复、超出范围，或与答复对不上',
-    'The voter list has duplicates, exceeds the scope or contradicts the responses',
+    'The voter list has duplicates, includes ineligible flats or contradicts the responses',
   ),
   impossible_time: said(
     '文件的生成时间比内容还早：时间被改过，或服务器的时钟不准',
@@ -99,7 +99,7 @@ const FAULTS: Readonly<Record<EvidenceCheck, Said>> = {
   ),
   false_restore: said(
     '系统自称从备份恢复过，但与文件里的记录矛盾',
-    'The service claims a restore that the file contradicts',
+    'The file contradicts the service’s report that a backup was restored',
   ),
   impossible_line: said('有记录的时间或内容不合规则', 'A response has an impossible date or content'),
 };
@@ -122,21 +122,21 @@ export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
     said('您留存的内容不在记录里，原因无法证实', 'What you saved is missing, and the reason cannot be confirmed'),
     said(
       '系统自称是恢复备份时丢的，这个说法无法证实，也可能是被人改了或删了。请留好它，交给街道、社区查明。',
-      'The service blames a restore from a backup. That cannot be confirmed, and it may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate.',
+      'The service says that the entry was lost when a backup was restored. That cannot be confirmed, and the entry may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate.',
     ),
   ],
   newer: [
     said('这份文件里找不到您的防改码', 'This file does not contain your checkpoint'),
     said(
       '文件自称生成得更早。请重新下载证据文件再查。如果还是这样，公告栏可能被改过，请向街道、社区提出。',
-      'The file claims to be older. Download the file again. If you get the same answer, the board may have been altered, so tell the subdistrict office.',
+      'The file claims to be older than your checkpoint. Download the file again. If you get the same answer, the board may have been altered, so tell the subdistrict office.',
     ),
   ],
   unrelated: [
     said('这份文件里找不到您留存的内容', 'This file does not contain what you saved'),
     said(
       '两者写的不是同一件事。请确认没有拿错文件。如果确实是同一件事，记录可能被换过，请向街道、社区提出。',
-      'They refer to different matters. Check that you have the right file. If you do, the records may have been replaced, so tell the subdistrict office.',
+      'The file and your saved copy refer to different items. Check that you have the right file. If you do, the records may have been replaced, so tell the subdistrict office.',
     ),
   ],
   other_key: [

@@ -80,7 +80,7 @@ function listPassed(report: RecordView): Row[] {
 
   const counted = said(
     '解密证明和签名有效；人数、面积按民法典第二百七十八条重算。',
-    'Proofs and signatures are valid; people and area were recounted under article 278.',
+    'Proofs and signatures are valid; headcount and area were recounted under article 278.',
   );
   return report.stage === 'counted' ? [...rows, toRow(said('计票', 'Count'), counting, counted)] : rows;
 }

@@ -117,7 +117,7 @@ function holdNote(bytes: Uint8Array, record: RecordReport, later: readonly Uint8
   const held: Held = extract ? { what: 'extract', ...extract } : hold(bytes, record, later);
 
   const isOther = !held.holds && record.opening && namesOtherPoll(textOf(bytes) ?? '', record.opening.uuid);
-  return isOther ? { ...held, said: said('是另一次表决的，没有比对', 'it names another poll, and was not compared'), isOtherPoll: true } : held;
+  return isOther ? { ...held, said: said('是另一次表决的，没有比对', 'it belongs to another poll, and was not compared'), isOtherPoll: true } : held;
 }
 
 function digestSource(source: Source): string | undefined {
@@ -136,5 +136,5 @@ function viewOf(report: RecordReport): RecordView {
 function older(source: Source, record: RecordReport): Held {
   const compared = compare(source, record);
   if (typeof compared !== 'string') return { what: 'older', ...compared };
-  return { what: 'older', holds: false, said: said('旧文件不是选举档案', 'the older copy is no record') };
+  return { what: 'older', holds: false, said: said('旧文件不是选举档案', 'the older copy is not an election record') };
 }

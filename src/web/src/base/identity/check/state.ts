@@ -12,7 +12,7 @@ export function describeCheckState(check: Schema<'AdvanceCheck'>): Said {
     case 'expired':
       return said(`${zh}已到期`, `Expired on ${en}`);
     case 'replaced':
-      return said(`${zh}被${by}做的新核验取代`, `Replaced by a new check by ${by} on ${en}`);
+      return said(`${zh}被${by}做的新核验取代`, `Replaced by a new ID check by ${by} on ${en}`);
     case 'revoked':
       return said(`${zh}被${by}撤销`, `Revoked by ${by} on ${en}`);
     case 'signed_out':
@@ -26,6 +26,6 @@ export function describeEndedCheck(name: string, check: Schema<'AdvanceCheck'>):
   const { zh, en } = describeCheckState(check);
   return said(
     `${name}在这部手机上的核验：${zh}。请重新核验。您不知道这件事的话，请马上告诉居委会或街道。`,
-    `${name} needs a new check on this phone. ${en}. If you did not expect this, tell the residents’ committee or the subdistrict office now.`,
+    `${name} needs a new ID check on this phone. ${en}. If you did not expect this, tell the residents’ committee or the subdistrict office now.`,
   );
 }

@@ -28,7 +28,7 @@ export const T = {
   showCode: said('请工作人员扫这个码', 'Let staff scan this code'),
   code: said('给工作人员扫的二维码', 'QR code for staff to scan'),
   serial: said('编号', 'Number'),
-  tenMinutes: said('10 分钟有效，见面时再打开就行', 'Valid for 10 minutes, so open it when you meet'),
+  tenMinutes: said('10 分钟有效，见面时再打开就行', 'The code is valid for 10 minutes, so open it when you meet staff'),
   who: said('找谁', 'Who'),
   where: said('地点', 'Where'),
   when: said('时间', 'When'),
