@@ -1,7 +1,7 @@
 /** Tests the table that compares bids. */
 import { describe, expect, it } from 'vitest';
 import { choiceRuleSaid } from '../src/base/choice.ts';
-import { fitAbreast, listPoints } from '../src/base/comparison.ts';
+import { fitSideBySide, listPoints } from '../src/base/comparison.ts';
 
 describe('comparison rows', () => {
   const offers = [
@@ -33,22 +33,22 @@ describe('the side-by-side layout', () => {
   const SMALL_PHONE_LARGE_TYPE = 320 / 22.5;
 
   it.each([PHONE, SMALL_PHONE, SMALL_PHONE_LARGE_TYPE])('three prices fit into %f em', (width) => {
-    expect(fitAbreast(times(3, '1.80 元/㎡·月'), width)).toBe(true);
+    expect(fitSideBySide(times(3, '1.80 元/㎡·月'), width)).toBe(true);
   });
 
   it('nine offers never fit, however short', () => {
-    expect(fitAbreast(times(9, '是'), PHONE)).toBe(false);
+    expect(fitSideBySide(times(9, '是'), PHONE)).toBe(false);
   });
 
   it('a row does not fit if one of its texts is long', () => {
-    expect(fitAbreast(['是', '否', '字'.repeat(36)], PHONE)).toBe(true);
-    expect(fitAbreast(['是', '否', '字'.repeat(37)], PHONE)).toBe(false);
-    expect(fitAbreast(['是', '否', times(7, '字').join('\n')], PHONE)).toBe(false);
+    expect(fitSideBySide(['是', '否', '字'.repeat(36)], PHONE)).toBe(true);
+    expect(fitSideBySide(['是', '否', '字'.repeat(37)], PHONE)).toBe(false);
+    expect(fitSideBySide(['是', '否', times(7, '字').join('\n')], PHONE)).toBe(false);
   });
 
   it('a number is never split across lines', () => {
-    expect(fitAbreast(times(3, '1,286,000.00 元'), SMALL_PHONE)).toBe(false);
-    expect(fitAbreast(times(2, '1,286,000.00 元'), SMALL_PHONE)).toBe(true);
+    expect(fitSideBySide(times(3, '1,286,000.00 元'), SMALL_PHONE)).toBe(false);
+    expect(fitSideBySide(times(2, '1,286,000.00 元'), SMALL_PHONE)).toBe(true);
   });
 });
 

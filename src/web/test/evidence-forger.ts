@@ -1,7 +1,7 @@
 /** Simulates a dishonest operator who changes one field of a consultation, recounts it and signs the new result. */
 import { build, type Built, type Change, type World } from '../../../tests/tools/evidence/build.mjs';
 import { SAME_ROLL } from '../../../tests/tools/evidence/lists.mjs';
-import { countLines, decideList, type Conduct } from '../src/audit/evidence/count.ts';
+import { tallyResponses, decideConsultation, type Conduct } from '../src/audit/evidence/count.ts';
 import { readElectorate, readLine, readOpening } from '../src/audit/evidence/list.ts';
 import { VERDICT_NAMES } from '../src/audit/evidence/sentences.ts';
 import { MARKS } from '../src/audit/evidence/table.ts';
@@ -57,7 +57,7 @@ function recount(world: World): World {
     .trim()
     .split('\n')
     .map((line) => readLine(utf8(line)));
-  const { totals, counted, conduct } = countLines(
+  const { totals, counted, conduct } = tallyResponses(
     opening,
     lines,
     readElectorate(utf8(files['list/voters.json'] ?? '')),
@@ -70,7 +70,7 @@ function recount(world: World): World {
     ...(line.petition?.isFromChangedNumber ? [MARKS.changed_number] : []),
     ...(line.petition?.isEnteredAgain ? [MARKS.entered_again] : []),
   ]);
-  const verdict = opening.subject ? decideList(opening.subject, totals) : null;
+  const verdict = opening.subject ? decideConsultation(opening.subject, totals) : null;
   const ending = (world['circumstances'] as string[]).at(-1);
   return copy({ ...world, rows, totals: { ...totals, verdict }, circumstances: [...disclose(conduct), ending] });
 }

@@ -1,7 +1,7 @@
 /** Checks the evidence verifier against the test vectors, and the page's message for each result. */
 import { expect, it } from 'vitest';
 import { auditEvidence } from '../src/audit/evidence/audit.ts';
-import { judgeKeptNote, readKeptNote, weighOutcomes, type Judged } from '../src/audit/evidence/kept.ts';
+import { judgeKeptNote, readKeptNote, combineOutcomes, type Judged } from '../src/audit/evidence/kept.ts';
 import { findLinkedNote, formatFingerprint, toLinkParameter } from '../src/audit/evidence/notes.ts';
 import { sourceOf } from '../src/audit/input.ts';
 import { describeEvidence } from '../src/verify/evidence/describe.ts';
@@ -26,7 +26,7 @@ it.each(EVIDENCE.cases)('$name', (vector) => {
   expect(kept.map(({ outcome, status }) => [outcome, status ?? null])).toEqual(
     vector.kept.map(({ outcome, status }) => [outcome, status]),
   );
-  expect(report.fault ? 'invalid' : weighOutcomes(kept)).toBe(vector.verdict);
+  expect(report.fault ? 'invalid' : combineOutcomes(kept)).toBe(vector.verdict);
   // A valid file gets no green tick if the staff's changes decided the vote.
   const list = report.evidence?.list;
   const otherVerdict = (list?.conduct ?? list?.disclosure)?.verdictByOwnLines ?? list?.disclosure?.verdictAsPublished;

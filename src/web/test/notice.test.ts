@@ -1,7 +1,7 @@
 /** Tests the layout of notices, their titles on the board, and typo warnings in drafts. */
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { nameItem, type BoardItem } from '../src/base/board.ts';
+import { getItemTitle, type BoardItem } from '../src/base/board.ts';
 import { listLines, type NoticeLine, type NoticePart } from '../src/base/notice.ts';
 import { listLikelyMistakes } from '../src/desk/notices/doubts.ts';
 
@@ -23,7 +23,7 @@ it.each(printed)('lays out $kind as it is printed', ({ kind, parts, lines }) => 
 
 it('a result notice’s title mentions its poll exactly once', () => {
   const name = (title: string, poll?: string): string =>
-    nameItem({ title, ...(poll && { poll_title: poll }) } as BoardItem);
+    getItemTitle({ title, ...(poll && { poll_title: poll }) } as BoardItem);
   expect(name('表决结果公告', '修屋顶')).toBe('表决结果公告：修屋顶');
   expect(name('修屋顶表决结果公告', '修屋顶')).toBe('修屋顶表决结果公告');
   expect(name('停水通知')).toBe('停水通知');

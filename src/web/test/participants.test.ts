@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Trustees, type SignedMessage, type TrusteeKey } from '../src/audit/election/trustees.ts';
 import type { Sums } from '../src/audit/record/report.ts';
-import { pileUp, sortSlips, stairOf } from '../src/credentials/stairs.ts';
+import { groupIntoPiles, sortSlips, stairOf } from '../src/credentials/stairs.ts';
 import { textOf, utf8 } from '../src/crypto/bytes.ts';
 import { encode, IDENTITY } from '../src/crypto/group.ts';
 import type { ProofText } from '../src/crypto/proof.ts';
@@ -382,7 +382,7 @@ describe('credentials', () => {
       serial: '',
       credential: '',
     }));
-    expect(pileUp(sortSlips(slips), stairOf).map(({ name }) => name)).toEqual([
+    expect(groupIntoPiles(sortSlips(slips), stairOf).map(({ name }) => name)).toEqual([
       '2栋1单元101',
       '2栋2单元901 … 2栋2单元1001',
       '10栋1单元101',

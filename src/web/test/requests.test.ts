@@ -1,7 +1,7 @@
 /** Tests how a completed request is described to the owner. */
 import { expect, it } from 'vitest';
 import { describeRequest, type OwnRequest } from '../src/base/requests/request.ts';
-import { toRequestThings } from '../src/estate/ways/thing.ts';
+import { toRequestRows } from '../src/estate/ways/thing.ts';
 
 const CLOSED: OwnRequest = {
   poll: 'p',
@@ -14,7 +14,7 @@ const CLOSED: OwnRequest = {
 };
 const ISSUED: OwnRequest = { ...CLOSED, state: 'delivered', issued_at: '2026-05-21T17:00:00Z' };
 const listTags = (requests: readonly OwnRequest[]): unknown[] =>
-  toRequestThings(requests).map(({ tag }) => tag?.words.zh);
+  toRequestRows(requests).map(({ tag }) => tag?.words.zh);
 
 it('a completed request says whom to call and when the paper ballot was issued', () => {
   expect(describeRequest(CLOSED).line.zh).toContain('王芳 13900000001');

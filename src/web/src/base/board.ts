@@ -34,12 +34,12 @@ export const TAKEN_DOWN = said('已撤下的公告', 'Removed entry');
 /** The tag of a result. A survey or a consultation has totals, but no votes. */
 export const tagResult = ({ kind }: BoardItem): Said =>
   kind === 'decision' ? said('系统计票', 'Counted by the service') : said('系统汇总', 'Totalled by the service');
-export const TYPED_RESULT = said('工作人员填写', 'Entered by staff');
+export const MANUAL_RESULT = said('工作人员填写', 'Entered by staff');
 export const CORRECTED = said('已有更正', 'Corrected');
-export const ABOVE_VOTE = said('超出表决金额', 'Over the approved amount');
+export const OVER_APPROVED_AMOUNT = said('超出表决金额', 'Over the approved amount');
 
 /** Appends the poll's title, because notices from different polls often have the same title. */
-export const nameItem = ({ title, poll_title: poll }: BoardItem): string =>
+export const getItemTitle = ({ title, poll_title: poll }: BoardItem): string =>
   poll && !title.includes(poll) ? `${title}\uff1a${poll}` : title;
 
 export function describePeriod({ from, until }: Schema<'BoardPeriod'>): Said {

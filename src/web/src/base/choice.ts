@@ -9,6 +9,6 @@ export function choiceRuleSaid(majority: string, isRunOff: boolean): Said {
     : said('没有选出，可能对领先的再投一轮。', 'If none wins, there may be a run-off between the leaders.');
   return said(
     `一个方案的得票，要在参加表决的人数和面积中${needs.zh}才算选中；${otherwise.zh}`,
-    `An offer needs the votes of ${needs.en} of those who take part, by headcount and by area. ${otherwise.en}`,
+    `An offer needs the votes of ${needs.en} of those who take part, by number of owners and by area. ${otherwise.en}`,
   );
 }

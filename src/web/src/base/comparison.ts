@@ -37,12 +37,12 @@ export function listPoints(
   offers: readonly Offer[],
   shares: readonly (number | undefined)[] = [],
 ): Point[] {
-  const inMoney = (fen: number | undefined): Said | undefined => (fen === undefined ? undefined : money(fen));
+  const formatAsMoney = (fen: number | undefined): Said | undefined => (fen === undefined ? undefined : money(fen));
   const asWritten = (text = ''): Said | undefined => (text.trim() === '' ? undefined : said(text, text));
 
   return [
-    { name: AMOUNT, isMoney: true, values: offers.map(({ amount }) => inMoney(amount)) },
-    { name: OWN_SHARE, isMoney: true, values: offers.map((_, index) => inMoney(shares[index])) },
+    { name: AMOUNT, isMoney: true, values: offers.map(({ amount }) => formatAsMoney(amount)) },
+    { name: OWN_SHARE, isMoney: true, values: offers.map((_, index) => formatAsMoney(shares[index])) },
     ...columns.map((name, index) => ({
       name: said(name, name),
       isMoney: false,
@@ -64,7 +64,7 @@ const UNBROKEN = /[!-.0-~]+/g;
 const measure = (text: string): number => text.length - (text.match(/[ -~]/g)?.length ?? 0) * (1 - ASCII_WIDTH);
 
 /** Whether these texts can be read in equal columns that are `width` em wide together. */
-export function fitAbreast(texts: readonly string[], width: number): boolean {
+export function fitSideBySide(texts: readonly string[], width: number): boolean {
   const column = width / texts.length - PADDING;
   const countLines = (text: string): number =>
     text.split('\n').reduce((lines, line) => lines + Math.max(1, Math.ceil(measure(line) / Math.floor(column))), 0);

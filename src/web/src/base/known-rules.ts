@@ -44,7 +44,7 @@ export const KNOWN: Readonly<Record<string, Said>> = {
   ),
   parking_as_area: said(
     '指导规则第二十五条：由议事规则决定。两种算法的结果都会公布。',
-    'National guidelines, article 25: the rules of procedure decide. The result is published with and without these ballots.',
+    'National guidelines, article 25: the rules of procedure decide. The result is published with and without parking areas.',
   ),
   channel: said(
     '国家法律没有规定投票方式；北京、潍坊、清远另有规定。',

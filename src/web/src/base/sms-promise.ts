@@ -4,7 +4,7 @@
  */
 import { service } from './service.ts';
 
-export function isToldBySms(subject: 'claim' | 'nomination' | 'objection' | 'issue' | 'request'): boolean {
+export function isNotifiedBySms(subject: 'claim' | 'nomination' | 'objection' | 'issue' | 'request'): boolean {
   return (
     (subject === 'issue' || subject === 'request' ? service.sms?.tells_replies : service.sms?.tells_decisions) === true
   );

@@ -20,7 +20,7 @@ const ACTS: Readonly<Record<TakeDownMark['scope'], Said>> = {
   replaced: said('改写过这段话', 'This text was rewritten'),
 };
 
-export function describePutBack({ at, by }: NonNullable<TakeDownMark['put_back']>): Said {
+export function describeRestoration({ at, by }: NonNullable<TakeDownMark['put_back']>): Said {
   const role = ENTERERS[by];
   const when = day(at);
   return said(`${role.zh}于${when.zh}恢复了撤下的内容。`, `The content was restored by ${role.en} on ${when.en}.`);

@@ -15,7 +15,7 @@ import { readSerial } from '../vote/serial.ts';
 import PileList from './PileList.vue';
 import { state, takeFile } from './session.ts';
 import SlipSheet from './SlipSheet.vue';
-import { pileUp, sortSlips, spellFlat, stairOf, type Pile } from './stairs.ts';
+import { groupIntoPiles, sortSlips, formatFlat, stairOf, type Pile } from './stairs.ts';
 import { T } from './words.ts';
 
 const { list } = defineProps<{ list: PrivateList }>();
@@ -24,8 +24,8 @@ const head = reactive({ heading: '', from: '', until: '', contact: '', boxes: ''
 const form = useTemplateRef<HTMLFormElement>('form');
 
 const slips = computed(() => sortSlips(state.renewed ?? list.slips));
-const all = computed(() => pileUp(slips.value));
-const stairs = computed(() => pileUp(slips.value, stairOf));
+const all = computed(() => groupIntoPiles(slips.value));
+const stairs = computed(() => groupIntoPiles(slips.value, stairOf));
 const replaced = computed(() => {
   const before = new Set(list.slips.map(({ serial }) => serial));
   return slips.value.filter(({ serial }) => !before.has(serial));
@@ -40,10 +40,10 @@ const found = computed(() => {
   const serial = readSerial(search.value);
   const matches = typed
     ? slips.value
-        .filter((slip) => slip.room.includes(typed) || spellFlat(slip).includes(typed) || slip.serial === serial)
+        .filter((slip) => slip.room.includes(typed) || formatFlat(slip).includes(typed) || slip.serial === serial)
         .slice(0, 20)
     : replaced.value;
-  return pileUp(matches, ({ voter }) => voter);
+  return groupIntoPiles(matches, ({ voter }) => voter);
 });
 
 const shown = shallowRef<Pile>();

@@ -9,7 +9,7 @@ import SheetHead from '../base/parts/SheetHead.vue';
 import QrCode from '../base/QrCode.vue';
 import { linkOf, type Destination, type Slip } from '../participants/registrar.ts';
 import { hostOf } from './session.ts';
-import { spellFlat } from './stairs.ts';
+import { formatFlat } from './stairs.ts';
 
 const { heading, contact, boxes } = defineProps<{
   destination: Destination;
@@ -55,7 +55,7 @@ const STEPS = [
       <h2>投票通知单</h2>
       <div class="address">
         <div>
-          <p class="to">{{ spellFlat(slip) }}</p>
+          <p class="to">{{ formatFlat(slip) }}</p>
           <p><b>只给本户使用</b>，请不要拍照转发。</p>
           <p>业主&emsp;<b>{{ slip.name }}</b></p>
           <p v-if="from">开始&emsp;<b>{{ from }}</b></p>
@@ -81,7 +81,7 @@ const STEPS = [
       <p class="privacy">个人信息保护：您的信息怎样使用、保存多久，见 {{ hostOf(destination) }}/privacy</p>
       <p class="tear">✂ 签收后沿虚线撕下，由送达人带回</p>
       <div class="stub">
-        <p><b>送达存根&emsp;{{ spellFlat(slip) }}</b>&emsp;编号 {{ groupedSerial(slip.serial) }}</p>
+        <p><b>送达存根&emsp;{{ formatFlat(slip) }}</b>&emsp;编号 {{ groupedSerial(slip.serial) }}</p>
         <div><QrCode :text="groupedSerial(slip.serial)" label="编号的二维码" />只用于登记送达</div>
         <p v-for="label in BLANKS" :key="label" class="blank">{{ label }}</p>
       </div>
@@ -95,7 +95,7 @@ const STEPS = [
       </div>
       <div class="text">
         <SheetHead class="brief" :issuer="heading" />
-        <p class="to">投票通知单&emsp;{{ spellFlat(slip) }}&emsp;{{ slip.name }}</p>
+        <p class="to">投票通知单&emsp;{{ formatFlat(slip) }}&emsp;{{ slip.name }}</p>
         <p
           >用手机扫码投票，<template v-if="from"><b>{{ from }}</b> 开始，</template>到 <b>{{ until }}</b> 为止。</p
         >
@@ -103,7 +103,7 @@ const STEPS = [
         <p>不会用手机？可以要纸质选票。<br />{{ help }}</p>
       </div>
       <div class="stub">
-        <b>存根</b>&emsp;签字后撕下<br /><b>{{ spellFlat(slip) }}</b>
+        <b>存根</b>&emsp;签字后撕下<br /><b>{{ formatFlat(slip) }}</b>
         <QrCode :text="groupedSerial(slip.serial)" label="编号的二维码" />{{ groupedSerial(slip.serial) }}
         <p v-for="label in BLANKS" :key="label" class="blank">{{ label }}</p>
       </div>

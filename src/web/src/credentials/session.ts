@@ -18,7 +18,7 @@ import {
   type Voters,
 } from '../participants/registrar.ts';
 import { Trouble } from '../participants/trouble.ts';
-import { openVault, sealVault, workOf } from '../participants/vault.ts';
+import { openVault, sealVault, readWorkFactor } from '../participants/vault.ts';
 import { T } from './words.ts';
 
 interface State {
@@ -63,7 +63,7 @@ export const takeFile = ([file]: readonly File[], hasCredentials = false): Promi
     const readList = (): Voters => readVoters(readSavedJson(readSavedText(bytes)));
     if (state.list) state.renewed = renewSlips(state.list, readList());
     else if (state.fresh && !same(bytes, state.fresh)) throw new Trouble(T.notFresh);
-    else if (workOf(bytes)) state.chosen = bytes;
+    else if (readWorkFactor(bytes)) state.chosen = bytes;
     else if (hasCredentials) throw new Trouble(T.noList);
     else state.voters = readList();
   });

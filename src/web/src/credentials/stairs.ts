@@ -17,7 +17,7 @@ export const stairOf = ({ room }: Slip): string => room.replace(/[- ]?[^- ]*$/, 
 /**
  * Formats `3-2-501` as `3栋2单元501`. The voter list holds only the joined text, so ambiguous values are left unchanged.
  */
-export function spellFlat({ room: joined }: Slip): string {
+export function formatFlat({ room: joined }: Slip): string {
   const [, building = '', stair, room = ''] = /^([^-]+)-(\d{1,2})-([^-]+)$/.exec(joined) ?? [];
   return stair ? nameFlat({ building, stair, room }).zh : joined;
 }
@@ -32,7 +32,7 @@ export const sortSlips = (slips: readonly Slip[]): Slip[] =>
     .map(({ slip }) => slip);
 
 /** Divides sorted slips into print jobs; a new one begins where `groupOf` changes. */
-export function pileUp(slips: readonly Slip[], groupOf: (slip: Slip) => string = () => ''): Pile[] {
+export function groupIntoPiles(slips: readonly Slip[], groupOf: (slip: Slip) => string = () => ''): Pile[] {
   const piles: [Slip, ...Slip[]][] = [];
   for (const slip of slips) {
     const last = piles[piles.length - 1];
@@ -41,7 +41,7 @@ export function pileUp(slips: readonly Slip[], groupOf: (slip: Slip) => string =
   }
 
   return piles.map((pile) => ({
-    name: [...new Set([pile[0], pile[pile.length - 1] ?? pile[0]].map(spellFlat))].join(' … '),
+    name: [...new Set([pile[0], pile[pile.length - 1] ?? pile[0]].map(formatFlat))].join(' … '),
     slips: pile,
   }));
 }

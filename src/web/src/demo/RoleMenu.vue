@@ -5,7 +5,7 @@ import { OFFICES } from '../base/committee.ts';
 import { lang, say } from '../base/lang.ts';
 import { ROLES } from '../desk/words.ts';
 import { DIRECTOR } from './candidacy.ts';
-import { beAuditor, beOwner, beOwnerAtHome, beStaff, loadPeople, restart, tour } from './tour.ts';
+import { actAsAuditor, actAsOwner, openOwnerHome, actAsStaff, loadPeople, restart, tour } from './tour.ts';
 import { T, TRY } from './words.ts';
 
 const people = ask(loadPeople);
@@ -13,13 +13,13 @@ const people = ask(loadPeople);
 
 <template>
   <div class="demo-roles">
-    <button type="button" @click="beOwner">
+    <button type="button" @click="actAsOwner">
       <b>{{ say(T.owner) }}</b> <span>{{ say(tour.progress?.stage === 'voting' ? T.ownerVotes : T.ownerReads) }}</span>
     </button>
-    <button type="button" @click="beOwnerAtHome">
+    <button type="button" @click="openOwnerHome">
       <b>{{ say(T.home) }}</b> <span>{{ say(T.homeShows) }}</span>
     </button>
-    <button type="button" @click="beAuditor">
+    <button type="button" @click="actAsAuditor">
       <b>{{ say(T.auditor) }}</b>{{ ' '
       }}<span>{{ say(tour.progress?.stage === 'result' ? T.auditorChecks : T.auditorCountsFirst) }}</span>
     </button>
@@ -27,7 +27,7 @@ const people = ask(loadPeople);
       v-for="person in people.value"
       :key="`${person.login} ${person.role}`"
       type="button"
-      @click="beStaff(person)"
+      @click="actAsStaff(person)"
     >
       <b
         >{{ (person.login === DIRECTOR ? OFFICES.director : ROLES[person.role])[lang] }} ·

@@ -47,7 +47,7 @@ async function prepareNomination({ community, poll, owner }: Candidacy): Promise
   return `${page}#/nominate`;
 }
 
-async function prepareDesk({ community, poll }: Candidacy, screen: string): Promise<string> {
+async function prepareStaffConsole({ community, poll }: Candidacy, screen: string): Promise<string> {
   await signInAs(DIRECTOR);
 
   return `/desk#/c/${community}/p/${poll}/${screen}`;
@@ -62,9 +62,9 @@ function prepareStep(candidacy: Candidacy): Promise<string> | string {
     case 'nominate':
       return prepareNomination(candidacy);
     case 'review':
-      return prepareDesk(candidacy, 'nominations');
+      return prepareStaffConsole(candidacy, 'nominations');
     case 'publish':
-      return prepareDesk(candidacy, 'nominations/list');
+      return prepareStaffConsole(candidacy, 'nominations/list');
     case 'done':
       return `/p/${candidacy.poll}#/candidates`;
   }

@@ -3,9 +3,9 @@ import type { Said } from '../audit/said.ts';
 import { service } from '../base/service.ts';
 import { continueCandidacy } from './candidacy.ts';
 import {
-  beAuditor,
-  beChair,
-  beOwner,
+  actAsAuditor,
+  actAsChair,
+  actAsOwner,
   closeVoting,
   countVotes,
   restart,
@@ -52,16 +52,16 @@ function guideCandidacy({ step }: Candidacy, { stage }: Progress, hash: string):
 function findVotingAction({ stage, candidacy }: Progress, page: string, id: string): Action | undefined {
   if (stage === 'stopped') return RESTART;
   if (stage === 'result') {
-    if (page !== 'verify') return { name: T.toAuditor, take: beAuditor };
+    if (page !== 'verify') return { name: T.toAuditor, take: actAsAuditor };
     return candidacy && candidacy.step !== 'done' ? { name: T.nextCandidacy, take: continueCandidacy } : TRY_API;
   }
   if (page === 'desk') {
     return stage === 'voting' ? { name: T.close, take: closeVoting } : { name: T.count, take: countVotes };
   }
-  if (stage === 'closed' || service.ballot) return { name: T.toChair, take: beChair };
+  if (stage === 'closed' || service.ballot) return { name: T.toChair, take: actAsChair };
 
   const isOnBallot = page === 'v' && id !== '';
-  return isOnBallot ? undefined : { name: T.toOwner, take: beOwner };
+  return isOnBallot ? undefined : { name: T.toOwner, take: actAsOwner };
 }
 
 export function findGuidance(progress: Progress, hash: string): Guidance {

@@ -138,7 +138,7 @@ export async function runJob(job: 'paperwork' | 'close' | 'count' | 'restart'): 
 }
 
 /** Signs in again on each visit to the staff console, because advancing the clock expires sessions. */
-async function openDesk(screen = ''): Promise<string> {
+async function openStaffConsole(screen = ''): Promise<string> {
   await signInAs((await loadPeople()).find(({ role }) => role === 'chair')?.login ?? '');
   return `/desk#/${screen}`;
 }
@@ -151,7 +151,7 @@ export async function refreshProgress(): Promise<void> {
   if (busy) await lead(T.preparing, () => (stage === 'stopped' ? '/' : location.href));
 }
 
-export const beOwner = (): Promise<void> =>
+export const actAsOwner = (): Promise<void> =>
   lead(T.opening, async ({ stage, poll }) => {
     if (stage !== 'voting') return `/p/${poll}`;
     await forgetSms();
@@ -164,29 +164,31 @@ export const openSlip = ({ url }: Slip): Promise<void> =>
     return url;
   });
 
-export const beOwnerAtHome = (): Promise<void> =>
+export const openOwnerHome = (): Promise<void> =>
   lead(T.opening, async ({ community }) => {
     await (await import('./home.ts')).signInOwner(community);
     return `/e/${community}#/me`;
   });
 
-export const beChair = (): Promise<void> =>
-  lead(T.opening, (progress) => openDesk(progress.stage === 'result' ? resultScreen(progress) : ''));
+export const actAsChair = (): Promise<void> =>
+  lead(T.opening, (progress) => openStaffConsole(progress.stage === 'result' ? resultScreen(progress) : ''));
 
-export const beStaff = ({ login, role }: Person): Promise<void> =>
+export const actAsStaff = ({ login, role }: Person): Promise<void> =>
   lead(T.opening, async () => {
     await signInAs(login);
     return role === 'canvasser' ? '/doors' : '/desk#/';
   });
 
 export const closeVoting = (): Promise<void> =>
-  lead(T.closing, async () => ((await runJob('close')) ? openDesk() : undefined));
+  lead(T.closing, async () => ((await runJob('close')) ? openStaffConsole() : undefined));
 
 export const countVotes = (): Promise<void> =>
-  lead(T.counting, async (progress) => ((await runJob('count')) ? openDesk(resultScreen(progress)) : undefined));
+  lead(T.counting, async (progress) =>
+    (await runJob('count')) ? openStaffConsole(resultScreen(progress)) : undefined,
+  );
 
 /** There is no record before the result, so the demo counts first. */
-export const beAuditor = (): Promise<void> =>
+export const actAsAuditor = (): Promise<void> =>
   lead(tour.progress?.stage === 'result' ? T.opening : T.counting, async ({ stage, poll }) =>
     stage === 'result' || (await runJob('count')) ? `/verify?poll=${poll}` : undefined,
   );

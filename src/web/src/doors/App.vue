@@ -13,10 +13,10 @@ import { W } from '../base/words.ts';
 import SignInForm from '../desk/entry/SignInForm.vue';
 import { session } from '../desk/session.ts';
 import { dropSecondTap } from '../vote/taps.ts';
-import { applyVisitChanges, groupByStair, judgeDoor, type Door, type Note, type Outcome } from './doors.ts';
+import { applyVisitChanges, groupByStair, getDoorStatus, type Door, type Note, type Outcome } from './doors.ts';
 import DoorScreen from './DoorScreen.vue';
 import HomeScreen from './HomeScreen.vue';
-import { applyResponses, type DoorLine, type Household } from './households.ts';
+import { applyResponses, type DoorResponse, type Household } from './households.ts';
 import { enqueueEntry, now, phone, refresh, startSync, pendingEntries } from './phone.ts';
 import { goBack, goTo, place } from './place.ts';
 import QueuePart from './QueuePart.vue';
@@ -75,8 +75,8 @@ const isHome = computed(
 );
 const describeDoor = (door: Door) => ({
   key: door.number,
-  word: STATUSES[judgeDoor(door)],
-  tone: TONES[judgeDoor(door)],
+  word: STATUSES[getDoorStatus(door)],
+  tone: TONES[getDoorStatus(door)],
 });
 /** The poll for the footer's scan button. If there are several polls, each has its own button. */
 const onlyRound = computed(() => {
@@ -125,7 +125,7 @@ const withdraw = (round: Round, door: Door, id: string): Promise<void> =>
 const recordResponse = (
   { community, list }: ListRound,
   household: Household,
-  line: Omit<DoorLine, 'id' | 'voter' | 'way'>,
+  line: Omit<DoorResponse, 'id' | 'voter' | 'way'>,
 ): Promise<void> =>
   store(async () => {
     const at = new Date(now()).toISOString();

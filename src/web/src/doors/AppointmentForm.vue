@@ -11,7 +11,7 @@ defineEmits<{ agreed: [time: string] }>();
 const hour = ref('19');
 const hours = computed(() => Object.entries(HOURS).map(([value, name]) => ({ value, name: say(name) })));
 const days = Array.from({ length: 8 }, (_, ahead) => toLocal(new Date(now() + ahead * 86_400_000).toISOString()).day);
-const nameDay = (day: string): string =>
+const formatDay = (day: string): string =>
   new Date(day).toLocaleDateString(tag(), { weekday: 'short', day: 'numeric', timeZone: 'UTC' });
 </script>
 
@@ -26,7 +26,7 @@ const nameDay = (day: string): string =>
       class="button"
       @click="$emit('agreed', fromLocal({ day, minutes: Number(hour) * 60 }))"
     >
-      {{ ahead === 0 ? say(T.today) : nameDay(day) }}
+      {{ ahead === 0 ? say(T.today) : formatDay(day) }}
     </button>
   </div>
 </template>

@@ -6,7 +6,7 @@ import type { Said } from '../audit/said.ts';
 import { deadline, moment, room, short } from '../base/figures.ts';
 import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
-import { findDue, findLastVisit, judgeDoor, type Door } from './doors.ts';
+import { findDue, findLastVisit, getDoorStatus, type Door } from './doors.ts';
 import { goTo } from './place.ts';
 import { promisedBy, STATUSES, TONES } from './words.ts';
 
@@ -30,8 +30,12 @@ const sortedDoors = computed(() => [...doors].sort((one, other) => findTime(one)
         <AppIcon :icon="DoorClosed" />
         <span class="grow"
           ><b>{{ say(room(door)) }}</b>{{ ' '
-          }}<span class="tag" :class="TONES[judgeDoor(door)]">{{
-            say(judgeDoor(door) === 'come_back' ? short(moment(findAppointment(door))) : STATUSES[judgeDoor(door)])
+          }}<span class="tag" :class="TONES[getDoorStatus(door)]">{{
+            say(
+              getDoorStatus(door) === 'come_back'
+                ? short(moment(findAppointment(door)))
+                : STATUSES[getDoorStatus(door)],
+            )
           }}</span>{{ ' '
           }}<span v-if="findDue(door)" class="small soft keep">{{
             say(promisedBy(short(deadline(findDue(door)))))

@@ -10,7 +10,7 @@ import { signOut } from '../desk/session.ts';
 import { nameStair } from '../desk/words.ts';
 import { describeState, PURPOSES } from '../estate/lists/headline.ts';
 import CareList from './CareList.vue';
-import { findDue, groupByStair, needsCare, type Door } from './doors.ts';
+import { findDue, groupByStair, needsFollowUp, type Door } from './doors.ts';
 import { countUnanswered } from './households.ts';
 import { hasPersistentStorage, needsSafari, opensOffline } from './offline.ts';
 import { phone, refresh } from './phone.ts';
@@ -70,7 +70,7 @@ const { problem, send } = useForm();
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>
-    <CareList :heading="T.care" :poll="poll" :doors="doors.filter((door) => needsCare(door) && !findDue(door))" />
+    <CareList :heading="T.care" :poll="poll" :doors="doors.filter((door) => needsFollowUp(door) && !findDue(door))" />
   </section>
   <section v-for="{ list, households } in lists.filter((round) => round.households.length > 0)" :key="list.id">
     <h2 lang="zh-CN">{{ list.title }}</h2>

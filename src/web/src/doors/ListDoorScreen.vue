@@ -13,7 +13,7 @@ import { PURPOSES } from '../estate/lists/headline.ts';
 import type { NamedList } from '../estate/lists/list.ts';
 import ReadersNote from '../estate/lists/ReadersNote.vue';
 import { T as LIST } from '../estate/lists/words.ts';
-import type { DoorLine, Household } from './households.ts';
+import type { DoorResponse, Household } from './households.ts';
 import { now } from './phone.ts';
 import SignaturePad from './SignaturePad.vue';
 import { T as DOORS } from './words.ts';
@@ -41,7 +41,7 @@ const T = {
 };
 
 const { list, household } = defineProps<{ list: NamedList; household: Household }>();
-const emit = defineEmits<{ signed: [Pick<DoorLine, 'choices' | 'comment' | 'withdraw' | 'signature'>] }>();
+const emit = defineEmits<{ signed: [Pick<DoorResponse, 'choices' | 'comment' | 'withdraw' | 'signature'>] }>();
 const isDraft = computed(() => list.purpose === 'comments');
 const intent = ref<'answer' | 'withdraw' | undefined>(household.answered && !isDraft.value ? undefined : 'answer');
 const entry = ref(createResponseInput(list));

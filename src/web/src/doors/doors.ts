@@ -93,7 +93,7 @@ export const findLastVisit = ({ visits }: Door): Schema<'Visit'> | undefined =>
   visits.filter(({ outcome }) => outcome !== 'wants_reminder').pop();
 
 /** Returns a flat's most important status. */
-export function judgeDoor(door: Door): Status {
+export function getDoorStatus(door: Door): Status {
   const last = findLastVisit(door)?.outcome;
   const wish = findWish(door);
 
@@ -110,7 +110,8 @@ export function judgeDoor(door: Door): Status {
   return last === 'nobody_home' || last === 'refused' ? last : 'waiting';
 }
 
-export const needsCare = (door: Door): boolean => (FOLLOW_UP_STATUSES as readonly Status[]).includes(judgeDoor(door));
+export const needsFollowUp = (door: Door): boolean =>
+  (FOLLOW_UP_STATUSES as readonly Status[]).includes(getDoorStatus(door));
 
 function group<T>(doors: readonly T[], keyOf: (door: T) => string): [T, ...T[]][] {
   const groups = new Map<string, [T, ...T[]]>();

@@ -3,14 +3,14 @@ import type { paths } from '../api/types.ts';
 import type { RowOf } from '../base/asked.ts';
 
 export type Household = RowOf<'/api/v1/communities/{community}/lists/{list}/households'>;
-export type DoorLine =
+export type DoorResponse =
   paths['/api/v1/communities/{community}/lists/{list}/lines']['post']['requestBody']['content']['application/json'];
 
 /** Returns the households as they will be once the pending responses have been uploaded. */
-export function applyResponses(households: readonly Household[], lines: readonly DoorLine[]): Household[] {
-  const lastLines = new Map(lines.map((line) => [line.voter, line]));
+export function applyResponses(households: readonly Household[], lines: readonly DoorResponse[]): Household[] {
+  const latestResponses = new Map(lines.map((line) => [line.voter, line]));
   return households.map((household) => {
-    const line = lastLines.get(household.voter);
+    const line = latestResponses.get(household.voter);
     return line ? { ...household, answered: !line.withdraw } : household;
   });
 }

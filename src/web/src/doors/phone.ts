@@ -127,7 +127,7 @@ async function uploadEntry(tap: Tap): Promise<void> {
 let readAt = 0;
 
 /** Loads a community's open consultations, each with the offset between the server's clock and the phone's. */
-async function readLists(community: string): Promise<[ListRound, number][]> {
+async function loadConsultations(community: string): Promise<[ListRound, number][]> {
   const { items } = await read(
     api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } }, ...withTimeout() }),
   );
@@ -156,7 +156,7 @@ async function readRounds({ id, name, login }: Schema<'Me'>): Promise<void> {
     if (!roles.some((role) => ['chair', 'member', 'teller', 'canvasser'].includes(role))) continue;
 
     for (const [round, clockOffset] of roles.some((role) => ['chair', 'member', 'canvasser'].includes(role))
-      ? await readLists(community)
+      ? await loadConsultations(community)
       : []) {
       lists.push(round);
       skew = clockOffset;

@@ -4,7 +4,7 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Schema } from '../base/asked.ts';
 import type { NamedList } from '../estate/lists/list.ts';
-import type { DoorLine, Household } from './households.ts';
+import type { DoorResponse, Household } from './households.ts';
 
 /** The flats to visit for one poll. */
 export interface Round {
@@ -45,7 +45,7 @@ export interface Snapshot {
 export type VisitChange = { readonly visit: Schema<'NewVisit'> } | { readonly withdraws: string };
 
 /** A change to a poll's visits, or a response to a consultation. */
-export type Report = (VisitChange & { readonly poll: string }) | { readonly list: string; readonly line: DoorLine };
+export type Report = (VisitChange & { readonly poll: string }) | { readonly list: string; readonly line: DoorResponse };
 
 export type Tap = Report & {
   /** An auto-incremented key that preserves the order of entries. */

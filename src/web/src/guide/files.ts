@@ -3,7 +3,7 @@ import { said, shown } from '../audit/said.ts';
 import { saveBytes } from '../base/save.ts';
 import { textOf } from '../crypto/bytes.ts';
 import { Trouble } from '../participants/trouble.ts';
-import { workOf } from '../participants/vault.ts';
+import { readWorkFactor } from '../participants/vault.ts';
 import { readSavedText } from './text.ts';
 
 /** The size limit for all files except records, as in the CLI. It fits the credentials of 200,000 voters. */
@@ -45,7 +45,7 @@ export async function readFile(file: File): Promise<Uint8Array> {
 
   const bytes = await readBytes(file);
   // A text editor also corrupts the encrypted part, so repairing the header would not help.
-  if (!workOf(bytes) && readSavedText(bytes.subarray(0, 40)).startsWith('age-encryption')) {
+  if (!readWorkFactor(bytes) && readSavedText(bytes.subarray(0, 40)).startsWith('age-encryption')) {
     throw new Trouble(
       said(
         `${name} 损坏了，可能是用记事本之类的软件打开后保存过。请用备份。`,

@@ -139,7 +139,7 @@ export function firstMessage({ name, secret }: Custody): string {
 export const identityOf = ({ secret }: Custody): string =>
   'member' in secret ? new Member(secret.member.seed).verification : publicKeyOf(needScalar(secret.single));
 
-function jointOf({ joint }: Seat): Pedersen {
+function getJointKey({ joint }: Seat): Pedersen {
   const read = joint && readText(joint.item, item);
   if (read?.[0] === 'Pedersen') return read[1];
   throw new Trouble(said('这把共管钥匙还没有做完。', 'This joint key is not finished yet.'));
@@ -156,7 +156,7 @@ export interface Holder {
  * what should need several.
  */
 export function findHolder({ secret }: Custody, trustees: Trustees): Holder {
-  const own = 'member' in secret ? { ...secret.member, made: jointOf(secret.member) } : secret;
+  const own = 'member' in secret ? { ...secret.member, made: getJointKey(secret.member) } : secret;
   const x =
     'single' in own
       ? needScalar(own.single)

@@ -88,7 +88,7 @@ export function addSignature(request: ToDecrypt, sender: string, text: string): 
   return { ...request, signatures: [...others, signed.signature].sort((a, b) => a.owner - b.owner) };
 }
 
-export const isSignedEnough = (request: ToDecrypt): boolean =>
+export const hasEnoughSignatures = (request: ToDecrypt): boolean =>
   closingFaults(request, request.trustees, request.statement).length === 0;
 
 /** Proves that a factor is alpha times the secret of a public key (Chaum and Pedersen, CRYPTO 1992). */
@@ -109,7 +109,7 @@ export function decryptSums(
     `decrypt|${digestOf(writeInOrder([request.statement, owner, request.people, request.area]))}`,
   ),
 ): string {
-  if (!isSignedEnough(request))
+  if (!hasEnoughSignatures(request))
     throw new Trouble(said('签名的人还不够，不能开票。', 'Not enough trustees have signed to decrypt the totals.'));
 
   const { statement } = request;

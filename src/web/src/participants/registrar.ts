@@ -78,7 +78,7 @@ function distinctList<T>(reader: Reader, unique: readonly string[], entry: (read
   return all.length > 0 ? all : reader.refuse('a list with somebody in it');
 }
 
-function listedVoter(reader: Reader): Voter {
+function readListedVoter(reader: Reader): Voter {
   const { weight } = reader.fields(['name', 'room', 'serial', 'voter', 'weight']);
   const { area, people } = weight.fields(['area', 'people']);
   return wholeNumber(people) === 1 && wholeNumber(area) > 0 ? voter(reader) : weight.refuse('one person and an area');
@@ -93,7 +93,7 @@ export function readVoters(json: Json | undefined): Voters {
     const reader = new Reader(json);
     const { format, voters } = reader.fields(['format', 'uuid', 'voters', 'weborigin']);
     oneOf('yepiao/voters/v1')(format);
-    return { ...destination(reader), voters: distinctList(voters, ['voter', 'serial'], listedVoter) };
+    return { ...destination(reader), voters: distinctList(voters, ['voter', 'serial'], readListedVoter) };
   });
   if (!fault) return value;
 

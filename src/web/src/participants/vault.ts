@@ -12,7 +12,7 @@ const MAX_WORK_FACTOR = 20;
 /**
  * Returns a file's scrypt work factor, or `undefined` if it is too high or this is not a passphrase-protected age file.
  */
-export function workOf(file: Uint8Array): number | undefined {
+export function readWorkFactor(file: Uint8Array): number | undefined {
   const work = Number(
     /^age-encryption\.org\/v1\n-> scrypt \S+ (\d+)\n/.exec(String.fromCharCode(...file.subarray(0, 80)))?.[1],
   );

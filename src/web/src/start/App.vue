@@ -21,7 +21,7 @@ import { hasPublicAddress, sendsNotices } from '../base/service.ts';
 import ServiceBanner from '../base/ServiceBanner.vue';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
-import { beChair, tour } from '../demo/tour.ts';
+import { actAsChair, tour } from '../demo/tour.ts';
 import houses from './houses.svg?inline';
 import PublicLists from './PublicLists.vue';
 import { T } from './words.ts';
@@ -61,7 +61,7 @@ watchEffect(() => {
       <ReadingTools :reads="text">
         <template v-if="DemoFront">
           <a class="tool how" href="#estates">{{ say(T.find) }}</a>
-          <a class="tool how" href="/desk" @click.prevent="beChair">{{ say(T.desk) }}</a>
+          <a class="tool how" href="/desk" @click.prevent="actAsChair">{{ say(T.desk) }}</a>
           <a class="tool how" href="/verify">{{ say(T.verify) }}</a>
           <a class="tool how" href="/help">{{ say(T.help) }}</a>
         </template>

@@ -26,7 +26,7 @@ import { board, isCounting, link, me, state, step, type Step } from './state.ts'
 import { STAGES, STEPS, T } from './words.ts';
 
 begin();
-const isFromDesk = remembered(TRUSTEE_FROM_DESK_KEY) !== undefined;
+const isFromStaffConsole = remembered(TRUSTEE_FROM_DESK_KEY) !== undefined;
 const isAt = (...steps: Step[]): boolean => steps.includes(step.value);
 const stage = computed(() => {
   const isChecking = isAt('check') || (isAt('open') && isCounting.value);
@@ -57,7 +57,7 @@ const heading = computed(() => {
     <KeyOpener v-else-if="isAt('open')" />
     <CeremonySteps v-else-if="isAt('rounds', 'compare', 'ready')" />
     <CountSteps v-else-if="!isAt('cancelled')" />
-    <a v-if="isFromDesk && isAt('start', 'ready', 'done', 'cancelled')" class="button main" href="/desk">{{
+    <a v-if="isFromStaffConsole && isAt('start', 'ready', 'done', 'cancelled')" class="button main" href="/desk">{{
       say(T.toDesk)
     }}</a>
     <p v-if="isAt('open', 'ready') && !state.chosen && me?.messages[0]" class="hint">{{ say(T.notMine) }}</p>

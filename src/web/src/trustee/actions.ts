@@ -16,7 +16,7 @@ import { plainBoard, recognizeFile } from './inbox.ts';
 import { Key } from './key.ts';
 import { guardMemory, reportInterruption } from './low-memory.ts';
 import { board, isCounting, link, looseMessages, me, ownPlace, record, state, step, unsent } from './state.ts';
-import { falseMessage, KEY_FILES, TROUBLES } from './words.ts';
+import { describeInvalidMessage, KEY_FILES, TROUBLES } from './words.ts';
 
 /** How long a finished key stays open while the trustee waits for the count. */
 const IDLE_TIMEOUT_MS = 15 * 60_000;
@@ -58,7 +58,7 @@ async function advanceCeremony(key: Key): Promise<void> {
     );
   } catch (error) {
     throw error instanceof FalseMessage
-      ? new Trouble(falseMessage(findMember(error.member)?.name ?? '', error.said))
+      ? new Trouble(describeInvalidMessage(findMember(error.member)?.name ?? '', error.said))
       : error;
   }
 

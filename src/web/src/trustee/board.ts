@@ -47,7 +47,7 @@ export function boardOf({ poll, title, place, table }: Schema<'TrusteeView'>, co
 }
 
 /** Returns the round that a trustee should submit now, starting at 1, or 0 if none is due. */
-export function owedRound({ trustees }: Board, { messages }: Colleague): number {
+export function findPendingRound({ trustees }: Board, { messages }: Colleague): number {
   const round = messages.indexOf('') + 1;
   return round <= 1 || trustees.every((other) => !other.member || other.messages[round - 2]) ? round : 0;
 }

@@ -8,9 +8,9 @@ import { isZip, readFile } from '../guide/files.ts';
 import { readSavedJson, readSavedText } from '../guide/text.ts';
 import type { Place } from '../participants/custody.ts';
 import { Trouble } from '../participants/trouble.ts';
-import { workOf } from '../participants/vault.ts';
+import { readWorkFactor } from '../participants/vault.ts';
 import { BOARD_FORMAT, type Board, type Colleague } from './board.ts';
-import { damagedMessage } from './words.ts';
+import { describeDamagedMessage } from './words.ts';
 
 type Received =
   | { readonly kind: 'record' | 'joint' }
@@ -58,7 +58,7 @@ export async function recognizeFile(file: File): Promise<Received> {
   if (await isZip(file)) return { kind: 'record' };
 
   const bytes = await readFile(file);
-  if (workOf(bytes)) return { kind: 'key', bytes };
+  if (readWorkFactor(bytes)) return { kind: 'key', bytes };
 
   const name = shown(file.name);
   const saved = readSavedText(bytes);
@@ -77,7 +77,7 @@ export async function recognizeFile(file: File): Promise<Received> {
 
   // The file was most likely damaged in transit, so the error does not blame the sender.
   if (round || text.includes(BOARD_FORMAT) || file.name.startsWith('signature-'))
-    throw new Trouble(damagedMessage(name));
+    throw new Trouble(describeDamagedMessage(name));
   throw new Trouble(
     said(
       `不认识 ${name} 这个文件。请看看是不是选错了；收到的文件不要改名，record.zip 不要解压。`,

@@ -18,8 +18,8 @@ import { decryptSums, signStatement, type ToDecrypt } from '../participants/decr
 import { readText } from '../participants/member.ts';
 import { advanceSeat, exchangedMessages, messagesOf, type Table } from '../participants/seat.ts';
 import { Trouble } from '../participants/trouble.ts';
-import { openVault, sealVault, workOf } from '../participants/vault.ts';
-import { noteMarks, readMarks } from './marks.ts';
+import { openVault, sealVault, readWorkFactor } from '../participants/vault.ts';
+import { saveMarks, readMarks } from './marks.ts';
 
 /** A key's progress in the ceremony. It contains no secrets. */
 export interface Progress {
@@ -56,7 +56,7 @@ export class Key {
   }
 
   static async open(file: Uint8Array, passphrase: string): Promise<Key> {
-    return new Key(await openVault(file, passphrase, readCustody), passphrase, workOf(file));
+    return new Key(await openVault(file, passphrase, readCustody), passphrase, readWorkFactor(file));
   }
 
   get isLocked(): boolean {
@@ -106,7 +106,7 @@ export class Key {
 
     // It is safe to continue if storage fails. Different certificates would need a new comparison, and would produce a
     // different polynomial.
-    if (answered.length > remembered.length) noteMarks(this.#identity, { answered });
+    if (answered.length > remembered.length) saveMarks(this.#identity, { answered });
     this.#custody = { ...this.#custody, secret: { member: seat } };
     return { messages: messagesOf(seat), certificates, item: seat.joint?.item };
   }
@@ -135,7 +135,7 @@ export class Key {
   async #lock({ statement, trustees }: ToDecrypt, save: SaveKeyFile): Promise<Holder> {
     const holder = findHolder(this.#custody, trustees);
     const lock = lockTo(statement, this.#custody.lock, readMarks(this.#identity).lock);
-    const isRemembered = noteMarks(this.#identity, { lock });
+    const isRemembered = saveMarks(this.#identity, { lock });
 
     if (!this.isLocked) {
       const locked = { ...this.#custody, lock };

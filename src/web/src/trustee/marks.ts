@@ -22,7 +22,7 @@ export function readMarks(identity: string): Marks {
 }
 
 /** Saves the marks, and returns whether that succeeded. */
-export function noteMarks(identity: string, marks: Marks): boolean {
+export function saveMarks(identity: string, marks: Marks): boolean {
   try {
     localStorage.setItem(storageKey(identity), JSON.stringify({ ...readMarks(identity), ...marks }));
     return true;

@@ -5,7 +5,7 @@
 import { computed, shallowReactive } from 'vue';
 import type { Said } from '../audit/said.ts';
 import type { Place } from '../participants/custody.ts';
-import { isSignedEnough, type ToDecrypt } from '../participants/decrypt.ts';
+import { hasEnoughSignatures, type ToDecrypt } from '../participants/decrypt.ts';
 import { isSingleFile } from '../verify/work/start.ts';
 import { fileOf, isKeyMade, type Board } from './board.ts';
 import type { Key, Progress } from './key.ts';
@@ -88,7 +88,7 @@ export const isCounting = computed(
   () => ['signing', 'decrypting'].includes(state.receivedBoard?.stage ?? '') || record.state.step !== 'start',
 );
 
-function stepWithoutKey(): Step {
+function findStepWithoutKey(): Step {
   if (state.fresh) return 'keep';
   if (state.chosen || isCounting.value) return 'open';
   if (!board.value) return 'start';
@@ -96,10 +96,10 @@ function stepWithoutKey(): Step {
   return link && isKeyMade(board.value) ? 'ready' : 'open';
 }
 
-function stepOfCount(): Step {
+function findCountingStep(): Step {
   const { count } = state;
   if (!count) return 'check';
-  if (isSignedEnough(count)) return 'decrypt';
+  if (hasEnoughSignatures(count)) return 'decrypt';
   return count.signatures.some(({ owner }) => owner === count.owner) ? 'signed' : 'sign';
 }
 
@@ -108,8 +108,8 @@ export const step = computed((): Step => {
   if (receivedBoard?.stage === 'cancelled') return 'cancelled';
   if (share || me.value?.shared || receivedBoard?.stage === 'opening' || receivedBoard?.stage === 'counted')
     return 'done';
-  if (!key) return stepWithoutKey();
+  if (!key) return findStepWithoutKey();
   if (link && unsent.value.length > 0) return 'rounds';
   if (!progress?.item) return progress?.certificates && progress.messages.length === 1 ? 'compare' : 'rounds';
-  return isCounting.value ? stepOfCount() : 'ready';
+  return isCounting.value ? findCountingStep() : 'ready';
 });

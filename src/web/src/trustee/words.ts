@@ -97,13 +97,13 @@ export const TROUBLES = {
   ),
 } satisfies Record<string, Said>;
 
-export const damagedMessage = (name: string): Said =>
+export const describeDamagedMessage = (name: string): Said =>
   said(
     `${name} 不完整，或者被别的软件改过。请对方把原来的文件再发一次，收到后不要打开、另存。`,
     `${name} is incomplete, or another program changed it. Ask for the original again, and do not open or save it elsewhere.`,
   );
 
-export const falseMessage = (name: string, { zh, en }: Said): Said =>
+export const describeInvalidMessage = (name: string, { zh, en }: Said): Said =>
   said(
     `${name}的材料不对：${zh}。请打电话问他本人，并告诉负责人；问清楚以前不要再做下去。`,
     `The message from ${name} is invalid: ${en}. Call them and tell the chair. Do not continue until this is resolved.`,

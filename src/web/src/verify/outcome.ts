@@ -41,7 +41,7 @@ export interface RankedCandidate {
   readonly standing: Said;
 }
 
-const STANDINGS = {
+const STATUS_LABELS = {
   elected: said('当选', 'Elected'),
   tied: said('得票相同', 'Tied'),
   alternate: said('候补', 'Alternate'),
@@ -53,21 +53,21 @@ const STANDINGS = {
   noSeat: said('未当选', 'Not elected'),
 };
 
-function standingOf(item: CommitteeResult, position: number): Said {
+function getOptionStatus(item: CommitteeResult, position: number): Said {
   const { approvals, alternates, ties, verdict } = item.readings.byRule;
   const struck = item.struck.find(({ candidate }) => candidate === position);
-  if (struck) return CAUSES[struck.cause] ?? STANDINGS.noSeat;
-  if (seated(item).includes(position)) return STANDINGS.elected;
+  if (struck) return CAUSES[struck.cause] ?? STATUS_LABELS.noSeat;
+  if (seated(item).includes(position)) return STATUS_LABELS.elected;
 
   const lacksPeople = approvals[position]?.standing.people !== 'above';
   const lacksArea = approvals[position]?.standing.area !== 'above';
 
-  if (lacksPeople) return lacksArea ? STANDINGS.neither : STANDINGS.people;
-  if (lacksArea) return STANDINGS.area;
+  if (lacksPeople) return lacksArea ? STATUS_LABELS.neither : STATUS_LABELS.people;
+  if (lacksArea) return STATUS_LABELS.area;
 
-  if (verdict === 'too_few_elected') return STANDINGS.noSeat;
-  if (alternates.includes(position)) return STANDINGS.alternate;
-  return ties.some(({ candidates }) => candidates.includes(position)) ? STANDINGS.tied : STANDINGS.noSeat;
+  if (verdict === 'too_few_elected') return STATUS_LABELS.noSeat;
+  if (alternates.includes(position)) return STATUS_LABELS.alternate;
+  return ties.some(({ candidates }) => candidates.includes(position)) ? STATUS_LABELS.tied : STATUS_LABELS.noSeat;
 }
 
 /** Lists a multiple-choice item's options in ballot order. */
@@ -78,7 +78,11 @@ export function listOffers({ options, readings: { byRule } }: ChoiceResult): Ran
       name,
       votes: both,
       isElected,
-      standing: isElected ? STANDINGS.chosen : byRule.runOff.includes(position) ? STANDINGS.runOff : said('', ''),
+      standing: isElected
+        ? STATUS_LABELS.chosen
+        : byRule.runOff.includes(position)
+          ? STATUS_LABELS.runOff
+          : said('', ''),
     };
   });
 }
@@ -91,7 +95,7 @@ export function rankCandidates(item: CommitteeResult): RankedCandidate[] {
       name,
       votes: both,
       isElected: seated(item).includes(position),
-      standing: standingOf(item, position),
+      standing: getOptionStatus(item, position),
     }))
     .sort(
       (one, other) =>

@@ -24,7 +24,7 @@ export const warningsOf = (report: RecordView): Said[] => [
   ...(report.lostVotes ? [lostVotesSaid(report.lostVotes)] : []),
   ...window(report),
   ...uncosigned(report),
-  ...describeCount(report.voids.length, said('张选票被工作人员作废。', 'Ballots that staff declared void')),
+  ...describeCount(report.voids.length, said('张选票被工作人员作废。', 'Ballots that the staff declared void')),
   ...describeCount(countStruck(report), said('名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement')),
   ...describeCount(Number(report.remarks.ballotLevels.get('digits')?.people ?? 0), said('人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number')),
   ...envelopes(report),
@@ -85,7 +85,7 @@ const lossSaid = ({ index, kept, size }: Loss): Said =>
 const lostVotesSaid = ({ receipts, uncounted }: LostVotes): Said =>
   said(
     `业主交回了 ${receipts} 份丢失选票的回执。其中 ${uncounted.people} 人（${squareMetres(uncounted.area)} 平方米）没有票计入结果。`,
-    `Receipts handed in for lost ballots: ${receipts}. Voters among them who still have no counted ballot: ${uncounted.people} (${squareMetres(uncounted.area)} m²).`,
+    `Receipts handed in for lost ballots: ${receipts}. Of those voters, still not counted: ${uncounted.people} (${squareMetres(uncounted.area)} m²).`,
   );
 
 /** How long people could vote, if not as long as the rules want. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import jsQR from 'jsqr';
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { openVault, sealVault, workOf } from '../../src/participants/vault.ts';
+import { openVault, sealVault, readWorkFactor } from '../../src/participants/vault.ts';
 import { axeViolations, shoot } from './site.ts';
 
 export const PASSPHRASE = '湖光 西瓜 雨伞 1966';
@@ -35,7 +35,7 @@ export async function invite(desk: Page, name: string): Promise<string> {
 /** Lowers a key file's work factor. The page reuses it for later versions, which would otherwise take seconds each. */
 export async function lowerWorkFactor(path: string): Promise<void> {
   const file = new Uint8Array(readFileSync(path));
-  expect(workOf(file)).toBe(18);
+  expect(readWorkFactor(file)).toBe(18);
   writeFileSync(path, await sealVault(await openVault(file, PASSPHRASE, (plain) => plain.slice()), PASSPHRASE, 8));
 }
 

@@ -9,14 +9,21 @@ import type { NoteKey } from '../../crypto/log/note.ts';
 import type { Source } from '../input.ts';
 import type { DigestText } from '../json.ts';
 import { openStamp, type Stamp } from '../stamp.ts';
-import { areNumbersRunning, deriveCheckpointText, readBoard, splitLines, type Board, type EntryLeaf } from './board.ts';
-import { areTotalsEqual, countLines, decideList, type Conduct, type LineStatus } from './count.ts';
+import {
+  areNumbersConsecutive,
+  deriveCheckpointText,
+  readBoard,
+  splitLines,
+  type Board,
+  type EntryLeaf,
+} from './board.ts';
+import { areTotalsEqual, tallyResponses, decideConsultation, type Conduct, type ResponseStatus } from './count.ts';
 import type { Disclosure } from './disclosure.ts';
-import { agreesWithLines, isPossibleElectorate } from './electorate.ts';
+import { agreesWithResponses, isPossibleElectorate } from './electorate.ts';
 import { isConsistentEntry, readEntry, type Entry } from './entry.ts';
 import { Refusal, type EvidenceFault } from './fault.ts';
 import * as F from './files.ts';
-import { findImpossibleLine } from './lines.ts';
+import { findImpossibleResponse } from './lines.ts';
 import {
   readElectorate,
   readEnd,
@@ -45,7 +52,7 @@ export interface BoardEvidence extends Board {
   readonly attachments: readonly string[];
 }
 
-export interface ListEvidence {
+export interface ConsultationEvidence {
   readonly opening: Opening;
   /** Undefined if the consultation's text was taken down. */
   readonly wording: Wording | undefined;
@@ -57,7 +64,7 @@ export interface ListEvidence {
   /** The responses, which only the full evidence file includes. */
   readonly lines: readonly Line[] | undefined;
   /** The status of each response, if the responses were recounted. */
-  readonly statuses: readonly LineStatus[] | undefined;
+  readonly statuses: readonly ResponseStatus[] | undefined;
   readonly conduct: Conduct | undefined;
   /** False for a petition whose signers declared their own flats. */
   readonly hasRoll: boolean;
@@ -68,7 +75,7 @@ export interface ListEvidence {
 /** A file that passed every check, as plain data. */
 export interface Evidence extends Pick<F.Index, 'form' | 'key' | 'madeAt'> {
   readonly board: BoardEvidence | undefined;
-  readonly list: ListEvidence | undefined;
+  readonly list: ConsultationEvidence | undefined;
   readonly stamps: readonly (Stamp & { readonly file: string })[];
 }
 
@@ -77,7 +84,7 @@ export type EvidenceReport =
   | { readonly fault: EvidenceFault; readonly evidence?: never };
 
 /** The placeholder hash for a response that was missing from the database. */
-const MISSING_LINE_HASH = '0'.repeat(64);
+const MISSING_RESPONSE_HASH = '0'.repeat(64);
 
 /** Returns undefined unless the source is a zip that contains `evidence.json`. */
 export function auditEvidence(source: Source): EvidenceReport | undefined {
@@ -95,11 +102,13 @@ function checkAll(files: F.Files): Evidence {
     const parsed = F.readIndex(bytes);
     return { index: parsed, key: parseKey(parsed.key) };
   });
-  const hasList = index.entry === undefined || [F.OPENING, F.HASHES, F.END].some((name) => files.has(name));
-  checkPresence(files, index, hasList);
+  const hasConsultation = index.entry === undefined || [F.OPENING, F.HASHES, F.END].some((name) => files.has(name));
+  checkPresence(files, index, hasConsultation);
 
   const board = index.entry === undefined ? undefined : checkBoard(files, key, index.entry);
-  const list = hasList ? checkList(files, readList(files, key, index.form === 'full'), board) : undefined;
+  const list = hasConsultation
+    ? checkConsultation(files, readConsultation(files, key, index.form === 'full'), board)
+    : undefined;
   const stamps = checkStamps(files, key, board, list);
 
   checkSeal(files, key, index);
@@ -109,7 +118,7 @@ function checkAll(files: F.Files): Evidence {
 }
 
 /** Checks that no file is missing or unexpected (step 2). */
-function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, hasList: boolean): void {
+function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, hasConsultation: boolean): void {
   const hasBoard = entry !== undefined;
   const isFull = form === 'full';
 
@@ -118,16 +127,16 @@ function checkPresence(files: F.Files, { entry, form, files: named }: F.Index, h
     F.SEAL,
     F.README,
     ...(hasBoard ? [F.LEAVES, F.CHECKPOINT] : []),
-    ...(hasList ? [F.OPENING, F.HASHES, F.END] : []),
-    ...(hasList && isFull ? [F.LINES] : []),
+    ...(hasConsultation ? [F.OPENING, F.HASHES, F.END] : []),
+    ...(hasConsultation && isFull ? [F.LINES] : []),
   ];
   const missing = [...required, ...named.keys()].find((name) => !files.has(name));
   if (missing !== undefined) throw new Refusal('file_missing', missing);
 
   const isAllowed = (name: string): boolean => {
     if (name === F.ENTRY || F.BOARD_STAMP.test(name)) return hasBoard;
-    if (name === F.WORDING || name === F.END_STAMP) return hasList;
-    if (name === F.VOTERS || name === F.TABLE) return hasList && isFull;
+    if (name === F.WORDING || name === F.END_STAMP) return hasConsultation;
+    if (name === F.VOTERS || name === F.TABLE) return hasConsultation && isFull;
     return F.ATTACHMENT.test(name) ? isFull && files.has(F.ENTRY) : required.includes(name);
   };
   const unknown = files.names.find(
@@ -143,7 +152,7 @@ function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence
   if (deriveCheckpointText(key.name, board) !== signed) throw new Refusal('board_rewritten', F.LEAVES);
 
   const leaf = board.leaves.find((item): item is EntryLeaf => item.type === 'entry' && item.number === number);
-  if (!leaf || !areNumbersRunning(board.leaves)) throw new Refusal('entry_dropped', F.LEAVES);
+  if (!leaf || !areNumbersConsecutive(board.leaves)) throw new Refusal('entry_dropped', F.LEAVES);
   if (!files.has(F.ENTRY)) return { ...board, leaf, entry: undefined, attachments: [] };
 
   const entry = files.digests.get(F.ENTRY) === leaf.digest ? files.read(F.ENTRY, readEntry) : undefined;
@@ -159,7 +168,7 @@ function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence
 }
 
 /** Reads the consultation's files and checks their hashes against the signed tally (steps 4 to 6). */
-function readList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence {
+function readConsultation(files: F.Files, key: NoteKey, isFull: boolean): ConsultationEvidence {
   const { end, digest } = files.readNote(F.END, key, (text, noteDigest) => ({
     end: readEnd(text),
     digest: noteDigest,
@@ -185,7 +194,7 @@ function readList(files: F.Files, key: NoteKey, isFull: boolean): ListEvidence {
   if (hex(rootOf([openingHash, ...hashes.flatMap((hash) => fromHex(hash) ?? [])])) !== end.root)
     throw new Refusal('line_changed', F.HASHES);
 
-  const lines = isFull ? checkLines(files, hashes) : undefined;
+  const lines = isFull ? checkResponses(files, hashes) : undefined;
   return {
     opening,
     wording,
@@ -209,7 +218,7 @@ function checkNumbers(
   const isPresent = new Map<number, boolean>();
   for (const { number, hash } of items) {
     if (number < 1 || number >= size || isPresent.has(number)) throw new Refusal('line_added', file, number);
-    isPresent.set(number, hash !== MISSING_LINE_HASH);
+    isPresent.set(number, hash !== MISSING_RESPONSE_HASH);
   }
 
   for (let number = 1; number < size; number += 1)
@@ -220,7 +229,7 @@ function checkNumbers(
 }
 
 /** Reads the responses and checks each one against its hash (step 6). */
-function checkLines(files: F.Files, hashes: readonly DigestText[]): Line[] {
+function checkResponses(files: F.Files, hashes: readonly DigestText[]): Line[] {
   const read = files.read(F.LINES, (bytes) =>
     splitLines(bytes).map((line) => ({ line: readLine(line), hash: hex(leafHash(line)) })),
   );
@@ -233,21 +242,25 @@ function checkLines(files: F.Files, hashes: readonly DigestText[]): Line[] {
 }
 
 /** Checks that the consultation's responses, totals and posted result are consistent (steps 7 to 9). */
-function checkList(files: F.Files, list: ListEvidence, board: BoardEvidence | undefined): ListEvidence {
+function checkConsultation(
+  files: F.Files,
+  list: ConsultationEvidence,
+  board: BoardEvidence | undefined,
+): ConsultationEvidence {
   const { opening, wording, end } = list;
   const electorate = files.has(F.VOTERS) ? readSignedElectorate(files, end) : undefined;
 
   if (!isPossibleOpening(opening, wording)) throw new Refusal('impossible_opening', F.OPENING);
   if (!isPossibleEnd(opening, end)) throw new Refusal('impossible_end', F.END);
   checkParts(files, list);
-  const impossible = findImpossibleLine(list);
+  const impossible = findImpossibleResponse(list);
   if (impossible) throw new Refusal('impossible_line', F.LINES, impossible.number);
   if (!areRestoresPossible(list, board)) throw new Refusal('false_restore', F.END);
   checkTotals(opening, end);
 
   const counted = electorate ? checkCount(files, list, electorate) : list;
   const checked = { ...counted, disclosure: board && checkResult(board, counted) };
-  if (electorate && !agreesWithLines(electorate, checked)) throw new Refusal('impossible_electorate', F.VOTERS);
+  if (electorate && !agreesWithResponses(electorate, checked)) throw new Refusal('impossible_electorate', F.VOTERS);
   return checked;
 }
 
@@ -259,7 +272,7 @@ function readSignedElectorate(files: F.Files, end: End): Electorate {
 }
 
 /** Requires the board whenever a result must have been posted, so that a forger cannot skip checks by omitting it. */
-function checkParts(files: F.Files, { opening: { purpose }, end }: ListEvidence): void {
+function checkParts(files: F.Files, { opening: { purpose }, end }: ConsultationEvidence): void {
   const isPosted = end.state === 'closed' ? purpose !== 'petition' : purpose === 'signed_vote' && end.size > 1;
   if (files.has(F.LEAVES) !== isPosted) throw new Refusal(isPosted ? 'file_missing' : 'file_unknown', F.LEAVES);
   if (purpose === 'petition' && !files.has(F.LINES)) throw new Refusal('file_missing', F.LINES);
@@ -268,16 +281,16 @@ function checkParts(files: F.Files, { opening: { purpose }, end }: ListEvidence)
 function checkTotals(opening: Opening, { totals, size }: End): void {
   if (!totals) return;
   if (!areTotalsPossible(opening, totals, size - 1)) throw new Refusal('other_totals', F.END);
-  if (totals.verdict !== (opening.subject && decideList(opening.subject, totals)))
+  if (totals.verdict !== (opening.subject && decideConsultation(opening.subject, totals)))
     throw new Refusal('other_verdict', F.END);
 }
 
 /** Recounts the responses, checks the totals and the table, and adds the findings to the returned evidence. */
-function checkCount(files: F.Files, list: ListEvidence, electorate: Electorate): ListEvidence {
+function checkCount(files: F.Files, list: ConsultationEvidence, electorate: Electorate): ConsultationEvidence {
   const { opening, end, lines = [] } = list;
   if (!isPossibleElectorate(electorate, opening)) throw new Refusal('impossible_electorate', F.VOTERS);
 
-  const { totals, statuses, counted, conduct } = countLines(opening, lines, electorate);
+  const { totals, statuses, counted, conduct } = tallyResponses(opening, lines, electorate);
   if (!end.totals || !areTotalsEqual(totals, end.totals)) throw new Refusal('other_totals', F.END);
   if (!files.read(F.TABLE, (csv) => agreesWithCount(csv, list, counted)))
     throw new Refusal('table_contradicts', F.TABLE);
@@ -289,7 +302,7 @@ function checkStamps(
   files: F.Files,
   key: NoteKey,
   board: Board | undefined,
-  list: ListEvidence | undefined,
+  list: ConsultationEvidence | undefined,
 ): Evidence['stamps'] {
   const findDigest = (file: string): DigestText | undefined => {
     if (file === F.END_STAMP) return list?.digest;

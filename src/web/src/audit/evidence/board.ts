@@ -88,7 +88,7 @@ export function deriveCheckpointText(
 }
 
 /** Whether the posts are numbered consecutively, apart from gaps declared by a start or restore leaf. */
-export function areNumbersRunning([start, ...rest]: readonly BoardLeaf[]): boolean {
+export function areNumbersConsecutive([start, ...rest]: readonly BoardLeaf[]): boolean {
   if (start?.type !== 'start') return false;
 
   let expected = start.next;

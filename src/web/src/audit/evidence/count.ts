@@ -3,16 +3,24 @@ import { majorityOf, type Subject } from '../outcome/law.ts';
 import { readMatter, type MatterVerdict } from '../outcome/matter.ts';
 import { equals, ZERO, type Weight } from '../outcome/weight.ts';
 import type { Electorate, Flat, Line, Opening, Totals, Voter } from './list.ts';
-import { countMarks, isDirect, listMarks, preferOwnLines, type LineCounts, type Mark, type Standing } from './marks.ts';
+import {
+  countMarks,
+  isDirect,
+  listMarks,
+  preferOwnResponses,
+  type ResponseCounts,
+  type Mark,
+  type Standing,
+} from './marks.ts';
 
-export type LineStatus = 'counts' | 'replaced' | 'withdrawal' | 'lapsed';
+export type ResponseStatus = 'counts' | 'replaced' | 'withdrawal' | 'lapsed';
 
 /** A voter's position in the electorate, or the key that a former owner had. */
 type Signer = number | string;
 
 /** Findings from the responses that show how far staff actions affected the result. */
 export interface Conduct {
-  readonly lines: LineCounts;
+  readonly lines: ResponseCounts;
   /**
    * The verdict if owners' direct responses took priority and changed phone numbers were ignored. Set only if it
    * differs.
@@ -23,7 +31,7 @@ export interface Conduct {
 }
 
 /** A voter and their counted response. */
-export interface CountedLine {
+export interface CountedResponse {
   readonly voter: Voter;
   readonly line: Line;
   readonly marks: readonly Mark[];
@@ -32,16 +40,16 @@ export interface CountedLine {
 export interface Count {
   readonly totals: Omit<Totals, 'verdict'>;
   /** The status of each response, in response order. */
-  readonly statuses: readonly LineStatus[];
+  readonly statuses: readonly ResponseStatus[];
   /** The counted responses, in electorate order. */
-  readonly counted: readonly CountedLine[];
+  readonly counted: readonly CountedResponse[];
   readonly conduct: Conduct;
 }
 
 export const nameFlat = ({ building, stair, room }: Flat): string => JSON.stringify([building, stair, room]);
 
 /** Whether the flats, names and area recorded with a response still match the voter's. */
-export const matchesLine = (voter: Voter, line: Line): boolean =>
+export const matchesResponse = (voter: Voter, line: Line): boolean =>
   voter.area === line.area && JSON.stringify([voter.units, voter.names]) === JSON.stringify([line.units, line.names]);
 
 function groupBySigner(lines: readonly Line[], { voters, hasRoll, spellings }: Electorate): Map<Signer, Line[]> {
@@ -110,9 +118,9 @@ const add = (one: Weight, other: Weight): Weight => ({
  * Counts responses, which must be sorted by number. Check the opening against the signed totals first, because that
  * limits how many options it can declare.
  */
-export function countLines(opening: Opening, lines: readonly Line[], electorate: Electorate): Count {
+export function tallyResponses(opening: Opening, lines: readonly Line[], electorate: Electorate): Count {
   const corrected = new Set(lines.map(({ corrects }) => corrects));
-  const statuses = new Map<Line, LineStatus>();
+  const statuses = new Map<Line, ResponseStatus>();
   const standings = new Map<Signer, Standing>();
   const ownStandings = new Map<Signer, Standing>();
 
@@ -126,11 +134,11 @@ export function countLines(opening: Opening, lines: readonly Line[], electorate:
     // A comment does not replace an earlier one.
     if (opening.purpose === 'comments') signerLines.forEach((line) => statuses.set(line, status));
 
-    const ownStanding = findEffectiveResponse(preferOwnLines(signerLines), corrected);
+    const ownStanding = findEffectiveResponse(preferOwnResponses(signerLines), corrected);
     if (ownStanding) ownStandings.set(signer, ownStanding);
   }
 
-  const counted = electorate.voters.flatMap((voter, position): CountedLine[] => {
+  const counted = electorate.voters.flatMap((voter, position): CountedResponse[] => {
     const standing = standings.get(position);
     return standing && !standing.line.isWithdrawal
       ? [{ voter, line: standing.line, marks: listMarks(standing, opening) }]
@@ -139,12 +147,12 @@ export function countLines(opening: Opening, lines: readonly Line[], electorate:
 
   const { subject } = opening;
   const totals = addUp(opening, electorate, standings);
-  const verdict = subject && decideList(subject, totals);
-  const ownVerdict = subject && decideList(subject, addUp(opening, electorate, ownStandings));
+  const verdict = subject && decideConsultation(subject, totals);
+  const ownVerdict = subject && decideConsultation(subject, addUp(opening, electorate, ownStandings));
   const conduct = {
     lines: countMarks(standings, corrected, opening),
     verdictByOwnLines: ownVerdict === verdict ? undefined : ownVerdict,
-    changedVoters: counted.filter(({ voter, line }) => !matchesLine(voter, line)).length,
+    changedVoters: counted.filter(({ voter, line }) => !matchesResponse(voter, line)).length,
   };
   return { totals, statuses: lines.map((line) => statuses.get(line) ?? 'replaced'), counted, conduct };
 }
@@ -191,7 +199,10 @@ export function areTotalsEqual(one: Count['totals'], other: Count['totals']): bo
 }
 
 /** Returns the verdict of a recorded vote. The totals must already have been validated. */
-export function decideList(subject: Subject, { entitled, answered, questions }: Count['totals']): MatterVerdict {
+export function decideConsultation(
+  subject: Subject,
+  { entitled, answered, questions }: Count['totals'],
+): MatterVerdict {
   const [favour = ZERO, against = ZERO, abstain = ZERO] = questions[0]?.options ?? [];
   const turnout = { total: entitled, valid: answered, blank: ZERO, invalid: ZERO };
   return readMatter(majorityOf(subject), { turnout, favour, against, abstain }, answered).verdict;

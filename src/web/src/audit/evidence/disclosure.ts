@@ -2,7 +2,7 @@
 import type { MatterVerdict } from '../outcome/matter.ts';
 import { equals, ZERO, type Weight } from '../outcome/weight.ts';
 import type { End, Opening } from './list.ts';
-import type { LineCounts } from './marks.ts';
+import type { ResponseCounts } from './marks.ts';
 import { ensure, type Sentences } from './sentences.ts';
 
 interface RollChanges {
@@ -28,7 +28,7 @@ export interface Disclosure {
   readonly verdictByOwnLines: MatterVerdict | undefined;
   readonly electorate: RollChanges & { readonly renamed: number; readonly numbersChanged: number };
   readonly earlier: EarlierChanges;
-  readonly lines: LineCounts;
+  readonly lines: ResponseCounts;
   readonly ending: 'early' | 'during_late_entry' | 'by_itself' | 'cancelled';
 }
 
@@ -45,7 +45,7 @@ export function readDisclosure(text: Sentences, opening: Opening, end: End): Dis
       numbersChanged: text.takeCount('有 # 户的手机号在发布以后由工作人员更改或补登。'),
     },
     earlier: readEarlierChanges(text),
-    lines: readLineCounts(text),
+    lines: readResponseCounts(text),
     ending: readEnding(text, opening, end),
   };
 }
@@ -81,7 +81,7 @@ function readEarlierChanges(text: Sentences): EarlierChanges {
   return { removed, added, numbers, isRollErased: false };
 }
 
-function readLineCounts(text: Sentences): LineCounts {
+function readResponseCounts(text: Sentences): ResponseCounts {
   const methodCounts = text.takeNumbers('答复的方式：手机 # 户；由工作人员登记的，上门 # 户、纸质 # 户、委托 # 户。');
   ensure(methodCounts);
   const [phone = 0, door = 0, paper = 0, mandate = 0] = methodCounts;

@@ -1,7 +1,7 @@
 /** Checks that the electorate is valid and matches the owner details recorded with each response. */
 import { equals, ZERO } from '../outcome/weight.ts';
-import type { ListEvidence } from './audit.ts';
-import { matchesLine, nameFlat } from './count.ts';
+import type { ConsultationEvidence } from './audit.ts';
+import { matchesResponse, nameFlat } from './count.ts';
 import type { Electorate, Line, Opening } from './list.ts';
 import { indexScope } from './opening.ts';
 
@@ -23,7 +23,7 @@ export function isPossibleElectorate({ voters, hasRoll, others }: Electorate, op
 }
 
 /** A response's owner details may differ from the electorate only if the roll changed during the consultation. */
-export function agreesWithLines(electorate: Electorate, list: ListEvidence): boolean {
+export function agreesWithResponses(electorate: Electorate, list: ConsultationEvidence): boolean {
   if (list.opening.purpose !== 'petition') {
     return list.disclosure?.electorate.rollVersions !== 0 || hasEverySigner(electorate, list);
   }
@@ -33,11 +33,11 @@ export function agreesWithLines(electorate: Electorate, list: ListEvidence): boo
   return electorate.hasRoll ? hasEverySigner(electorate, list) : list.conduct?.changedVoters === 0;
 }
 
-function hasEverySigner({ voters }: Electorate, { lines = [], end }: ListEvidence): boolean {
+function hasEverySigner({ voters }: Electorate, { lines = [], end }: ConsultationEvidence): boolean {
   const byFlats = new Map(voters.map((voter) => [JSON.stringify(voter.units), voter]));
   const hasSigner = (line: Line): boolean => {
     const voter = byFlats.get(JSON.stringify(line.units));
-    if (voter?.key !== line.voter || !matchesLine(voter, line)) return false;
+    if (voter?.key !== line.voter || !matchesResponse(voter, line)) return false;
     // A withdrawal from a petition has no holders.
     return line.holders.length === 0 || JSON.stringify(line.holders) === JSON.stringify(voter.holders);
   };

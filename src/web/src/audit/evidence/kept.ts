@@ -7,9 +7,9 @@ import { Fault } from '../../crypto/fault.ts';
 import { Note } from '../../crypto/log/note.ts';
 import type { DigestText } from '../json.ts';
 import { noteAsSent } from '../saved.ts';
-import type { Evidence, ListEvidence } from './audit.ts';
+import type { Evidence, ConsultationEvidence } from './audit.ts';
 import { judgeCheckpoint, type CheckpointOutcome } from './board.ts';
-import type { LineStatus } from './count.ts';
+import type { ResponseStatus } from './count.ts';
 import type { Line, Restore } from './list.ts';
 import {
   findLinkedNote,
@@ -34,7 +34,7 @@ export interface Judged extends Pick<KeptNote, 'kind' | 'number' | 'time'> {
   readonly outcome: KeptOutcome;
   /** The response that the receipt confirms, if its content is available. */
   readonly line?: Line | undefined;
-  readonly status?: LineStatus | undefined;
+  readonly status?: ResponseStatus | undefined;
 }
 
 export type EvidenceVerdict = 'valid' | 'invalid' | 'incomplete';
@@ -86,7 +86,7 @@ export function judgeReceipt(
 }
 
 /** Whether the evidence covers the receipt's consultation under a different ID. */
-function isRenamed(receipt: LineReceipt, { opening, hashes, lines }: ListEvidence): boolean {
+function isRenamed(receipt: LineReceipt, { opening, hashes, lines }: ConsultationEvidence): boolean {
   if (hashes.includes(hex(receipt.hash))) return true;
 
   // Recorded votes open at midnight, so two genuine openings can be identical apart from their IDs.
@@ -105,7 +105,7 @@ function isRenamed(receipt: LineReceipt, { opening, hashes, lines }: ListEvidenc
   return hex(original) === hex(receipt.opening);
 }
 
-function judgeKeptCheckpoint(kept: BoardCheckpoint, { board, stamps, madeAt }: Evidence): KeptOutcome {
+function checkSavedCheckpoint(kept: BoardCheckpoint, { board, stamps, madeAt }: Evidence): KeptOutcome {
   if (!board) return 'unrelated';
 
   const outcome = judgeCheckpoint(kept, board, madeAt);
@@ -121,7 +121,7 @@ export function judgeKeptNote(kept: KeptNote, evidence: Evidence): Judged {
   const fault = findSignatureFault(kept, key);
   if (fault) return conclude(fault);
 
-  if (kept.kind === 'checkpoint') return conclude(judgeKeptCheckpoint(kept, evidence));
+  if (kept.kind === 'checkpoint') return conclude(checkSavedCheckpoint(kept, evidence));
   if (list?.end.list !== kept.list) return conclude(list && isRenamed(kept, list) ? 'receipt_fork' : 'unrelated');
 
   const judged = conclude(judgeReceipt(kept, list.end.opening, list.hashes[number - 1], list.end.restores, list.lines));
@@ -131,7 +131,7 @@ export function judgeKeptNote(kept: KeptNote, evidence: Evidence): Judged {
 }
 
 /** Combines the outcomes for the saved notes into a verdict on an otherwise valid file. */
-export function weighOutcomes(kept: readonly Pick<Judged, 'outcome'>[]): EvidenceVerdict {
+export function combineOutcomes(kept: readonly Pick<Judged, 'outcome'>[]): EvidenceVerdict {
   const unconfirmed = kept.filter(({ outcome }) => outcome !== 'included');
   if (unconfirmed.length === 0) return 'valid';
   return unconfirmed.every(({ outcome }) => ['lost', 'newer', 'unrelated'].includes(outcome))

@@ -1,12 +1,12 @@
 /** Checks that the service could have accepted each response. */
-import type { ListEvidence } from './audit.ts';
+import type { ConsultationEvidence } from './audit.ts';
 import { nameFlat } from './count.ts';
 import type { End, Line, Opening } from './list.ts';
 import { isDirect } from './marks.ts';
 import { indexScope } from './opening.ts';
-import { isLineInTime } from './times.ts';
+import { isResponseOnTime } from './times.ts';
 
-export function findImpossibleLine({ opening, end, lines = [] }: ListEvidence): Line | undefined {
+export function findImpossibleResponse({ opening, end, lines = [] }: ConsultationEvidence): Line | undefined {
   const isInScope = indexScope(opening);
   const salts = new Set<string>();
 
@@ -16,7 +16,7 @@ export function findImpossibleLine({ opening, end, lines = [] }: ListEvidence): 
       line.area > 0 &&
       line.units.length > 0 &&
       line.units.every(isInScope) &&
-      isLineInTime(line, opening, end) &&
+      isResponseOnTime(line, opening, end) &&
       hasPossibleResponse(line, opening) &&
       hasPossibleSource(line, opening, end) &&
       hasPossibleProof(line) &&

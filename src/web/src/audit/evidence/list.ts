@@ -71,7 +71,7 @@ export const readWording = (bytes: Uint8Array) =>
     };
   });
 
-const LINE_FIELDS = [
+const RESPONSE_FIELDS = [
   'agent',
   'answers',
   'area',
@@ -97,7 +97,7 @@ const LINE_FIELDS = [
 export type Line = ReturnType<typeof readLine>;
 export const readLine = (bytes: Uint8Array) =>
   readCanonical(bytes, (reader) => {
-    const fields = reader.fields(LINE_FIELDS);
+    const fields = reader.fields(RESPONSE_FIELDS);
     return {
       number: wholeNumber(fields.number),
       salt: fields.salt.text(),
@@ -238,13 +238,13 @@ export const readElectorate = (bytes: Uint8Array) =>
     };
   });
 
-export interface LineHash {
+export interface ResponseHash {
   readonly number: number;
   readonly hash: DigestText;
 }
 
 /** Reads `list/hashes.txt`. */
-export const readHashes = (bytes: Uint8Array): LineHash[] =>
+export const readHashes = (bytes: Uint8Array): ResponseHash[] =>
   splitLines(bytes).map((line) => {
     const [, number, hash] = /^(0|[1-9]\d*) ([0-9a-f]{64})$/.exec(textOf(line) ?? '') ?? [];
     if (hash === undefined || !Number.isSafeInteger(Number(number))) throw new Fault('json', 'not a number and a hash');

@@ -19,7 +19,7 @@ export type Mark =
   | 'remembered';
 
 /** The number of counted responses per submission method, and of effective responses per flag. */
-export interface LineCounts extends Readonly<Record<Line['way'], number>> {
+export interface ResponseCounts extends Readonly<Record<Line['way'], number>> {
   readonly enteredLate: number;
   readonly ownReplaced: number;
   readonly enteredReplaced: number;
@@ -35,7 +35,7 @@ const hasSameAnswers = (one: Line, other: Line): boolean =>
   one.isWithdrawal === other.isWithdrawal && JSON.stringify(one.answers) === JSON.stringify(other.answers);
 
 /** Returns a signer's direct responses from an unchanged phone number, falling back to those that staff entered. */
-export function preferOwnLines(lines: readonly Line[]): Line[] {
+export function preferOwnResponses(lines: readonly Line[]): Line[] {
   const direct = lines.filter((line) => isDirect(line) && !line.sender?.isNumberChanged);
   return direct.length > 0 ? direct : lines.filter((line) => !isDirect(line));
 }
@@ -60,7 +60,7 @@ export function countMarks(
   standings: ReadonlyMap<number | string, Standing>,
   corrected: ReadonlySet<number | undefined>,
   opening: Opening,
-): LineCounts {
+): ResponseCounts {
   const all = [...standings].map(([signer, standing]) => ({
     line: standing.line,
     isVoter: typeof signer === 'number',

@@ -1,12 +1,12 @@
 /** Checks the result on the board against the signed tally ("The posted result" in docs/spec/evidence.md). */
 import { majorityOf } from '../outcome/law.ts';
 import { equals, minus, plus, squareMetres, type Weight } from '../outcome/weight.ts';
-import type { BoardEvidence, ListEvidence } from './audit.ts';
+import type { BoardEvidence, ConsultationEvidence } from './audit.ts';
 import { readDisclosure, type Disclosure } from './disclosure.ts';
 import { Refusal } from './fault.ts';
 import { END, LEAVES } from './files.ts';
 import type { Opening, Totals } from './list.ts';
-import type { LineCounts } from './marks.ts';
+import type { ResponseCounts } from './marks.ts';
 import { labelScope, listPlaceholders, SEVERAL, VOTE_OPTIONS, type Labels } from './opening.ts';
 import { ensure, Sentences, VERDICT_NAMES } from './sentences.ts';
 
@@ -25,14 +25,17 @@ const TAKE_DOWN_REMARK = new RegExp(
 );
 
 const formatWeight = ({ people, area }: Weight): string => `${people} 人、${squareMetres(area)} 平方米`;
-const countResponses = ({ phone, door, paper, mandate }: LineCounts): number => phone + door + paper + mandate;
+const countResponses = ({ phone, door, paper, mandate }: ResponseCounts): number => phone + door + paper + mandate;
 
 /** Whether each response belongs to exactly one voter. Responses that predate signing may refer to a later roll. */
-const hasOneRoll = ({ electorate }: Disclosure, { end }: ListEvidence): boolean =>
+const hasOneRoll = ({ electorate }: Disclosure, { end }: ConsultationEvidence): boolean =>
   electorate.rollVersions === 0 && end.joined === 0;
 
 /** Returns what the result discloses, unless its text was taken down. */
-export function checkResult({ leaves, leaf, entry }: BoardEvidence, list: ListEvidence): Disclosure | undefined {
+export function checkResult(
+  { leaves, leaf, entry }: BoardEvidence,
+  list: ConsultationEvidence,
+): Disclosure | undefined {
   const { opening, end } = list;
   const kind = end.totals?.verdict ? 'decision' : 'notice';
   const predatesSigning = leaves.some((item) => item.type === 'start' && leaf.number < item.next);
@@ -53,7 +56,7 @@ export function checkResult({ leaves, leaf, entry }: BoardEvidence, list: ListEv
 }
 
 function matchesWording(
-  { opening, wording }: ListEvidence,
+  { opening, wording }: ConsultationEvidence,
   title: string,
   questions: Labels['questions'] | undefined,
 ): boolean {
@@ -95,7 +98,7 @@ function readTotals(text: Sentences, opening: Opening, totals: Totals): Labels['
   return questions;
 }
 
-function readCircumstances(text: Sentences, list: ListEvidence, totals: Totals): Disclosure {
+function readCircumstances(text: Sentences, list: ConsultationEvidence, totals: Totals): Disclosure {
   const { opening, end, conduct } = list;
   ensure(text.take('以下情况由系统自动列出，每次都公布，供业主核对：'));
   const disclosure = readDisclosure(text, opening, end);
@@ -114,13 +117,13 @@ function readCircumstances(text: Sentences, list: ListEvidence, totals: Totals):
     ensure(answered < end.size && totals.lapsed === 0 && electorate.renamed === 0 && !verdictAsPublished);
   }
   if (conduct) {
-    ensure((Object.keys(lines) as (keyof LineCounts)[]).every((name) => lines[name] === conduct.lines[name]));
+    ensure((Object.keys(lines) as (keyof ResponseCounts)[]).every((name) => lines[name] === conduct.lines[name]));
     ensure(verdictByOwnLines === conduct.verdictByOwnLines);
   }
   return disclosure;
 }
 
-function readCancellation(text: Sentences, list: ListEvidence): Disclosure {
+function readCancellation(text: Sentences, list: ConsultationEvidence): Disclosure {
   ensure(text.take('这次记名表决已经取消，不产生决定。取消的理由见小区页面。'));
   const turnout = '取消时，# 位业主中有 # 位已经表决';
   const numbers =

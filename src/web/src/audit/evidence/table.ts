@@ -2,8 +2,8 @@
 import { textOf } from '../../crypto/bytes.ts';
 import { squareMetres } from '../outcome/weight.ts';
 import { labelExtent } from '../record/agenda.ts';
-import type { ListEvidence } from './audit.ts';
-import type { CountedLine } from './count.ts';
+import type { ConsultationEvidence } from './audit.ts';
+import type { CountedResponse } from './count.ts';
 import type { Line } from './list.ts';
 import type { Mark } from './marks.ts';
 import { labelQuestions, labelScope, listPlaceholders, type Labels } from './opening.ts';
@@ -62,7 +62,11 @@ class Rows {
   }
 }
 
-export function agreesWithCount(csv: Uint8Array, list: ListEvidence, counted: readonly CountedLine[]): boolean {
+export function agreesWithCount(
+  csv: Uint8Array,
+  list: ConsultationEvidence,
+  counted: readonly CountedResponse[],
+): boolean {
   const text = textOf(csv);
   if (!text?.startsWith(BYTE_ORDER_MARK)) return false;
 
@@ -82,7 +86,7 @@ export function agreesWithCount(csv: Uint8Array, list: ListEvidence, counted: re
 }
 
 /** Consumes the title and header rows. Without `labels`, any title and question text is accepted. */
-function takeHeader(rows: Rows, { opening, end }: ListEvidence, labels: Labels | undefined): boolean {
+function takeHeader(rows: Rows, { opening, end }: ConsultationEvidence, labels: Labels | undefined): boolean {
   const scope = opening.extent.length > 0 ? `（限${labelScope(opening)}业主）` : '';
   if (!rows.take(labels ? [`${end.estate} ${labels.title}${scope}`] : rows.peek(0, 1))) return false;
 
@@ -92,12 +96,17 @@ function takeHeader(rows: Rows, { opening, end }: ListEvidence, labels: Labels |
   return rows.take([...VOTER_HEADINGS, ...questions, '日期', '方式']);
 }
 
-function takeVoters(rows: Rows, counted: readonly CountedLine[], labels: Labels | undefined, offset: number): boolean {
+function takeVoters(
+  rows: Rows,
+  counted: readonly CountedResponse[],
+  labels: Labels | undefined,
+  offset: number,
+): boolean {
   const seen = new Map<string, string>();
 
   return counted.every(({ voter, line, marks }) => {
     const date = toLocalDate(line.signedAt, offset);
-    const choices = labels ? nameChoices(line, labels) : readChoices(rows, line, seen);
+    const choices = labels ? formatChoices(line, labels) : readChoices(rows, line, seen);
     if (date === undefined || !choices) return false;
 
     const flats = voter.units.map((unit) => labelExtent([unit]) + unit.room).join('、');
@@ -108,7 +117,7 @@ function takeVoters(rows: Rows, counted: readonly CountedLine[], labels: Labels 
   });
 }
 
-const nameChoices = ({ answers }: Line, { questions }: Labels): string[] =>
+const formatChoices = ({ answers }: Line, { questions }: Labels): string[] =>
   answers.map((chosen, question) => chosen.map((option) => questions[question]?.options[option]).join('；'));
 
 /** Reads the answers in the next row. The same answer must have the same label in every row. */

@@ -1,5 +1,5 @@
 /** Checks that an evidence file's timestamps and declared restores are consistent. */
-import type { BoardEvidence, ListEvidence } from './audit.ts';
+import type { BoardEvidence, ConsultationEvidence } from './audit.ts';
 import type { End, Line, Opening } from './list.ts';
 
 const HOUR = 3_600_000;
@@ -35,7 +35,7 @@ export function isPossibleEnd(opening: Opening, end: End): boolean {
   );
 }
 
-export function isLineInTime(line: Line, { opensAt, closesAt }: Opening, end: End): boolean {
+export function isResponseOnTime(line: Line, { opensAt, closesAt }: Opening, end: End): boolean {
   const { signedAt, recordedAt } = line;
   // Releases that predate signing had no deadline for late entry.
   const entryEndsAt = end.provedFrom > opensAt ? Infinity : closesAt + LATE_ENTRY;
@@ -49,7 +49,7 @@ export function isLineInTime(line: Line, { opensAt, closesAt }: Opening, end: En
   );
 }
 
-export function areRestoresPossible({ end, lines }: ListEvidence, board: BoardEvidence | undefined): boolean {
+export function areRestoresPossible({ end, lines }: ConsultationEvidence, board: BoardEvidence | undefined): boolean {
   const earlierLeaves = board?.leaves.slice(0, board.leaves.indexOf(board.leaf));
   const boardTimes = new Set(earlierLeaves?.filter(({ type }) => type === 'restore').map(({ at }) => at));
 

@@ -25,10 +25,10 @@ export function areTotalsPossible(
     return shape.allowsSeveral ? isWithin(choosers, sum) : equals(choosers, sum);
   };
   // After a roll change, one response can count for several voters.
-  const fewestLines = lapsed + (answered.people > 0n ? 1 : 0);
+  const minResponses = lapsed + (answered.people > 0n ? 1 : 0);
 
   return (
-    fewestLines <= lineCount &&
+    minResponses <= lineCount &&
     equals(sumOf([answered, silent]), entitled) &&
     isPossibleWeight(answered) &&
     // The totals of a petition without a roll are only its initiator's estimate.

@@ -26,7 +26,10 @@ defineSlots<{ default?(): unknown }>();
 
 const T = {
   title: said('收不到？', 'No code?'),
-  identity: said('先核对房号、姓名，写错就不发短信', 'Check the flat and name first: if either is wrong, no SMS is sent'),
+  identity: said(
+    '先核对房号、姓名，写错就不发短信',
+    'Check the flat and name first: if either is wrong, no SMS is sent',
+  ),
   phone: said('先核对上面的手机号', 'Check the number above first'),
   call: (name: string): Said => said(`打电话问${name}`, `Call ${name}`),
 };

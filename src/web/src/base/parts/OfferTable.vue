@@ -5,7 +5,7 @@
  */
 import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue';
 import { said } from '../../audit/said.ts';
-import { fitAbreast, listPoints, type Offer } from '../comparison.ts';
+import { fitSideBySide, listPoints, type Offer } from '../comparison.ts';
 import { langOf, say } from '../lang.ts';
 import { large } from '../size.ts';
 import '../styles/offers.css';
@@ -43,12 +43,12 @@ onBeforeUnmount(() => {
 watch(large, measure, { flush: 'post' });
 
 const hasColumns = computed(() =>
-  fitAbreast(
+  fitSideBySide(
     offers.map(({ name }) => name),
     width.value,
   ),
 );
-const isSideBySide = (texts: readonly string[]): boolean => hasColumns.value && fitAbreast(texts, width.value);
+const isSideBySide = (texts: readonly string[]): boolean => hasColumns.value && fitSideBySide(texts, width.value);
 const points = computed(() =>
   listPoints(columns, offers, shares).map((point) => ({ ...point, isSideBySide: isSideBySide(point.values.map(say)) })),
 );

@@ -2,7 +2,7 @@
 /** Says who took a text down, when and why, and who can still read it or has put it back. */
 import { said } from '../../audit/said.ts';
 import { say } from '../lang.ts';
-import { describePutBack, describeTakeDown, type TakeDownMark } from '../take-down.ts';
+import { describeRestoration, describeTakeDown, type TakeDownMark } from '../take-down.ts';
 
 defineProps<{ mark: TakeDownMark | undefined }>();
 const RETENTION_NOTE = said(
@@ -13,7 +13,7 @@ const RETENTION_NOTE = said(
 
 <template>
   <p v-if="mark?.put_back" class="small soft"
-    >{{ mark.undone ? say(describeTakeDown(mark)) : '' }}{{ say(describePutBack(mark.put_back)) }}</p
+    >{{ mark.undone ? say(describeTakeDown(mark)) : '' }}{{ say(describeRestoration(mark.put_back)) }}</p
   >
   <!-- Take-downs with no recorded role date from before originals were retained. -->
   <p v-if="mark && !mark.undone" :class="mark.scope === 'replaced' ? 'small soft' : 'panel warn'"

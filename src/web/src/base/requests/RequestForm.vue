@@ -18,7 +18,7 @@ import PrivacyNote from '../parts/PrivacyNote.vue';
 import ProblemNote from '../parts/ProblemNote.vue';
 import TextField from '../parts/TextField.vue';
 import { PAPER_MAY_SHOW } from '../secrecy.ts';
-import { isToldBySms } from '../sms-promise.ts';
+import { isNotifiedBySms } from '../sms-promise.ts';
 import { isForPaper, isPending, isRemote, type OwnRequest, type Way } from './request.ts';
 import RequestCard from './RequestCard.vue';
 import { saveTicket, loadSavedRequests, type SavedRequest } from './tickets.ts';
@@ -154,7 +154,7 @@ async function askAgain(): Promise<void> {
         :most="24"
         :wrong="wrong['phone']"
       />
-      <p v-if="isToldBySms('request') && !phone.trim().startsWith('+')" class="small">{{ say(W.toldBySms) }}</p>
+      <p v-if="isNotifiedBySms('request') && !phone.trim().startsWith('+')" class="small">{{ say(W.toldBySms) }}</p>
     </template>
     <FormProblem :problem="isBuildingMissing ? undefined : problem" />
     <PrivacyNote />

@@ -46,21 +46,21 @@ function formatDueTime(due: string): Said {
   return clock === '19:00' ? said('晚 7 点', '19:00') : { zh: `${clock} `, en: clock };
 }
 
-function nameCourier({ canvasser }: OwnRequest): Said {
+function describeCourier({ canvasser }: OwnRequest): Said {
   if (!canvasser) return said('工作人员', 'The staff');
   // Some account names already include the job title.
   const jobTitle = chineseOnly('楼栋长');
   return said(canvasser.includes(jobTitle) ? canvasser : jobTitle + canvasser, canvasser);
 }
 
-function nameContact({ contact_name: name, contact_phone: phone }: OwnRequest): Said {
+function describeContact({ contact_name: name, contact_phone: phone }: OwnRequest): Said {
   const contact = [name, phone].filter(Boolean).join(' ');
   return contact ? said(contact, contact) : said('工作人员', 'the staff');
 }
 
 function describePending(request: OwnRequest, due: string): Progress {
   if (Date.parse(due) <= serviceNow()) {
-    const contact = nameContact(request);
+    const contact = describeContact(request);
     const line = said(
       `过了约好的时间。还没办好的话，请打电话问${contact.zh}。`,
       `This is overdue. If you are still waiting, call ${contact.en}.`,
@@ -70,7 +70,7 @@ function describePending(request: OwnRequest, due: string): Progress {
 
   const when = formatDueDay(due);
   const clock = formatDueTime(due);
-  const courier = nameCourier(request);
+  const courier = describeCourier(request);
   if (isRemote(request.way) && request.state === 'waiting') {
     return {
       tag: said(`${when.zh}回电话`, `Call ${when.en}`),
@@ -88,7 +88,7 @@ function describePending(request: OwnRequest, due: string): Progress {
 
 function describeIssuedPaper(request: OwnRequest, issuedAt: string): Progress {
   const date = short(day(issuedAt));
-  const contact = nameContact(request);
+  const contact = describeContact(request);
   const next = request.voting_over
     ? OVER
     : said(
@@ -104,7 +104,7 @@ function describeIssuedPaper(request: OwnRequest, issuedAt: string): Progress {
 
 /** This text is the same whether or not a ballot was issued, so it must suggest neither success nor rejection. */
 function describeClosed(request: OwnRequest): Progress {
-  const contact = nameContact(request);
+  const contact = describeContact(request);
   const line = isForPaper(request.way)
     ? said(
         `选票已经发出，或者不用再发。还在等选票的，请打电话问${contact.zh}。`,

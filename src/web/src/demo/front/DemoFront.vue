@@ -9,7 +9,7 @@ import houses from '../../start/houses.svg?inline';
 import PublicLists from '../../start/PublicLists.vue';
 import { continueCandidacy } from '../candidacy.ts';
 import { RESTART, type Action } from '../guidance.ts';
-import { beAuditor, beChair, beOwner, openSlip, tour } from '../tour.ts';
+import { actAsAuditor, actAsChair, actAsOwner, openSlip, tour } from '../tour.ts';
 import { CANDIDACY_ACTIONS, T as DEMO } from '../words.ts';
 import CurrentVotes from './CurrentVotes.vue';
 import './front.css';
@@ -42,11 +42,11 @@ const voting = computed((): PartState => {
   if (stage === 'stopped') return { done: 0, action: RESTART };
   if (stage === 'result') {
     const hasVerified = remembered(DEMO_VERIFIED_KEY) === tour.progress?.poll;
-    return { done: hasVerified ? 3 : 2, action: { name: DEMO.toAuditor, take: beAuditor } };
+    return { done: hasVerified ? 3 : 2, action: { name: DEMO.toAuditor, take: actAsAuditor } };
   }
-  if (stage === 'closed' || hasVoted.value) return { done: 1, action: { name: DEMO.toChair, take: beChair } };
+  if (stage === 'closed' || hasVoted.value) return { done: 1, action: { name: DEMO.toChair, take: actAsChair } };
 
-  return { done: 0, action: { name: T.startVoting, take: () => (slip.value ? openSlip(slip.value) : beOwner()) } };
+  return { done: 0, action: { name: T.startVoting, take: () => (slip.value ? openSlip(slip.value) : actAsOwner()) } };
 });
 
 const suggestsCandidacy = computed(() => {

@@ -5,10 +5,10 @@ import { computed } from 'vue';
 import { chineseOnly } from '../../audit/said.ts';
 import type { Page } from '../../base/asked.ts';
 import {
-  ABOVE_VOTE,
+  OVER_APPROVED_AMOUNT,
   CORRECTED,
   KINDS,
-  nameItem,
+  getItemTitle,
   pollNoticeUrl,
   tagResult,
   TAKEN_DOWN,
@@ -76,7 +76,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
                 entry.title || say(TAKEN_DOWN)
               }}</RouterLink>
               <a v-else :href="pollNoticeUrl(entry)" target="_blank" rel="noopener" lang="zh-CN">{{
-                nameItem(entry)
+                getItemTitle(entry)
               }}</a>
               <small class="apart">{{
                 say(entry.id ? KINDS[entry.kind] : entry.poll_result ? KINDS.decision : T.pollNotice)
@@ -85,7 +85,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
               <span v-if="entry.relayed_by" class="apart"><RelayedTag :by="entry.relayed_by" /></span>
               <span v-if="entry.state === 'taken_down' && entry.title" class="tag apart">{{ say(TAKEN_DOWN) }}</span>
               <span v-if="entry.state === 'files_taken_down'" class="tag apart">{{ say(T.filesTakenDown) }}</span>
-              <span v-if="entry.above_vote" class="tag warn apart">{{ say(ABOVE_VOTE) }}</span>
+              <span v-if="entry.above_vote" class="tag warn apart">{{ say(OVER_APPROVED_AMOUNT) }}</span>
               <span v-if="entry.corrected" class="tag warn apart">{{ say(CORRECTED) }}</span>
             </div>
             <small class="apart keep">{{ say(day(entry.posted_at)) }}</small>

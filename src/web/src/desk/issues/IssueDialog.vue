@@ -11,7 +11,7 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { isToldBySms } from '../../base/sms-promise.ts';
+import { isNotifiedBySms } from '../../base/sms-promise.ts';
 import { formatIssueNumber, formatReplyAuthor, type PersonalDetail, type Party } from '../../estate/issues/issue.ts';
 import { PERSONAL_DETAILS, PARTIES, T as PUBLIC } from '../../estate/issues/words.ts';
 import { W as FORM } from '../../public/objections/words.ts';
@@ -276,7 +276,7 @@ function quoteResolution(resolution: string): void {
         }}</p>
         <FormProblem :problem="problem" />
         <p class="hint"
-          >{{ say(T.publishedAtOnce) }} {{ say(isToldBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p
+          >{{ say(T.publishedAtOnce) }} {{ say(isNotifiedBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p
         >
       </form>
     </div>

@@ -12,7 +12,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import OfflinePage from '../../base/parts/OfflinePage.vue';
 import { saveBytes } from '../../base/save.ts';
-import { BOARD_FORMAT, boardOf, fileOf, owedRound, type Colleague } from '../../trustee/board.ts';
+import { BOARD_FORMAT, boardOf, fileOf, findPendingRound, type Colleague } from '../../trustee/board.ts';
 import { STANDINGS } from '../../trustee/standings.ts';
 import { linkTo } from '../link.ts';
 import CopyButton from '../parts/CopyButton.vue';
@@ -56,7 +56,7 @@ const board = computed(() => boardFor(0));
 function findPendingTask(trustee: Colleague): Task | undefined {
   if (count?.stage === 'signing') return trustee.signature ? undefined : count.stage;
   if (count?.stage === 'decrypting') return trustee.shared ? undefined : count.stage;
-  return ([1, 2, 3] as const)[owedRound(board.value, trustee) - 1];
+  return ([1, 2, 3] as const)[findPendingRound(board.value, trustee) - 1];
 }
 
 const rows = computed(() =>

@@ -9,7 +9,7 @@ import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { describePutBack, describeTakeDown } from '../../base/take-down.ts';
+import { describeRestoration, describeTakeDown } from '../../base/take-down.ts';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -70,7 +70,7 @@ function resetAndReload(): void {
                 >{{ say(describeTakeDown(item.mark)) }}
                 {{ say(item.erase_at ? T.keptUntil(day(item.erase_at)) : T.noCopy) }}</p
               >
-              <p v-if="item.mark.put_back">{{ say(describePutBack(item.mark.put_back)) }}</p>
+              <p v-if="item.mark.put_back">{{ say(describeRestoration(item.mark.put_back)) }}</p>
             </div>
             <button v-if="item.erase_at" type="button" class="small-button" @click="selected = item">{{
               say(T.readOriginal)

@@ -11,7 +11,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import QrCode from '../../base/QrCode.vue';
 import { hasPublicAddress } from '../../base/service.ts';
-import { groupByStair, judgeDoor, needsCare, type Door } from '../../doors/doors.ts';
+import { groupByStair, getDoorStatus, needsFollowUp, type Door } from '../../doors/doors.ts';
 import VisitText from '../../doors/VisitText.vue';
 import { STATUSES } from '../../doors/words.ts';
 import { api, download, read } from '../client.ts';
@@ -47,7 +47,7 @@ const selectedStair = ref(0);
 const stairs = computed(() => groupByStair(doorsQuery.value?.doors ?? []));
 const stair = computed(() => stairs.value.find(([first]) => first.number === selectedStair.value));
 const rows = computed(
-  () => stair.value?.filter(({ visits }) => visits.length > 0) ?? doorsQuery.value?.doors.filter(needsCare) ?? [],
+  () => stair.value?.filter(({ visits }) => visits.length > 0) ?? doorsQuery.value?.doors.filter(needsFollowUp) ?? [],
 );
 defineExpose({
   reload: () => doorsQuery.again(),
@@ -144,7 +144,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
         </thead>
         <tbody>
           <tr v-for="door in rows" :key="door.number">
-            <th scope="row">{{ say(room(door)) }} <span class="tag">{{ say(STATUSES[judgeDoor(door)]) }}</span></th>
+            <th scope="row">{{ say(room(door)) }} <span class="tag">{{ say(STATUSES[getDoorStatus(door)]) }}</span></th>
             <td>
               <p v-for="visit in door.visits" :key="visit.id">
                 <VisitText :visit="visit" />
@@ -159,7 +159,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
                   }}</button
                 >
                 <button
-                  v-if="!hasEnded && roles.includes('chair') && judgeDoor(door) === 'conflict'"
+                  v-if="!hasEnded && roles.includes('chair') && getDoorStatus(door) === 'conflict'"
                   type="button"
                   class="small-button"
                   :disabled="sending"
@@ -173,7 +173,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
           </tr>
         </tbody>
       </table>
-      <p v-if="!hasEnded && rows.some((door) => judgeDoor(door) === 'wants_paper')" class="hint">{{
+      <p v-if="!hasEnded && rows.some((door) => getDoorStatus(door) === 'wants_paper')" class="hint">{{
         say(D.paperWay)
       }}</p>
     </section>

@@ -3,14 +3,14 @@
 import { ChevronRight } from 'lucide';
 import { said } from '../../audit/said.ts';
 import {
-  ABOVE_VOTE,
+  OVER_APPROVED_AMOUNT,
   CORRECTED,
   KINDS,
-  nameItem,
+  getItemTitle,
   pollNoticeUrl,
   tagResult,
   TAKEN_DOWN,
-  TYPED_RESULT,
+  MANUAL_RESULT,
   type BoardItem,
 } from '../../base/board.ts';
 import { day } from '../../base/figures.ts';
@@ -35,15 +35,15 @@ const isOfCancelledPoll = ({ poll }: BoardItem): boolean =>
   >
     <span class="grow">
       <span v-if="!line.title" class="soft">{{ say(TAKEN_DOWN) }}</span>
-      <span v-else lang="zh-CN">{{ nameItem(line) }}</span>
+      <span v-else lang="zh-CN">{{ getItemTitle(line) }}</span>
       <span class="soft below">
         {{ say(KINDS[line.poll_result ? 'decision' : line.kind]) }} ·
         <span class="keep">{{ say(day(line.posted_at)) }}</span>{{ ' ' }}
         <span v-if="line.origin === 'result'" class="tag good">{{ say(tagResult(line)) }}</span>
-        <span v-else-if="line.typed_result" class="tag">{{ say(TYPED_RESULT) }}</span>{{ ' ' }}
+        <span v-else-if="line.typed_result" class="tag">{{ say(MANUAL_RESULT) }}</span>{{ ' ' }}
         <span v-if="line.signer" lang="zh-CN">{{ line.signer }}</span>{{ ' ' }}
         <RelayedTag :by="line.relayed_by" />{{ ' ' }}
-        <span v-if="line.above_vote" class="tag warn">{{ say(ABOVE_VOTE) }}</span>{{ ' ' }}
+        <span v-if="line.above_vote" class="tag warn">{{ say(OVER_APPROVED_AMOUNT) }}</span>{{ ' ' }}
         <span v-if="isOfCancelledPoll(line)" class="tag warn">{{ say(CANCELLED) }}</span>{{ ' ' }}
         <span v-if="line.corrected" class="tag warn">{{ say(CORRECTED) }}</span>
       </span>

@@ -15,7 +15,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { isToldBySms } from '../../base/sms-promise.ts';
+import { isNotifiedBySms } from '../../base/sms-promise.ts';
 import '../../public/claims/claims.css';
 import { attachPhotos, cleanPhone, fileClaim, requestCode, requestPass } from '../../public/claims/claims.ts';
 import { W } from '../../public/claims/words.ts';
@@ -168,7 +168,7 @@ const fileWithoutCode = (): Promise<void> => send(() => submitRequest(key));
       </fieldset>
       <p class="small"
         >{{ say(T.checkedBy) }}<b v-if="dueDay">{{ say(T.due(dueDay)) }}</b>{{
-          say(isToldBySms('claim') ? T.bySms : T.withoutSms)
+          say(isNotifiedBySms('claim') ? T.bySms : T.withoutSms)
         }}</p
       >
       <RunningVoteNote :estate="estate" />

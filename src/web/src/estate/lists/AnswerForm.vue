@@ -9,7 +9,7 @@ import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { validateResponseInput, type ResponseInput } from './answers.ts';
 import type { NamedList } from './list.ts';
-import { submitLabel, T, warnOfSkippedQuestion } from './words.ts';
+import { submitLabel, T, describeSkippedQuestion } from './words.ts';
 
 const { list, input, name } = defineProps<{
   list: NamedList;
@@ -41,7 +41,7 @@ function submit(): void {
   if (!complaint.value) {
     if (!name || skippedIndex < 0 || skippedIndex === lastSkippedIndex) return emit('send');
     lastSkippedIndex = skippedIndex;
-    complaint.value = warnOfSkippedQuestion(skippedIndex + 1);
+    complaint.value = describeSkippedQuestion(skippedIndex + 1);
   }
   if (complaint.value !== T.tooLong) document.querySelectorAll('.question')[skippedIndex]?.scrollIntoView();
 }

@@ -24,7 +24,7 @@ import ListHead from './ListHead.vue';
 import ListWording from './ListWording.vue';
 import { findRespondent, requestMyResponse } from './own.ts';
 import TotalsPart from './TotalsPart.vue';
-import { ACTION_LABELS, describeRecorded, nameQuestion, T } from './words.ts';
+import { ACTION_LABELS, describeRecorded, getQuestionLabel, T } from './words.ts';
 
 const { list } = defineProps<{ list: NamedList; shares: Shares | null; estate: Estate }>();
 const emit = defineEmits<{ outdated: [] }>();
@@ -77,7 +77,7 @@ function changeOwner(): void {
 </script>
 
 <template>
-  <ListHead :list="list"><h1 ref="heading" tabindex="-1" lang="zh-CN">{{ nameQuestion(list) }}</h1></ListHead>
+  <ListHead :list="list"><h1 ref="heading" tabindex="-1" lang="zh-CN">{{ getQuestionLabel(list) }}</h1></ListHead>
   <RestoreNote v-if="isRunning(list)" :estate="estate" about="list" :since="list.published_at" />
   <p v-if="mine.waiting && takesPhoneAnswers(list)" class="soft" role="status">{{ say(W.waiting) }}</p>
   <component :is="showsQuestions ? AnswerForm : 'div'" v-else v-bind="showsQuestions ? formProps : { class: 'task' }">

@@ -31,7 +31,7 @@ import {
   ACTION_LABELS,
   describeLastDay,
   describeRecorded,
-  nameQuestion,
+  getQuestionLabel,
   withdrawLabel,
   paragraphLabel,
   T,
@@ -134,7 +134,7 @@ function startEditing(): void {
       <p v-if="line && mayAnswer" class="small soft">{{ say(describeLastDay(list)) }}</p>
     </div>
   </div>
-  <h1 v-else tabindex="-1" lang="zh-CN">{{ nameQuestion(list) }}</h1>
+  <h1 v-else tabindex="-1" lang="zh-CN">{{ getQuestionLabel(list) }}</h1>
   <AskedPart v-slot="{ value }" :asked="myResponse">
     <p v-if="value.left_out" class="panel warn" role="status">{{ say(T.leftOut) }}</p>
     <p v-if="value.line?.withdrawn" class="panel" role="status"

@@ -7,7 +7,7 @@ import { ChevronDown, Eye } from 'lucide';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import type { NamedList } from './list.ts';
-import { describeReaders, nameReaders, T } from './words.ts';
+import { describeReaders, getReadersLabel, T } from './words.ts';
 
 defineProps<{ list: NamedList; isBrief?: boolean }>();
 </script>
@@ -15,7 +15,9 @@ defineProps<{ list: NamedList; isBrief?: boolean }>();
 <template>
   <details v-if="isBrief" class="panel warn small list-readers">
     <summary class="is-warn"
-      ><AppIcon :icon="Eye" /><b class="grow">{{ say(nameReaders(list)) }}</b><AppIcon :icon="ChevronDown" /></summary
+      ><AppIcon :icon="Eye" /><b class="grow">{{ say(getReadersLabel(list)) }}</b><AppIcon
+        :icon="ChevronDown"
+      /></summary
     >
     <p>{{ say(describeReaders(list)) }}</p>
   </details>

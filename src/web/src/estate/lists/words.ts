@@ -198,7 +198,7 @@ const DO_YOU_AGREE = chineseOnly('，您同意吗？');
 /**
  * Returns a consultation's heading, in Chinese. An open recorded vote's title is turned into a question if necessary.
  */
-export const nameQuestion = ({ purpose, title, takes_lines }: NamedList): string =>
+export const getQuestionLabel = ({ purpose, title, takes_lines }: NamedList): string =>
   purpose === 'signed_vote' && takes_lines && !QUESTION_WORDS.some((word) => title.includes(word))
     ? `${title}${DO_YOU_AGREE}`
     : title;
@@ -230,7 +230,7 @@ export function describeLastDay({ closes_at }: NamedList): Said {
   return said(`${zh} 截止前还能改`, `You can change it until ${en}`);
 }
 
-export function nameReaders({ convener }: NamedList): Said {
+export function getReadersLabel({ convener }: NamedList): Said {
   const staff: Partial<Record<NamedList['convener'], Said>> = {
     owners_committee: said('业委会', 'the committee'),
     preparatory_group: said('筹备组', 'the preparatory group'),
@@ -283,7 +283,7 @@ export const listOptions = (options: readonly string[]): Said =>
 
 export const countOptions = (count: number): Said => said(`共 ${count} 个选项`, `${count} options`);
 
-export const warnOfSkippedQuestion = (number: number): Said =>
+export const describeSkippedQuestion = (number: number): Said =>
   said(
     `第 ${number} 题还没有选。不想答的话，请再点一次。`,
     `You have not answered question ${number}. Press again to skip it.`,
@@ -301,11 +301,11 @@ export const describeLapsedCount = (lines: number): Said =>
 const MAJORITIES = {
   ordinary: said(
     '通过的条件：参与的人数和面积都到三分之二，其中同意的人数和面积都过半。',
-    'To pass, two thirds must take part and more than half of them agree, by headcount and by area.',
+    'To pass, two thirds must take part and more than half of them agree, by number of owners and by area.',
   ),
   special: said(
     '通过的条件：参与的人数和面积都到三分之二，其中同意的人数和面积都到四分之三。',
-    'To pass, two thirds must take part and three quarters of them agree, by headcount and by area.',
+    'To pass, two thirds must take part and three quarters of them agree, by number of owners and by area.',
   ),
 };
 

@@ -29,13 +29,13 @@ const hasPolls = computed(() => openPolls.value.length + comingPolls.value.lengt
 const waiting = computed(() => (homeQuery.value ? listWaiting(homeQuery.value) : []));
 const done = computed(() => (homeQuery.value ? listDone(homeQuery.value) : []));
 
-function nameUnit({ address, purpose }: Home['units'][number]): string {
+function formatUnit({ address, purpose }: Home['units'][number]): string {
   const kind = purpose === 'parking' || purpose === 'storage' ? T[purpose] : undefined;
   return kind && !room(address).zh.includes(kind.zh) ? `${say(kind)} ${say(room(address))}` : say(room(address));
 }
 
 const countDone = (count: number): Said => said(`${count} 件，在下面`, `${count} below`);
-const nameCoOwners = (names: readonly string[]): Said =>
+const formatCoOwners = (names: readonly string[]): Said =>
   said(`共有人：${names.join('、')}`, `Co-owners: ${names.join(', ')}`);
 const describeCheck = (witness: string, { zh, en }: Said): Said =>
   said(`${zh}，${witness}当面核验`, `ID checked by ${witness} on ${en}`);
@@ -98,10 +98,10 @@ const describeChange = ({ zh, en }: Said): Said =>
     <div class="card things">
       <div v-for="(unit, index) in home.units" :key="index">
         <p class="row thing-name">
-          <b>{{ nameUnit(unit) }}</b>{{ ' ' }}
+          <b>{{ formatUnit(unit) }}</b>{{ ' ' }}
           <span>{{ say(area(unit.area)) }}</span>
         </p>
-        <p v-if="unit.co_owners.length > 0" class="soft">{{ say(nameCoOwners(unit.co_owners)) }}</p>
+        <p v-if="unit.co_owners.length > 0" class="soft">{{ say(formatCoOwners(unit.co_owners)) }}</p>
       </div>
     </div>
 

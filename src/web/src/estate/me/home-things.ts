@@ -7,7 +7,7 @@ import type { Estate } from '../estate.ts';
 import { describeOwnIssue, describeOwnObjection } from '../issues/own-things.ts';
 import { OWN } from '../issues/words.ts';
 import { PURPOSES } from '../lists/headline.ts';
-import { describeResponse, joinSaid, type HomeList } from '../votes/list-things.ts';
+import { describeResponse, joinPhrases, type HomeList } from '../votes/list-things.ts';
 import { toPollRows } from '../votes/states.ts';
 import { toCardRow as toRequestRow } from '../ways/thing.ts';
 import type { Home } from './home.ts';
@@ -64,7 +64,7 @@ function toResponseRow(list: HomeList): CardRow[] {
     {
       title: said(title, title),
       at: response.at,
-      lines: [joinSaid(PURPOSES[purpose], describeResponse(list, response)), ...remarks],
+      lines: [joinPhrases(PURPOSES[purpose], describeResponse(list, response)), ...remarks],
       action: response.has_receipt ? T.receipt : undefined,
       href: `${linkTo('lists', id)}/own`,
     },

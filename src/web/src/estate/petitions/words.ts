@@ -109,7 +109,10 @@ export const T = {
     '签在纸上或发起人手机上的，这里查不到，也撤不了；要撤回，请在递交以前找发起人去掉。',
     'You cannot view or withdraw a signature made on paper or on the initiator’s phone. Ask the initiator to remove it before submitting.',
   ),
-  mayWithdraw: said('发起人递交以前，随时可以撤回。', 'You can withdraw your signature until the petition is submitted.'),
+  mayWithdraw: said(
+    '发起人递交以前，随时可以撤回。',
+    'You can withdraw your signature until the petition is submitted.',
+  ),
   enteredByInitiator: said(
     '这是发起人登记的。如果您家没有人签过，请告诉街道。',
     'The initiator entered this. If nobody in your home signed, tell the subdistrict office.',
@@ -225,7 +228,10 @@ export const T = {
     '签名纸的原件请留好，递交时一起交给街道。',
     'Keep the signed sheet; it goes to the subdistrict office.',
   ),
-  ownerIsTold: said('名册上有手机的业主，会收到一条短信通知。', 'Owners whose phone number is on the roll are notified by SMS.'),
+  ownerIsTold: said(
+    '名册上有手机的业主，会收到一条短信通知。',
+    'Owners whose phone number is on the roll are notified by SMS.',
+  ),
   signatureMissing: said('请业主先在框里签名。', 'The owner has to sign in the box first.'),
   recordSignature: said('登记', 'Enter'),
   notEntered: said(

@@ -15,7 +15,7 @@ import { pictureOf } from '../../base/picture.ts';
 import QrCode from '../../base/QrCode.vue';
 import type { Receipt, ReceiptLine } from './receipt.ts';
 import './receipts.css';
-import { nameLine, nameNumber, nameReceipt, T } from './words.ts';
+import { getResponseLabel, formatEntryNumber, getReceiptTitle, T } from './words.ts';
 
 const { receipts, list, title, estateName, kind, isShown, hasEnded } = defineProps<{
   /** One or more receipts. They are verified only once, so change the component's `key` when they change. */
@@ -45,16 +45,16 @@ const chosen = computed(() => checked.value?.find(({ number }) => number === cho
 const lines = computed((): [string, ...string[]] => {
   if (!chosen.value) return [title];
   const { number, time, fingerprint } = chosen.value;
-  const recorded = [nameLine(number), ...(time === undefined ? [] : [moment(time)])].map(say).join(' · ');
+  const recorded = [getResponseLabel(number), ...(time === undefined ? [] : [moment(time)])].map(say).join(' · ');
   // The QR code contains no key, so the fingerprint is the only record of which key the page used.
-  return [title, `${estateName} · ${say(nameReceipt(kind))}`, recorded, say(T.fingerprint), fingerprint];
+  return [title, `${estateName} · ${say(getReceiptTitle(kind))}`, recorded, say(T.fingerprint), fingerprint];
 });
 const picture = computed(
   () => chosen.value && pictureOf(lines.value, chosen.value.link, [T.scanToCheck, T.noName].map(say).join(' · ')),
 );
 const fileName = computed(() => `yepiao-${list.slice(-8)}-${chosen.value?.number ?? 0}.png`);
 
-function handOverLine(): void {
+function passResponseToVerifier(): void {
   const line = receipts.find(({ number }) => number === chosen.value?.number)?.line;
   if (line !== undefined) remember(OWN_LINE_KEY, line);
 }
@@ -76,17 +76,20 @@ function showPicture(): void {
       <p v-if="value.some(({ isValid }) => !isValid)" class="panel bad" role="alert">{{ say(T.unsound) }}</p>
       <div v-if="chosen" class="stub">
         <p class="top">
-          <span class="small"><span lang="zh-CN">{{ estateName }}</span> · {{ say(nameReceipt(kind)) }}</span><br />
+          <span class="small"><span lang="zh-CN">{{ estateName }}</span> · {{ say(getReceiptTitle(kind)) }}</span><br />
           <b :lang="langOf(said(title, title))">{{ title }}</b>
         </p>
         <div class="recorded small">
-          <p><span class="soft">{{ say(T.entry) }}</span> <b>{{ say(nameNumber(chosen.number)) }}</b></p>
+          <p><span class="soft">{{ say(T.entry) }}</span> <b>{{ say(formatEntryNumber(chosen.number)) }}</b></p>
           <p v-if="chosen.time !== undefined"
             ><span class="soft">{{ say(T.time) }}</span> <b>{{ say(moment(chosen.time)) }}</b></p
           >
         </div>
         <div class="scan">
-          <QrCode :text="chosen.link" :label="[nameReceipt(kind), nameLine(chosen.number)].map(say).join(' ')" />
+          <QrCode
+            :text="chosen.link"
+            :label="[getReceiptTitle(kind), getResponseLabel(chosen.number)].map(say).join(' ')"
+          />
           <p class="small"><b>{{ say(T.scanToCheck) }}</b><br /><span class="soft">{{ say(T.noName) }}</span></p>
         </div>
       </div>
@@ -108,7 +111,7 @@ function showPicture(): void {
         }}</a
       >
       <p v-if="!(hasEnded && $slots['default'])"
-        ><a class="quiet" :href="chosen?.link" @click="handOverLine">{{ say(T.check) }}</a></p
+        ><a class="quiet" :href="chosen?.link" @click="passResponseToVerifier">{{ say(T.check) }}</a></p
       >
       <template v-if="value.length > 1">
         <p class="small soft">{{ say(T.choose) }}</p>
@@ -121,7 +124,7 @@ function showPicture(): void {
             :aria-pressed="number === chosen?.number"
             @click="chosenNumber = number"
             >{{
-              say(nameLine(number))
+              say(getResponseLabel(number))
             }}</button
           >
         </div>
@@ -130,7 +133,9 @@ function showPicture(): void {
   </section>
   <div v-if="$slots['default']" class="foot" :class="{ two: hasEnded ? chosen : picture }">
     <slot />
-    <a v-if="hasEnded && chosen" class="button main" :href="chosen.link" @click="handOverLine">{{ say(T.check) }}</a>
+    <a v-if="hasEnded && chosen" class="button main" :href="chosen.link" @click="passResponseToVerifier">{{
+      say(T.check)
+    }}</a>
     <a v-else-if="picture" class="button main" :href="picture" :download="fileName" @click="showPicture">{{
       say(T.save)
     }}</a>

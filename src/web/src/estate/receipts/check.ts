@@ -19,9 +19,9 @@ export function checkReceipt(
 
   try {
     const signed = openLineReceipt(note, parseKey(key));
-    const coversLine =
+    const coversResponse =
       line === undefined || (same(leafHash(utf8(line)), signed.hash) && isShown(JSON.parse(line) as ReceiptLine));
-    return { ...facts, time: signed.time, isValid: signed.list === list && signed.number === number && coversLine };
+    return { ...facts, time: signed.time, isValid: signed.list === list && signed.number === number && coversResponse };
   } catch (reason) {
     if (!(reason instanceof Fault)) throw reason;
     return { ...facts, time: undefined, isValid: false };

@@ -33,6 +33,6 @@ export const T = {
   choose: said('您家有几条记录，每条一张回执', 'Your home has several entries, each with a receipt'),
 } satisfies Record<string, Said>;
 
-export const nameLine = (number: number): Said => said(`第 ${number} 条记录`, `Entry ${number}`);
-export const nameNumber = (number: number): Said => said(`第 ${number} 条`, `No. ${number}`);
-export const nameReceipt = (kind: Said): Said => said(`${kind.zh}回执`, `${kind.en}: receipt`);
+export const getResponseLabel = (number: number): Said => said(`第 ${number} 条记录`, `Entry ${number}`);
+export const formatEntryNumber = (number: number): Said => said(`第 ${number} 条`, `No. ${number}`);
+export const getReceiptTitle = (kind: Said): Said => said(`${kind.zh}回执`, `${kind.en}: receipt`);

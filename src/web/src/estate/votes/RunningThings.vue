@@ -12,7 +12,7 @@ import { findHome } from '../me/home.ts';
 import type { CardRow } from '../me/thing.ts';
 import ThingRow from '../me/ThingRow.vue';
 import { loadLocalRequests } from '../ways/running.ts';
-import { toRequestThings } from '../ways/thing.ts';
+import { toRequestRows } from '../ways/thing.ts';
 import { toConsultationRow } from './list-things.ts';
 import { toPollRows } from './states.ts';
 
@@ -29,7 +29,7 @@ function listRows(isWanted: (list: NamedList) => boolean): CardRow[] {
 }
 
 const running = computed(() => [
-  ...toRequestThings(isFirstScreen ? [...(requestsQuery.value ?? []), ...(homeQuery.value?.requests ?? [])] : []),
+  ...toRequestRows(isFirstScreen ? [...(requestsQuery.value ?? []), ...(homeQuery.value?.requests ?? [])] : []),
   ...toPollRows(listOpenPolls(estate).slice(isFirstScreen ? 1 : 0)),
   ...listRows((list) => list.takes_lines),
   ...toPollRows(estate.polls.filter(({ state }) => state !== 'open')),

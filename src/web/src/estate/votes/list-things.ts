@@ -10,7 +10,7 @@ import type { CardRow } from '../me/thing.ts';
 export type HomeList = Schema<'HomeList'>;
 type HomeResponse = NonNullable<HomeList['response']>;
 
-export const joinSaid = (first: Said, second: Said): Said =>
+export const joinPhrases = (first: Said, second: Said): Said =>
   said(`${first.zh}，${second.zh}`, `${first.en} · ${second.en}`);
 
 export function describeResponse(
@@ -22,7 +22,7 @@ export function describeResponse(
   if (purpose === 'signed_vote') return said(`${zh}已表决`, `voted on ${en}`);
   if (purpose === 'comments') {
     const written = said(`提了 ${comments} 条意见`, `comments: ${comments}`);
-    return answered > 0 ? joinSaid(written, said(`${answered} 条已答复`, `answered: ${answered}`)) : written;
+    return answered > 0 ? joinPhrases(written, said(`${answered} 条已答复`, `answered: ${answered}`)) : written;
   }
   if (chosen.length === 0) return said(`${zh}已回答`, `answered on ${en}`);
   return shared
@@ -39,7 +39,7 @@ function describeProgress(list: NamedList): Said {
 export const toConsultationRow = (list: NamedList, own: HomeList | undefined): CardRow => ({
   title: said(list.title, list.title),
   lines: [
-    joinSaid(PURPOSES[list.purpose], describeProgress(list)),
+    joinPhrases(PURPOSES[list.purpose], describeProgress(list)),
     ...(own?.response ? [describeResponse(own, own.response)] : []),
     ...(list.extent.length > 0 && !own ? [describeAudience(list)] : []),
   ],

@@ -14,7 +14,7 @@ const linkToRequest = ({ way, poll }: OwnRequest): string =>
  * Returns one row per request screen, including completed requests. If a screen has several, a pending request takes
  * priority, then the latest.
  */
-export function toRequestThings(requests: readonly OwnRequest[]): CardRow[] {
+export function toRequestRows(requests: readonly OwnRequest[]): CardRow[] {
   const done = requests.filter((request) => !isPending(request) && !request.voting_over);
   const requestsByLink = new Map(
     [...done, ...requests.filter(isPending)].map((request) => [linkToRequest(request), request]),

@@ -11,7 +11,7 @@ import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { hasSms } from '../../base/service.ts';
-import { isToldBySms } from '../../base/sms-promise.ts';
+import { isNotifiedBySms } from '../../base/sms-promise.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
 import FormReceipt from '../parts/FormReceipt.vue';
 import { withSecret, type Kept } from '../parts/kept.ts';
@@ -109,7 +109,7 @@ const withdraw = (): Promise<void> =>
         <p v-if="value.state === 'open' && value.files.length === 0" class="panel warn small">{{
           say(W.lacksPhotos)
         }}</p>
-        <p v-if="value.state === 'open' && isToldBySms('claim')" class="small">{{ say(W.toldBySms) }}</p>
+        <p v-if="value.state === 'open' && isNotifiedBySms('claim')" class="small">{{ say(W.toldBySms) }}</p>
         <p v-if="value.is_phone_change && value.state !== 'rejected'" class="small">{{ say(W.phoneUse) }}</p>
         <p class="small soft"
           >{{ say(W.registered) }} {{ say(moment(value.created_at)) }} · {{ groupedSerial(value.number) }}</p

@@ -36,7 +36,7 @@ const kept = (): readonly Offered[] => [
 /** What only programs read. */
 const technical = (): readonly Offered[] => [
   ...(hasRecord()
-    ? [file('people.bel', '按人数的选票档案', 'Ballot archive by headcount (belenios-tool format)'), file('area.bel', '按面积的选票档案', 'Ballot archive by area')]
+    ? [file('people.bel', '按人数的选票档案', 'Ballot archive by number of owners (belenios-tool format)'), file('area.bel', '按面积的选票档案', 'Ballot archive by area')]
     : []),
   ...(hasPackage() ? [file('package.json', '公告的表决内容', 'The announced agenda')] : []),
   file('rules.toml', '表决规则原文', 'Voting rules'),
@@ -47,7 +47,7 @@ const technical = (): readonly Offered[] => [
         file('trustees.json', '钥匙保管人的公钥', 'Trustees’ public keys', 'opening/trustees.json'),
         ...(isPublic()
           ? [
-              file('people.json', '每张选票算 1 人', 'Ballot weights by headcount', 'opening/people.json'),
+              file('people.json', '每张选票算 1 人', 'Ballot weights by number of owners', 'opening/people.json'),
               file('area.json', '每张选票算多少面积', 'Ballot weights by area', 'opening/area.json'),
             ]
           : []),

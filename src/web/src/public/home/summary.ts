@@ -59,7 +59,7 @@ export async function loadSummary(poll: Poll): Promise<Summary> {
   const byArea = shortPercent(part.area, whole.area);
   return {
     ...verdictOf(certified.items.map((item) => outcomeOf(item, lot))),
-    turnout: said(`参与人数 ${byPeople}，面积 ${byArea}`, `Turnout ${byPeople} by headcount, ${byArea} by area`),
+    turnout: said(`参与人数 ${byPeople}，面积 ${byArea}`, `Turnout ${byPeople} by number of owners, ${byArea} by area`),
     items,
     unanswered:
       unansweredCount > 0

@@ -5,16 +5,16 @@ export const W = {
   each: said('对每位候选人分别投同意、反对或弃权。', 'For each candidate you vote for, against or abstain.'),
   electLaw: said(
     '当选：参加表决的业主中，人数过半数、面积过半数都同意。《民法典》第二百七十八条',
-    'A candidate needs the votes of more than half of those who take part, by headcount and by area. Civil Code, article 278',
+    'A candidate needs the votes of more than half of those who take part, by number of owners and by area. Civil Code, article 278',
   ),
   tooFew: said('过半数的候选人不足委员的最低人数，业主委员会就不能产生，要重新选举。', 'If too few candidates have that majority to form a committee, the election must be repeated.'),
   ordinary: said(
     '通过：参加表决的业主中，人数过半数、面积过半数都同意。《民法典》第二百七十八条',
-    'Passed if more than half of those that take part agree, by headcount and by area. Civil Code, article 278',
+    'Passed if more than half of those that take part agree, by number of owners and by area. Civil Code, article 278',
   ),
   special: said(
     '通过：参加表决的业主中，人数四分之三以上、面积四分之三以上都同意。《民法典》第二百七十八条',
-    'Passed if at least three quarters of those that take part agree, by headcount and by area. Civil Code, article 278',
+    'Passed if at least three quarters of those that take part agree, by number of owners and by area. Civil Code, article 278',
   ),
   oneOf: said('只选一个方案，也可以选“都不同意”或“弃权”。', 'Choose one offer, reject them all, or abstain.'),
   annexes: said('会议的附件', 'Meeting attachments'),
@@ -29,7 +29,7 @@ export const W = {
   paperOnly: said('这次只用纸质选票', 'paper ballots only in this poll'),
   participationLaw: said(
     '全体业主中，人数三分之二以上、面积三分之二以上参加，表决才有效。《民法典》第二百七十八条',
-    'Valid if at least two thirds of all owners take part, by headcount and by area. Civil Code, article 278',
+    'Valid if at least two thirds of all owners take part, by number of owners and by area. Civil Code, article 278',
   ),
   source: said('出处：', 'Source: '),
   assumed: said('没有查到明文规定，本次表决这样做。请向街道核实。', 'No written rule was found, so this setting is an assumption. Confirm it with the subdistrict office.'),
@@ -41,7 +41,7 @@ export const W = {
 export const participationWithin = (extent: Said): Said =>
   said(
     `这次只由${extent.zh}的业主表决。其中人数三分之二以上、面积三分之二以上参加，表决才有效。《民法典》第二百七十八条`,
-    `Only the owners of ${extent.en} vote. Valid if at least two thirds of them take part, by headcount and by area. Civil Code, article 278`,
+    `Only the owners of ${extent.en} vote. Valid if at least two thirds of them take part, by number of owners and by area. Civil Code, article 278`,
   );
 export const seatsSaid = (seats: number): Said => said(`应选 ${seats} 人`, `${seats} seats`);
 export const alternatesSaid = (alternates: number): Said => said(`候补最多 ${alternates} 人`, `alternates: ${alternates} at most`);
@@ -108,8 +108,8 @@ export const VALUES: Readonly<Record<string, Said>> = {
   none: said('没有', 'none'),
   up_to_seats: said('最多选应选人数', 'choose up to the number of seats'),
   each: said('对每人投同意、反对、弃权', 'for, against or abstain on each'),
-  people_then_area: said('先比人数，再比面积', 'by headcount, then by area'),
-  area_then_people: said('先比面积，再比人数', 'by area, then by headcount'),
+  people_then_area: said('先比人数，再比面积', 'by number of owners, then by area'),
+  area_then_people: said('先比面积，再比人数', 'by area, then by number of owners'),
   sum_of_ratios: said('两个比例相加', 'by the sum of both ratios'),
   revote: said('相同的人再选一次', 'a run-off between tied candidates'),
   lot: said('公开抽签', 'by a public lot'),
@@ -130,6 +130,6 @@ export const VALUES: Readonly<Record<string, Said>> = {
   witness: said('工作人员当面看证件', 'an ID check by staff'),
   official: said('官方实名认证', 'an official real-name service'),
   digits: said('证件号后四位（较弱）', 'the last four digits of the ID (weak)'),
-  people_and_area: said('参加人数和面积', 'turnout by headcount and area'),
+  people_and_area: said('参加人数和面积', 'turnout by number of owners and area'),
   nothing: said('不公布', 'nothing'),
 };

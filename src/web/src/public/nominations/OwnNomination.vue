@@ -11,7 +11,7 @@ import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import { hasSms } from '../../base/service.ts';
-import { isToldBySms } from '../../base/sms-promise.ts';
+import { isNotifiedBySms } from '../../base/sms-promise.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
 import { REMOVALS } from '../candidates/dropped.ts';
 import FormReceipt from '../parts/FormReceipt.vue';
@@ -102,7 +102,7 @@ const withdraw = (): Promise<void> =>
     <p v-if="poll.state === 'roll_published' && own.standing === 'in_review'" class="small">{{ say(W.notYetOpen) }}</p>
     <p v-if="own.stays_on_ballot">{{ say(W.stays) }}</p>
     <p v-if="own.standing === 'in_review' && own.id_checks_needed === 0" class="small"
-      >{{ isToldBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p
+      >{{ isNotifiedBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p
     >
     <p v-if="!hasReceipt" class="small soft">{{ groupedSerial(own.number) }}</p>
   </section>

@@ -4,7 +4,7 @@ import { said, type Said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
 import { loadIdentity } from '../../base/identity/identity.ts';
 import { useSession, type SignedInOwner } from '../../base/identity/session.ts';
-import { isToldBySms } from '../../base/sms-promise.ts';
+import { isNotifiedBySms } from '../../base/sms-promise.ts';
 import { readMobile } from './phone.ts';
 import { emptyStatement, readStatement, type Statement } from './statement.ts';
 
@@ -60,7 +60,7 @@ export const sendAs = (name: string): Said => said(`以${name}的名义提交`, 
 export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: Sender, { contact }: Statement): Said {
   const hasMobile = owner !== undefined || readMobile(contact) !== undefined;
   const sms =
-    hasMobile && isToldBySms(subject)
+    hasMobile && isNotifiedBySms(subject)
       ? said('有了答复，会发短信告诉您。', 'You will get an SMS when there is an answer.')
       : said('答复不会另外通知，请过几天再来看。', 'You will not be notified, so check back in a few days.');
 

@@ -7,7 +7,7 @@ import { area, people, shortPercent } from '../../base/figures.ts';
 import { langOf, say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
-import { describeChoice, describeOtherReading, findNeeded, listAnswers } from './choice.ts';
+import { describeChoice, describeOtherReading, findRequiredVotes, listAnswers } from './choice.ts';
 import OutcomeTag from './OutcomeTag.vue';
 import type { Choice } from './shape.ts';
 import { outcomeOf } from './verdict.ts';
@@ -15,7 +15,7 @@ import { W } from './words.ts';
 
 const { item } = defineProps<{ item: Choice; number: number }>();
 const whole = computed(() => item.readings.by_rule.took_part);
-const needed = computed(() => findNeeded(item));
+const needed = computed(() => findRequiredVotes(item));
 const unanswered = computed(() => whole.value.people - item.turnout.both.valid.people);
 const SIDES: readonly { side: 'people' | 'area'; words: (value: number) => Said }[] = [
   { side: 'people', words: people },

@@ -16,7 +16,7 @@ const T = {
   threeQuarters: said('人数和面积都要达到四分之三（竖线）', 'both bars have to reach the mark at three quarters'),
 };
 
-export function findNeeded({ majority, readings }: Choice): { rule: Said; people: Said; area: Said } {
+export function findRequiredVotes({ majority, readings }: Choice): { rule: Said; people: Said; area: Said } {
   const whole = readings.by_rule.took_part;
   if (majority !== 'special')
     return {
@@ -45,7 +45,7 @@ export interface AnswerRow {
   readonly standing: Said | undefined;
 }
 
-function standingOf({ majority, readings: { by_rule: reading } }: Choice, position: number): Said | undefined {
+function getOfferStatus({ majority, readings: { by_rule: reading } }: Choice, position: number): Said | undefined {
   const approval = reading.approvals[position];
   if (!approval || reading.verdict === 'too_few_took_part') return undefined;
   if (reading.winner === position) return T.chosen;
@@ -68,7 +68,7 @@ export function listAnswers(item: Choice): AnswerRow[] {
     mark: marks[position],
     isChosen: winner === position,
     goesOn: runOff.includes(position),
-    standing: standingOf(item, position),
+    standing: getOfferStatus(item, position),
   }));
 }
 

@@ -29,7 +29,12 @@ type Lot = Pick<Schema<'TieLot'>, 'order' | 'settled'> | null | undefined;
 
 export const hasSeat = ({ standing }: Ranked): boolean => standing === 'elected' || standing === 'drawn';
 
-function standingOf({ by_rule: reading }: Committee['readings'], position: number, name: string, lot: Lot): Standing {
+function getCandidateStatus(
+  { by_rule: reading }: Committee['readings'],
+  position: number,
+  name: string,
+  lot: Lot,
+): Standing {
   if (reading.verdict === 'too_few_took_part') return 'notElected';
   if (reading.elected.includes(position)) return reading.verdict === 'too_few_elected' ? 'unseated' : 'elected';
 
@@ -72,6 +77,6 @@ export function rankCandidates({ options, readings }: Committee, struck: readonl
     const rank =
       1 +
       sorted.findIndex(({ votes }) => votes.people === candidate.votes.people && votes.area === candidate.votes.area);
-    return { ...candidate, standing: standingOf(readings, candidate.position, candidate.name, lot), rank };
+    return { ...candidate, standing: getCandidateStatus(readings, candidate.position, candidate.name, lot), rank };
   });
 }

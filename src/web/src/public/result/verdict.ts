@@ -45,7 +45,7 @@ const MEANINGS: Readonly<Record<string, Said>> = {
   ),
   too_few_took_part: said(
     '参与的人数或面积不到三分之二，这一项不作数。',
-    'Less than two thirds took part, by headcount or by area, so no decision was made.',
+    'Less than two thirds took part, by number of owners or by area, so no decision was made.',
   ),
 };
 
@@ -56,7 +56,7 @@ const CHOICE_MEANINGS: Readonly<Record<string, Said>> = {
   ),
   rejected: said(
     '选“都不同意”的，人数和面积都过半。没有第二轮。',
-    'More than half, by headcount and by area, want none of the offers. There is no run-off.',
+    'More than half, by number of owners and by area, want none of the offers. There is no run-off.',
   ),
 };
 
@@ -144,10 +144,13 @@ const NO_QUORUM: Verdict = {
   headline: said('参与不足，没有形成有效决定', 'Too few took part: nothing is decided'),
   detail: said(
     '参与表决的人数和面积都要达到三分之二，这次没有达到。',
-    'Turnout must reach two thirds by headcount and by area. It fell short.',
+    'Turnout must reach two thirds by number of owners and by area. It fell short.',
   ),
 };
-const QUORUM = said('参与表决的人数和面积都达到三分之二。', 'At least two thirds took part, by headcount and by area.');
+const QUORUM = said(
+  '参与表决的人数和面积都达到三分之二。',
+  'At least two thirds took part, by number of owners and by area.',
+);
 
 export function verdictOf(outcomes: readonly Outcome[]): Verdict {
   const countItems = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict).length;

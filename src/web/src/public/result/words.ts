@@ -4,7 +4,7 @@ import { area, count } from '../../base/figures.ts';
 import type { Standing } from './ranking.ts';
 
 export const W = {
-  signedWords: said('下面是签了名的原文，其中的“当选”只指得票过半，这几位不就任。', 'In the signed text, “elected” only means that a candidate won a majority by headcount and by area. Nobody takes a seat.'),
+  signedWords: said('下面是签了名的原文，其中的“当选”只指得票过半，这几位不就任。', 'In the signed text, “elected” only means that a candidate won a majority by number of owners and by area. Nobody takes a seat.'),
   tookPart: said('参与', 'Turnout:'),
   people: said('人数', 'People'),
   area: said('面积', 'Area'),

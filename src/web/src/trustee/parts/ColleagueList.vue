@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
-import { owedRound, type Board, type Colleague } from '../board.ts';
+import { findPendingRound, type Board, type Colleague } from '../board.ts';
 import { STANDINGS } from '../standings.ts';
 import { isCounting, link, state, step } from '../state.ts';
 
@@ -30,7 +30,7 @@ const currentBoard = computed((): Board => {
       };
 });
 
-function standingOf(trustee: Colleague): { says: Said; owes?: true } {
+function getTrusteeStatus(trustee: Colleague): { says: Said; owes?: true } {
   const { count, progress } = state;
   if (trustee.shared) return { says: STANDINGS.shared };
   if (board.stage === 'opening' || board.stage === 'counted') return { says: STANDINGS.spared };
@@ -46,14 +46,14 @@ function standingOf(trustee: Colleague): { says: Said; owes?: true } {
   const owed =
     state.key?.place && progress?.item && trustee.member
       ? undefined
-      : ROUNDS[owedRound(currentBoard.value, trustee) - 1];
+      : ROUNDS[findPendingRound(currentBoard.value, trustee) - 1];
   return owed ? { says: owed, owes: true } : { says: STANDINGS.given };
 }
 
 const rows = computed(() =>
   currentBoard.value.trustees.map((trustee) => ({
     name: trustee.name + (trustee.place === board.place ? say(T.you) : ''),
-    ...standingOf(trustee),
+    ...getTrusteeStatus(trustee),
   })),
 );
 const waiting = computed(() => {

@@ -51,7 +51,7 @@ const exposure = computed(() =>
 );
 const CHECK_TURNOUT = said(
   '参加表决的人数和面积，应当和公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他保管人，或者街道、社区。',
-  'The turnout by headcount and by area should match the figures on the public page. If it does not, stop and ask the other trustees or the subdistrict office.',
+  'The turnout by number of owners and by area should match the figures on the public page. If it does not, stop and ask the other trustees or the subdistrict office.',
 );
 const GO_ON = said(
   '合计依法必须公布：人数和面积对得上，就可以往下做。请不要对外说哪一户是怎么投票的。',

@@ -11,7 +11,7 @@ import type { Tone } from '../sheet/sheet.ts';
 import FingerprintCard from './FingerprintCard.vue';
 import type { ReceiptStatus } from './service.ts';
 import VerdictBand from './VerdictBand.vue';
-import { describeKept, findTone, OUTCOMES } from './words.ts';
+import { describeSavedCopy, findTone, OUTCOMES } from './words.ts';
 
 const { status } = defineProps<{ status: ReceiptStatus }>();
 defineEmits<{ files: [files: File[]] }>();
@@ -55,7 +55,7 @@ const finding = computed((): { tone: Tone; headline: Said; label?: Said; text: S
   if (outcome === 'included' && status.isReplaced)
     return { tone: 'open', headline: T.replacedHeadline, text: T.replaced };
   return {
-    ...describeKept({ ...receipt, outcome }),
+    ...describeSavedCopy({ ...receipt, outcome }),
     tone: findTone(outcome),
     headline: outcome === 'included' ? T.genuine : OUTCOMES[outcome][0],
   };

@@ -1,7 +1,7 @@
 /** Builds the description of an evidence file for the screen and the printed report. */
-import type { BoardEvidence, Evidence, ListEvidence } from '../../audit/evidence/audit.ts';
+import type { BoardEvidence, Evidence, ConsultationEvidence } from '../../audit/evidence/audit.ts';
 import type { EvidenceFault } from '../../audit/evidence/fault.ts';
-import { weighOutcomes, type Judged } from '../../audit/evidence/kept.ts';
+import { combineOutcomes, type Judged } from '../../audit/evidence/kept.ts';
 import type { Opening } from '../../audit/evidence/list.ts';
 import { formatFingerprint } from '../../audit/evidence/notes.ts';
 import { majorityOf } from '../../audit/outcome/law.ts';
@@ -24,7 +24,7 @@ import {
 import { W } from '../words.ts';
 import type { AuditedEvidence } from '../work/messages.ts';
 import { listOtherVerdicts, listWarnings } from './warnings.ts';
-import { describeFault, describeKept, E, findTone, OUTCOMES } from './words.ts';
+import { describeFault, describeSavedCopy, E, findTone, OUTCOMES } from './words.ts';
 
 const PURPOSES: Readonly<Record<Opening['purpose'], Said>> = {
   opinion: said('意见调查', 'Survey'),
@@ -74,7 +74,7 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
   return [toPassedRow(said('公告', 'Post'), text)];
 }
 
-function listConsultationChecks({ hashes, lines, statuses, disclosure, end: { totals } }: ListEvidence): Row[] {
+function listConsultationChecks({ hashes, lines, statuses, disclosure, end: { totals } }: ConsultationEvidence): Row[] {
   const all = hashes.length;
   const seen = lines
     ? said(
@@ -127,7 +127,7 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
   ];
 }
 
-function listFigures({ opening: { subject }, wording, hasRoll, end: { totals } }: ListEvidence): Figure[] {
+function listFigures({ opening: { subject }, wording, hasRoll, end: { totals } }: ConsultationEvidence): Figure[] {
   if (!totals) return [];
   const { answered, entitled, questions, verdict } = totals;
   if (subject && verdict) {
@@ -168,7 +168,7 @@ function listFigures({ opening: { subject }, wording, hasRoll, end: { totals } }
   return [{ name: said('参加', 'Took part'), part: answered, whole: hasRoll ? entitled : undefined }, ...options];
 }
 
-function listConsultationNotes({ opening, wording, end }: ListEvidence): (Said | false)[] {
+function listConsultationNotes({ opening, wording, end }: ConsultationEvidence): (Said | false)[] {
   const proved = moment(end.provedFrom);
   return [
     end.totals !== undefined && SHARE_NOTES[opening.purpose],
@@ -368,7 +368,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
 
   const { evidence } = report;
   const { board, list } = evidence;
-  const tone = ({ valid: 'passed', invalid: 'failed', incomplete: 'open' } as const)[weighOutcomes(kept)];
+  const tone = ({ valid: 'passed', invalid: 'failed', incomplete: 'open' } as const)[combineOutcomes(kept)];
   const worst = kept.find(({ outcome }) => findTone(outcome) === tone && outcome !== 'included');
   const passed = list?.statuses
     ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees')
@@ -400,7 +400,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     warnings: list ? listWarnings(list) : [],
     caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that the content is true.'),
     checked: listChecks(evidence),
-    kept: kept.map((note) => describeKept(note, list?.wording, evidence.form === 'public')),
+    kept: kept.map((note) => describeSavedCopy(note, list?.wording, evidence.form === 'public')),
     result: list?.end.totals && {
       title: list.statuses
         ? S.recounted

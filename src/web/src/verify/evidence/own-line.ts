@@ -10,14 +10,14 @@ import { Fault } from '../../crypto/fault.ts';
 import { leafHash } from '../../crypto/log/merkle.ts';
 
 /** Reads the response and removes it from the tab's storage, because it contains a name and a choice. */
-export function takeOwnLine(): string | undefined {
+export function takeOwnResponse(): string | undefined {
   const text = remembered(OWN_LINE_KEY);
   forget(OWN_LINE_KEY);
   return text;
 }
 
 /** Adds the response only if its hash matches both the receipt and the file. */
-export function addOwnLine(judged: Judged, kept: KeptNote, text: string | undefined): Judged {
+export function addOwnResponse(judged: Judged, kept: KeptNote, text: string | undefined): Judged {
   if (text === undefined || kept.kind !== 'receipt' || judged.outcome !== 'included' || judged.line) return judged;
 
   const bytes = utf8(text);

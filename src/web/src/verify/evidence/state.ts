@@ -7,7 +7,7 @@ import { judgeKeptNote, readKeptNote, type KeptNote } from '../../audit/evidence
 import { putNoteInAddress, type EvidenceAddress } from '../address.ts';
 import type { AuditedEvidence } from '../work/messages.ts';
 import { describeEvidence, findOwnPage } from './describe.ts';
-import { addOwnLine, takeOwnLine } from './own-line.ts';
+import { addOwnResponse, takeOwnResponse } from './own-line.ts';
 import { readPictureCode } from './picture.ts';
 import { fetchReceiptStatus, type ReceiptStatus } from './service.ts';
 
@@ -19,11 +19,11 @@ export function useEvidence() {
   /** Response receipts and board checkpoints. The user may open these before the evidence file. */
   const notes = shallowRef<readonly KeptNote[]>([]);
   const receiptStatus = shallowRef<ReceiptStatus>();
-  const ownLine = takeOwnLine();
+  const ownLine = takeOwnResponse();
 
   const judged = computed(() => {
     const evidence = audited.value?.report.evidence;
-    return evidence ? notes.value.map((kept) => addOwnLine(judgeKeptNote(kept, evidence), kept, ownLine)) : [];
+    return evidence ? notes.value.map((kept) => addOwnResponse(judgeKeptNote(kept, evidence), kept, ownLine)) : [];
   });
 
   return {

@@ -1,5 +1,5 @@
 /** Warnings about a valid evidence file that could change how its result is interpreted. */
-import type { ListEvidence } from '../../audit/evidence/audit.ts';
+import type { ConsultationEvidence } from '../../audit/evidence/audit.ts';
 import type { Line } from '../../audit/evidence/list.ts';
 import type { MatterVerdict } from '../../audit/outcome/matter.ts';
 import { squareMetres } from '../../audit/outcome/weight.ts';
@@ -14,7 +14,7 @@ const VERDICT_NAMES: Readonly<Record<MatterVerdict, Said>> = {
 };
 
 /** The verdicts that the vote would have had without the staff's changes. */
-export function listOtherVerdicts({ conduct, disclosure }: ListEvidence): Said[] {
+export function listOtherVerdicts({ conduct, disclosure }: ConsultationEvidence): Said[] {
   const describe = (verdict: MatterVerdict | undefined, { zh, en }: Said): Said[] =>
     verdict
       ? [
@@ -40,7 +40,7 @@ export function listOtherVerdicts({ conduct, disclosure }: ListEvidence): Said[]
   ];
 }
 
-function describeResponses({ conduct, disclosure }: ListEvidence): Said[] {
+function describeResponses({ conduct, disclosure }: ConsultationEvidence): Said[] {
   const counts = (conduct ?? disclosure)?.lines;
   if (!counts) {
     return [
@@ -61,10 +61,7 @@ function describeResponses({ conduct, disclosure }: ListEvidence): Said[] {
       counts.ownReplaced,
       said('户的手机答复被工作人员的登记取代。', 'Phone responses that staff replaced'),
     ),
-    ...describeCount(
-      counts.enteredReplaced,
-      said('户的登记后来被工作人员改过。', 'Entries that staff changed later'),
-    ),
+    ...describeCount(counts.enteredReplaced, said('户的登记后来被工作人员改过。', 'Entries that staff changed later')),
     ...describeCount(counts.enteredLate, said('户是截止以后补录的。', 'Responses entered after the deadline')),
     ...describeCount(
       counts.fromChangedNumbers,
@@ -77,7 +74,7 @@ function describeResponses({ conduct, disclosure }: ListEvidence): Said[] {
   ];
 }
 
-function describeSignatures({ lines = [], statuses, hasRoll }: ListEvidence): Said[] {
+function describeSignatures({ lines = [], statuses, hasRoll }: ConsultationEvidence): Said[] {
   const signatures = lines.filter((_, index) => statuses?.[index] === 'counts');
   const count = (matches: (line: Line) => boolean | undefined): number => signatures.filter(matches).length;
   const all = signatures.length;
@@ -104,7 +101,7 @@ function describeSignatures({ lines = [], statuses, hasRoll }: ListEvidence): Sa
   ];
 }
 
-function describeDisclosure({ disclosure }: ListEvidence): Said[] {
+function describeDisclosure({ disclosure }: ConsultationEvidence): Said[] {
   if (!disclosure) return [];
   const { removed, added } = disclosure.electorate;
   const { earlier } = disclosure;
@@ -129,7 +126,7 @@ function describeDisclosure({ disclosure }: ListEvidence): Said[] {
   return warnings;
 }
 
-function describeRestores({ end: { restores } }: ListEvidence): Said[] {
+function describeRestores({ end: { restores } }: ConsultationEvidence): Said[] {
   if (restores.length === 0) return [];
   return [
     said(
@@ -139,13 +136,13 @@ function describeRestores({ end: { restores } }: ListEvidence): Said[] {
   ];
 }
 
-export function listWarnings(list: ListEvidence): Said[] {
+export function listWarnings(list: ConsultationEvidence): Said[] {
   const { opening, end, conduct, hashes } = list;
   if (!end.totals) return describeRestores(list);
 
   const isPetition = opening.purpose === 'petition';
   const isCutShort = !isPetition && end.endedAt < opening.closesAt;
-  const withoutOwnLine = Number(end.totals.answered.people) - hashes.length;
+  const withoutOwnResponse = Number(end.totals.answered.people) - hashes.length;
   return [
     ...listOtherVerdicts(list),
     ...(isPetition ? describeSignatures(list) : describeResponses(list)),
@@ -158,14 +155,16 @@ export function listWarnings(list: ListEvidence): Said[] {
       ),
     ),
     ...describeCount(
-      withoutOwnLine,
+      withoutOwnResponse,
       said('人没有单独的答复却被计入，请查名册的更正。', 'Voters counted without a response of their own'),
     ),
     ...describeCount(
       end.totals.lapsed,
       said('人答复以后不在名册上了，没有计入。', 'Responses not counted because the owner left the roll'),
     ),
-    ...(isCutShort ? [said('工作人员在截止时间以前就结束了。', 'Staff closed the consultation before the deadline.')] : []),
+    ...(isCutShort
+      ? [said('工作人员在截止时间以前就结束了。', 'Staff closed the consultation before the deadline.')]
+      : []),
     ...describeRestores(list),
   ];
 }

@@ -1,5 +1,5 @@
 /** Messages for evidence file errors and for checks of saved receipts and checkpoints. */
-import type { LineStatus } from '../../audit/evidence/count.ts';
+import type { ResponseStatus } from '../../audit/evidence/count.ts';
 import type { EvidenceCheck, EvidenceFault } from '../../audit/evidence/fault.ts';
 import type { Judged, KeptOutcome } from '../../audit/evidence/kept.ts';
 import type { Line, Wording } from '../../audit/evidence/list.ts';
@@ -169,7 +169,7 @@ export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
   ],
 };
 
-const STATUSES: Readonly<Record<LineStatus, Said>> = {
+const STATUSES: Readonly<Record<ResponseStatus, Said>> = {
   counts: said('已计入。', 'It counts.'),
   replaced: said(
     '没有计入：以同一位业主的另一条为准。',
@@ -196,7 +196,7 @@ const REPORTED_AS_CURRENT = said(
 export const findTone = (outcome: KeptOutcome): Tone =>
   outcome === 'included' ? 'passed' : ['lost', 'newer', 'unrelated'].includes(outcome) ? 'open' : 'failed';
 
-function describeLine({ units, names, answers, comment }: Line, wording: Wording | undefined): Said {
+function describeResponse({ units, names, answers, comment }: Line, wording: Wording | undefined): Said {
   const chosen = answers.flatMap((options, question) =>
     options.map((option) => wording?.questions[question]?.options[option] ?? `#${option + 1}`),
   );
@@ -208,7 +208,7 @@ function describeLine({ units, names, answers, comment }: Line, wording: Wording
   );
 }
 
-export function describeKept(
+export function describeSavedCopy(
   { kind, number, time, outcome, line, status }: Judged,
   wording?: Wording,
   isPublic = false,
@@ -228,7 +228,7 @@ export function describeKept(
         ? said(`${when.zh} 记下。`, `Recorded on ${when.en}.`)
         : said(`${when.zh} 签的。`, `Signed on ${when.en}.`),
       OUTCOMES[outcome][1],
-      line && describeLine(line, wording),
+      line && describeResponse(line, wording),
       status && STATUSES[status],
       isPublic && line?.isWithdrawal === true && STATUSES.withdrawal,
       isPublic && line !== undefined && REPORTED_AS_CURRENT,

@@ -12,7 +12,7 @@ import type { Audited } from '../work/messages.ts';
 const { opened, file } = defineProps<{ opened: Audited; file: string }>();
 
 /** Formats the number of trustees, followed by any names they provided. */
-function nameTrustees(names: readonly (string | undefined)[]): string {
+function formatTrusteeNames(names: readonly (string | undefined)[]): string {
   const all = say(said(`${names.length} 位`, String(names.length)));
   if (names.every((name) => name === undefined)) return all;
   return `${all}：${names.map((name) => name ?? say(W.unnamed)).join(say(said('、', ', ')))}`;
@@ -28,7 +28,7 @@ const facts = computed(() => {
     [said('第一轮的编号', 'First round'), opened.kind === 'record' ? opened.report.follows : undefined],
     [W.fingerprint, election?.phi],
     [W.rules, rules && say(said(`${shown(rules.name)}（${rules.id}）`, `${shown(rules.name)} (${rules.id})`))],
-    [W.trustees, trustees.length > 0 ? nameTrustees(trustees) : undefined],
+    [W.trustees, trustees.length > 0 ? formatTrusteeNames(trustees) : undefined],
     [W.stage, say(stageOf(opened))],
   ];
   return all.flatMap(([label, fact]) => (fact === undefined ? [] : [{ label, fact }]));

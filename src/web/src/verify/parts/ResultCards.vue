@@ -35,12 +35,15 @@ const matters = computed(() =>
 const describeSeats = (seats: number): Said =>
   said(
     `应选 ${seats} 人，人数和面积都要过半（竖线）`,
-    `${seats} seats; a candidate needs a majority by headcount and by area (marked by the line)`,
+    `${seats} seats; a candidate needs a majority by number of owners and by area (marked by the line)`,
   );
 const describeMajority = (isSpecial: boolean): Said =>
   isSpecial
-    ? said('人数和面积都要达到四分之三（竖线）', 'Needs three quarters by headcount and by area (marked by the line)')
-    : said('人数和面积都要过半（竖线）', 'Needs more than half by headcount and by area (marked by the line)');
+    ? said(
+        '人数和面积都要达到四分之三（竖线）',
+        'Needs three quarters by number of owners and by area (marked by the line)',
+      )
+    : said('人数和面积都要过半（竖线）', 'Needs more than half by number of owners and by area (marked by the line)');
 </script>
 
 <template>
