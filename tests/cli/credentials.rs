@@ -242,7 +242,7 @@ fn a_passphrase_that_others_can_read_or_guess_is_refused() {
 /// A voter list with a false URL would produce slips that leak their credentials. It is therefore
 /// checked against the posted notice, which the service cannot alter.
 #[test]
-fn slips_require_confirming_the_url_on_the_notice() {
+fn printing_slips_requires_confirming_the_url_on_the_notice() {
     let workspace = Workspace::new();
     let shown = |output: &Output| String::from_utf8(output.stdout.clone()).unwrap();
     for (notice, code, why) in [

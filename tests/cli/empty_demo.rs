@@ -84,7 +84,7 @@ fn vote_as_json(link: &str) -> (Option<i32>, Value) {
 }
 
 #[test]
-fn shortcut_names_what_is_missing_and_then_finishes_a_poll_without_candidates() {
+fn demo_shortcut_reports_missing_steps_and_then_finishes_a_poll_without_candidates() {
     let demo = EmptyDemo::start();
     let communities = demo.call("v1/communities", &Value::Null);
     let community = format!("v1/communities/{}", text(&communities, "/items/0/id"));

@@ -309,7 +309,7 @@ fn any_number_of_seats_can_be_filled() {
 }
 
 #[test]
-fn simulate_has_defaults_and_prints_only_its_files_to_a_script() {
+fn simulate_has_defaults_and_prints_only_file_names_when_piped() {
     let folder = tempfile::tempdir().unwrap();
     let help = yepiao(folder.path(), &["simulate", "-h", "--lang", "en"]).stdout;
     assert!(String::from_utf8(help).unwrap().contains("simulate [OPTIONS]\n"));

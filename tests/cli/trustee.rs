@@ -446,7 +446,7 @@ fn quorum_of_trustees_decrypts_the_tally() {
 }
 
 #[test]
-fn a_trustee_asked_for_a_second_statement_refuses() {
+fn a_trustee_refuses_to_sign_a_second_statement() {
     let workspace = workspace_after_voting();
     let refused = "1.key: this key has already signed another statement for this poll";
     workspace.sign(FIRST, "1.key", "1.sig").assert_success();
@@ -492,7 +492,7 @@ fn key_stays_locked_if_signing_is_interrupted() {
 /// An attacker could get two tallies decrypted by showing trustees different records. The key must
 /// therefore stay unlocked and unused until the digits are compared.
 #[test]
-fn nothing_is_signed_before_the_digits_were_compared() {
+fn nothing_is_signed_before_the_check_digits_are_compared() {
     let workspace = workspace_after_voting();
     let before = workspace.read("1.key");
     let sign = |more: &[&str]| {

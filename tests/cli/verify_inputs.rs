@@ -104,7 +104,7 @@ fn a_certificate_or_checkpoint_alone_gets_advice_and_no_verdict() {
 
 #[cfg(feature = "service")]
 #[test]
-fn the_record_of_a_url_is_downloaded_without_revealing_the_fragment() {
+fn the_record_is_downloaded_from_a_url_without_revealing_the_fragment() {
     use std::io::{BufRead as _, BufReader, Write as _};
 
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();

@@ -281,7 +281,7 @@ fn certificates_of_other_ceremonies_members_and_keys_are_refused() {
 
 /// The signatures are valid, so only the mathematical checks can detect these.
 #[test]
-fn detects_false_messages_with_valid_signatures() {
+fn detects_invalid_messages_with_valid_signatures() {
     let honest = Honest::run(3, 2, "liar");
     let checked = honest.checked();
     let liar = checked.participant(&honest.members[1]).unwrap();

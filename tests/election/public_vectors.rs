@@ -330,7 +330,7 @@ impl Ours {
 
 /// Format errors do not depend on the algorithm, so they can be reproduced in our documents.
 #[test]
-fn faults_from_the_vectors_give_the_same_result_in_our_documents() {
+fn faulty_documents_get_the_result_that_the_vectors_specify() {
     let file = read::<JwsFile>("wycheproof-json_web_signature.json");
     let ours = Ours::new();
     let deviates = |case: &JwsCase| DEVIATIONS.iter().any(|(id, _)| *id == case.tc_id);

@@ -576,7 +576,7 @@ checks! {
 const ELSEWHERE: &[&str] = &["dkey", "polynomial_keys", "vinput_keys", "voutput_keys"];
 
 #[test]
-fn every_value_is_tested() {
+fn every_value_in_the_test_vectors_is_covered() {
     let vectors = Vectors::read();
     CHECKS.iter().for_each(|check| check(&vectors));
     let used_keys = vectors.used_keys.into_inner();

@@ -81,7 +81,7 @@ fn a_release_build_follows_its_target_folder_and_requires_the_web_app() {
 }
 
 #[test]
-fn a_build_of_the_service_for_windows_says_what_to_do() {
+fn building_the_service_for_windows_fails_with_advice() {
     let folder = make_package();
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args([

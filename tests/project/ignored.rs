@@ -32,7 +32,7 @@ fn collect_reasons(path: &Path, reasons: &mut Vec<String>) {
 }
 
 #[test]
-fn every_ignored_test_is_run_by_a_level_or_by_hand() {
+fn every_ignored_test_belongs_to_a_test_level_or_is_run_manually() {
     let mut reasons = Vec::new();
     for folder in ["crates", "src", "tests"] {
         collect_reasons(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut reasons);

@@ -513,7 +513,7 @@ fn read_sources() -> Vec<(String, String)> {
 
 /// A rule about a path that is gone would pass whatever the code does.
 #[test]
-fn the_rules_name_paths_that_exist() {
+fn every_path_in_the_import_rules_exists() {
     let files = read_sources();
     let exists = |start: &str| files.iter().any(|(name, _)| name.starts_with(start));
 

@@ -69,7 +69,7 @@ fn find_retired_words<'w>(path: &str, line: &str, words: &'w [String]) -> Vec<&'
 }
 
 #[test]
-fn retired_words_do_not_come_back() {
+fn deprecated_terms_are_not_used() {
     let words = retired();
     let mut paths = Vec::new();
     let mut found = Vec::new();

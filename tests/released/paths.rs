@@ -229,7 +229,7 @@ const PROBLEM_TABLES: [&str; 2] =
     ["crates/api/src/http/problem.rs", "crates/flows/src/base/refusal.rs"];
 
 #[test]
-fn every_problem_keeps_its_status_and_code() {
+fn every_error_type_keeps_its_status_and_code() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let sources =
         PROBLEM_TABLES.map(|file| std::fs::read_to_string(root.join(file)).unwrap()).concat();

@@ -242,7 +242,7 @@ fn refused_fields(old: &Api<'_>, new: &Api<'_>) -> BTreeSet<String> {
 }
 
 #[test]
-fn requests_accept_the_fields_that_responses_gained() {
+fn requests_accept_fields_added_to_responses_since_a_release() {
     let current = Api::new(&CURRENT_DOCUMENT);
     let mut refused = BTreeSet::new();
     for document in RELEASED_DOCUMENTS.iter() {
@@ -294,7 +294,7 @@ fn refused_after_adding_to(schemas: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn finds_new_fields_on_the_same_route_nested_and_on_other_routes() {
+fn detects_new_response_fields_including_nested_ones_and_those_on_other_routes() {
     assert_eq!(refused_after_adding_to(&["Page"]), ["NewPage refuses `extra` of Page"]);
     assert_eq!(refused_after_adding_to(&["Part"]), ["NewPart refuses `extra` of Part"]);
     assert_eq!(refused_after_adding_to(&["Person"]), ["NewForm refuses `extra` of Form"]);

@@ -50,7 +50,7 @@ fn fixing_or_excluding_rows_resolves_their_review() {
 }
 
 #[test]
-fn a_fix_is_checked_like_the_file() {
+fn a_manual_fix_is_validated_like_an_imported_row() {
     let after = decided(
         &rows(),
         &[fix(2, Field::IdNumber, "990104194702218135"), confirm(4, Code::AreaImplausible)],

@@ -102,7 +102,7 @@ fn reads_all_roll_sheets_but_skips_statistics_and_hidden_ones() {
 }
 
 #[test]
-fn lines_hidden_by_a_filter_keep_their_vote() {
+fn rows_hidden_by_a_filter_are_still_imported() {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
     for (line, cells) in (0_u32..).zip(lines(&[
@@ -119,7 +119,7 @@ fn lines_hidden_by_a_filter_keep_their_vote() {
 }
 
 #[test]
-fn formulas_give_their_last_value() {
+fn formulas_are_read_as_their_cached_value() {
     let mut book = Workbook::new();
     let sheet = book.add_worksheet();
     for (line, cells) in (0_u32..).zip(lines(&[row("1", "1", "101", "", "张三", ZHANG)])) {

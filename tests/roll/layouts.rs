@@ -321,7 +321,7 @@ fn a_villa_needs_no_room_number() {
 }
 
 #[test]
-fn parking_is_found_under_any_heading_or_asked_about() {
+fn parking_is_recognised_under_any_heading_or_flagged_for_review() {
     for heading in ["专有部分类型", "专有部分用途", "单元类型", "楼栋类别", "业主类型", "备注"]
     {
         let preview = preview_file(&sketch(&format!(

@@ -280,7 +280,7 @@ fn a_seller_is_not_treated_as_a_co_owner_of_joint_buyers() {
 }
 
 #[test]
-fn remarks_about_a_couple_and_a_buyer_make_nobody_a_tenant() {
+fn remarks_about_a_couple_and_a_buyer_are_not_mistaken_for_a_tenancy() {
     let preview = preview_sketch(
         "楼栋,房号,面积,业主,身份证,备注; 1,101,80,@张; 1,101,80,@李,新业主; 1,102,70,@王,夫妻",
     );

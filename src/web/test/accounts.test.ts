@@ -49,14 +49,14 @@ it('a final cost above the approved amount is accepted once confirmed', () => {
   });
 });
 
-it('earlier accounts need not continue the latest ones, and other entries need only a valid period', () => {
+it('only newer accounts must continue from the latest ones, and other entries need only a valid period', () => {
   expect(listErrors({ from: '2024-01-01', until: '2024-12-31', opening: 0 })).toEqual([]);
   expect(listErrors({ kind: 'contract', from: '2027-01-02', until: '2027-01-01', annexes: [] })).toEqual([
     'period/until',
   ]);
 });
 
-it('a title names the months of its period', () => {
+it('the title includes the months of the accounting period', () => {
   const titles = [
     namePeriod('2026-01-01', '2026-06-30'),
     namePeriod('2025-10-01', '2026-03-31'),

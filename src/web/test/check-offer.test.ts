@@ -5,7 +5,7 @@ vi.stubGlobal('navigator', { language: 'zh-CN' });
 vi.stubGlobal('document', { documentElement: {} });
 const { nameWitnesses } = await import('../src/base/identity/check/offer.ts');
 
-it('does not send an owner back to a barred witness', () => {
+it('does not refer an owner to a witness who is not allowed to verify them', () => {
   const offer = { witnesses: ['刘敏', '陈志远'] };
 
   expect(nameWitnesses(offer).zh).toBe('刘敏或陈志远');

@@ -32,24 +32,24 @@ async function renderBoth(
   return pages;
 }
 
-it('names the sender of a code', async () => {
+it('shows who the SMS code will come from', async () => {
   const pages = await renderBoth(import('../src/vote/parts/SentPart.vue'), { phone: '138****0000', wait: 0 });
   expect(pages.map((page) => page.includes('【速通互联验证码】'))).toEqual([false, true]);
 });
 
-it('offers the owner no reminder', async () => {
+it('does not offer owners a reminder when the provider sends only codes', async () => {
   const pages = await renderBoth(import('../src/vote/parts/ReminderPart.vue'));
   expect(pages.map((page) => page.includes('提醒我'))).toEqual([true, false]);
 });
 
-it('tells the staff what to do instead', async () => {
+it('suggests an alternative to staff when the provider sends only codes', async () => {
   const pages = await renderBoth(import('../src/desk/parts/CodesOnlyNote.vue'), {
     instead: said('请上门。', 'Visit them.'),
   });
   expect(pages.map((page) => page.includes('只能发验证码。请上门。'))).toEqual([false, true]);
 });
 
-it('promises no reminder or code, and tells the chair, when there is no provider', async () => {
+it('promises no reminder or code, and tells the chair, when there is no SMS provider', async () => {
   const { service } = await import('../src/base/service.ts');
   const reminder = await import('../src/vote/parts/ReminderPart.vue');
   const office = await import('../src/desk/office/words.ts');

@@ -61,7 +61,7 @@ describe('the next step', () => {
     expect(findNextStep(DRAFT, ['chair'], notice, [notice, step]).step).toBeUndefined();
   });
 
-  it('tells users who cannot take it to wait, and says whose turn it is', () => {
+  it('tells users without permission to wait, and says who must act', () => {
     const step = createTask('publish_roll', { poll: 'p', step: 'publish_roll', mine: false });
     const next = findNextStep(DRAFT, ['member'], undefined, [step]);
     expect([next.isWait, next.step, next.lines.map(({ zh }) => zh)]).toEqual([

@@ -112,7 +112,7 @@ describe('the staff console menu', () => {
     for (const path of ['term', 'meetings', 'messages']) expect(listTabs('open')).not.toContain(`/c/c1/${path}`);
   });
 
-  it('shows a hidden tab when a task leads there', () => {
+  it('shows a hidden tab when a task links to it', () => {
     const view: Viewpoint = { ...CHAIR, lacksCommittee: true };
     const tasks = [createTask('finish_count', { screen: 'result', of_poll: true, poll: 'p1' })];
 

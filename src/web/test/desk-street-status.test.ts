@@ -42,7 +42,7 @@ it('links to the poll that needs attention, even if the row shows another', () =
   expect(describeRow({ tasks: [objections] })).toMatchObject({ tone: 'warn', line: { to: '/c/c1/p/old/objections' } });
 });
 
-it('reports a quorum only when both people and area reach two thirds', () => {
+it('reports a quorum only when both the voter count and the floor area reach two thirds', () => {
   const tagOf = (people: number, area: number): string =>
     describeRow({ poll: { ...POLL, took_part: { people, area } } }).tag.zh;
   expect([tagOf(6, 600), tagOf(6, 599), tagOf(5, 600)]).toEqual(['已到三分之二', '正常', '正常']);

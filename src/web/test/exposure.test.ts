@@ -27,7 +27,7 @@ function countByBruteForce(areas: readonly bigint[], { areMarks, options, empty 
   }).length;
 }
 
-it('the count matches brute force, and a smaller budget never raises it', () => {
+it('the count of exposed voters matches brute force, and never rises with a smaller search budget', () => {
   let seed = 1;
   const randomBelow = (bound: number): number => (seed = (seed * 48_271) % 2_147_483_647) % bound;
   const seen = new Set<string>();

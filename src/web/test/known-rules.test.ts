@@ -24,7 +24,7 @@ it.each(FILES)('the values and sources of %s are in Chinese', (file) => {
   expect(foreign).toEqual([]);
 });
 
-it('a source is a sentence or an article', () => {
+it('each rule’s source is either a sentence or a legal citation', () => {
   const sources = (file: string, keys: string[]): string[] =>
     keys.flatMap((key) =>
       readRules(file)

@@ -13,7 +13,7 @@ import { vectorPath, vectors } from './support.ts';
 const { file, notice } = vectors<{ file: string; notice: string }>('losses-v1.json');
 const [loss] = readLosses(utf8(file)) as [Loss];
 
-it('a loss matches only the notice that contains its digest', () => {
+it('a declared data loss matches only the notice that contains its digest', () => {
   expect(loss).toMatchObject({ index: 12, kept: 10, size: 15 });
   expect(says(utf8(notice), loss)).toBe(true);
   for (const other of [
@@ -26,7 +26,7 @@ it('a loss matches only the notice that contains its digest', () => {
   expect(() => readLosses(utf8(` ${file}`))).toThrow();
 });
 
-it('a loss accounts only for signatures over the lost part of the log', () => {
+it('a declared data loss explains only signatures over the lost part of the log', () => {
   expect([9, 10, 14, 15].map((index) => explainsEntry(loss, index))).toEqual([false, true, true, false]);
   const head = (size: number, root: string) => explainsHead(loss, { origin: '', size, root: fromHex(root) as Digest });
   const other = '00'.repeat(32);

@@ -288,7 +288,7 @@ describe('a key file', () => {
     );
   });
 
-  it('cannot sign in a browser without storage until the locked file has been loaded again', async () => {
+  it('cannot sign in a browser without storage until its locked copy is loaded', async () => {
     vi.stubGlobal('localStorage', undefined);
     let locked: Uint8Array = new Uint8Array();
     const key = await open(single);

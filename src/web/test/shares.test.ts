@@ -47,7 +47,7 @@ describe('shares of an amount', () => {
   });
 });
 
-it('writes fen as yuan', () => {
+it('formats an amount in fen as yuan', () => {
   expect([0, 7, 262_007, 100_000_000].map((fen) => money(fen).zh)).toEqual([
     '0.00 元',
     '0.07 元',

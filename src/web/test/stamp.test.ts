@@ -17,7 +17,7 @@ it('parses OpenSSL timestamp responses, or refuses them with a specific error', 
   for (const sample of refused) expect(openStamp(decode(sample.reply), digest), sample.name).toBe(sample.fault);
 });
 
-it('accepts a timestamp only for a record’s opening or certificate', () => {
+it('accepts a timestamp only for a record’s opening document or certificate', () => {
   const checkStampFor = (file: string) =>
     holdStamp(decode(reply), 'opening.tsr', { digests: new Map([[file, digest]]) });
   expect(checkStampFor('opening.json')).toMatchObject({

@@ -63,7 +63,7 @@ it('parses ballot marks and refuses ambiguous input', () => {
   expect(readMarks(MATTER, '12')).toBe('unreadable');
 });
 
-it('adds people and areas for each question', () => {
+it('sums the voter counts and floor areas for each question', () => {
   const [first, second, matter] = addPapers(
     [committee(2, 'each'), MATTER],
     [
@@ -97,7 +97,7 @@ it('treats empty totals as zero and reports invalid ones', () => {
   expect([totals[0]?.valid, totals[0]?.blank, unreadable]).toEqual([weight(2, 14_010), weight(0, 0), ['/0/options/1']]);
 });
 
-it('ranks stairwells by whichever is short of the quorum, people or area', () => {
+it('ranks stairwells by voter count or floor area, whichever is below the quorum', () => {
   const stair = (building: string, people: number, area: number) => ({
     building,
     stair: '',

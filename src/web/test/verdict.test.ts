@@ -58,7 +58,7 @@ describe('the verdict', () => {
     expect(outcomeOf(decided('tied'), lot)).toMatchObject({ verdict: 'complete', elected: 2 });
   });
 
-  it('seats nobody if no committee was formed', () => {
+  it('fills no seats if no committee was formed', () => {
     expect(outcomeOf(decided('too_few_elected'))).toMatchObject({ elected: 0 });
   });
 });

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{ANY_PORT, FirstRun, expect_failure};
 
 #[test]
-fn the_tour_never_hands_out_the_slip_from_the_terminal() {
+fn the_tour_never_hands_out_the_slip_printed_in_the_terminal() {
     let folder = tempfile::tempdir().unwrap();
     let demo = FirstRun::shared().start_copy(folder.path(), ANY_PORT);
     let take_slip = || demo.post("api/demo/slips", &Value::Null).1["url"].take();

@@ -282,7 +282,7 @@ fn saved_files_are_checked_against_the_record() {
 }
 
 #[test]
-fn checks_every_receipt_and_does_not_report_another_polls_as_forged() {
+fn a_receipt_from_another_poll_is_not_reported_as_forged() {
     let world = World::new();
     let honest = Scenario::honest(&world);
     let receipt = |index: usize| {

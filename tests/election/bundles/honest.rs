@@ -87,7 +87,7 @@ fn same_poll_produces_an_identical_record() {
 }
 
 #[test]
-fn accepts_single_trustee_if_the_opening_allows_it() {
+fn accepts_single_trustee_if_the_opening_document_allows_it() {
     let world = World::with(Setup { decryptors: Decryptors::One, ..Setup::default() });
     assert_eq!(Scenario::honest(&world).build().failed_checks(), Vec::<String>::new());
 }

@@ -282,7 +282,7 @@ fn saved_checkpoint_reveals_a_truncated_log() {
 }
 
 #[test]
-fn rejects_missing_or_moved_annex_line() {
+fn rejects_missing_or_moved_annex_file_entry() {
     let world = World::new();
     let with = |change: fn(&mut Vec<Line>)| {
         let mut scenario = Scenario::honest(&world);

@@ -89,7 +89,7 @@ fn lost_ballot_receipts_must_be_genuine_logged_and_unique() {
 }
 
 #[test]
-fn loss_does_not_explain_a_receipt_issued_after_voting_resumed() {
+fn a_declared_loss_does_not_cover_receipts_issued_after_voting_resumed() {
     let world = World::new();
     let mut record = Scenario::honest(&world).build().audit();
     let index = record.ballots[0].index;

@@ -106,7 +106,7 @@ fn rejects_changed_announcement() {
 }
 
 #[test]
-fn rejects_opening_that_is_invalid_or_not_bound_to_the_election() {
+fn rejects_an_opening_document_that_is_invalid_or_not_bound_to_the_election() {
     let unnamed =
         Setup { election: |election| election.credential_authority = None, ..Setup::default() };
     assert_eq!(failed_checks(unnamed), ["opening"]);
@@ -125,7 +125,7 @@ fn rejects_opening_that_is_invalid_or_not_bound_to_the_election() {
 }
 
 #[test]
-fn rejects_changed_opening() {
+fn rejects_changed_opening_document() {
     let world = World::new();
     let bundle = Scenario::honest(&world).build().with(files::OPENING, |opening| {
         *opening = String::from_utf8(opening.clone())
@@ -137,7 +137,7 @@ fn rejects_changed_opening() {
 }
 
 #[test]
-fn rejects_weights_that_differ_from_the_opening() {
+fn rejects_weights_that_differ_from_the_opening_document() {
     let world = World::new();
     // Double one voter's weight and reduce another's, so that the sum is unchanged.
     let mut areas = AREAS;

@@ -72,7 +72,7 @@ fn result(e: &mut [Event], to: &str) {
 }
 
 #[test]
-fn false_sums_are_refused() {
+fn rejects_incorrect_encrypted_totals() {
     use Check::{BallotCopies, EncryptedTally, TallySize};
     use Kind::{Heavy, Mixed, Plain};
     const ADD_VOTES: fn(&mut Vec<Vec<Ciphertext>>) = |sums| {
@@ -217,7 +217,7 @@ fn false_sums_are_refused() {
 }
 
 #[test]
-fn false_shares_are_refused() {
+fn rejects_incorrect_partial_decryptions() {
     use Check::{Quorum, Shares};
     use Kind::{Blank, Joint, Mixed, Plain};
     run_cases(&[
@@ -492,7 +492,7 @@ fn forged_factor(phi: &str, x: &Scalar, alpha: &Point, a: Scalar, b: Scalar) -> 
 }
 
 #[test]
-fn false_results_are_refused() {
+fn rejects_incorrect_results() {
     use Check::Result;
     use Kind::{Heavy, Plain};
     // In the correct result, voters 0 and 1 chose the third candidate and voter 2 the second. On

@@ -222,7 +222,7 @@ fn office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_th
     district_staff.get(&at("")).problem(404, "not_found");
 }
 
-fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server) {
+fn the_overview_shows_which_communities_need_help_and_every_list_is_paginated(server: &Server) {
     let operator = server.operator();
     let street = create(&operator, "street", "湖滨街道", None);
     let mut staff = server.accept_invitation(&invite(&operator, &street));
@@ -398,5 +398,5 @@ fn the_overview_shows_who_needs_help_and_every_list_is_paginated(server: &Server
 
 stories!(
     office_staff_are_invited_once_for_all_communities_and_chairs_cannot_manage_them,
-    the_overview_shows_who_needs_help_and_every_list_is_paginated
+    the_overview_shows_which_communities_need_help_and_every_list_is_paginated
 );

@@ -18,7 +18,7 @@ fn task_count(reader: &Person<'_>, kind: &str) -> Option<Value> {
         .map(|task_count| task_count["count"].clone())
 }
 
-fn the_supervisor_is_warned_of_many_logged_accesses_in_one_day(server: &Server) {
+fn the_supervisor_is_warned_when_staff_view_personal_data_often_in_one_day(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let [chair, member, supervisor] =
@@ -93,6 +93,6 @@ fn the_supervisor_is_warned_of_accounts_still_active_after_their_term(server: &S
 }
 
 stories!(
-    the_supervisor_is_warned_of_many_logged_accesses_in_one_day,
+    the_supervisor_is_warned_when_staff_view_personal_data_often_in_one_day,
     the_supervisor_is_warned_of_accounts_still_active_after_their_term
 );

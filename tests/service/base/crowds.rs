@@ -150,7 +150,7 @@ fn a_flood_of_objections_does_not_block_disputing_a_ballot() {
 }
 
 #[test]
-fn the_issue_limit_applies_per_community() {
+fn the_limit_on_reported_issues_applies_per_community() {
     let server = Server::on_sqlite();
     let operator = server.operator();
     let [flooded, other] = ["湖光小区", "东风小区"].map(|name| {
@@ -175,7 +175,7 @@ fn the_issue_limit_applies_per_community() {
 }
 
 #[test]
-fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
+fn stalled_uploads_do_not_block_staff_or_other_ip_addresses() {
     let server = Server::spawn_with(None, &["--proxies", "1"]);
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
@@ -204,7 +204,7 @@ fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
 
 #[test]
 #[ignore = "tests scale"]
-fn large_uploads_are_queued_until_the_address_reaches_its_quota() {
+fn large_uploads_are_queued_until_the_ip_address_reaches_its_quota() {
     let server = Server::spawn(None);
     let open = Open::new(&server, 6);
     let teller = open.poll.appoints("teller");

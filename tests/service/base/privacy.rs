@@ -28,7 +28,7 @@ pub(crate) fn has_code(text: &str, code: &str) -> bool {
 }
 
 #[test]
-fn a_code_is_distinguished_from_similar_digits() {
+fn the_leak_check_distinguishes_an_sms_code_from_similar_digits() {
     for text in [r#"{"code":"123456"}"#, "验证码123456，", "?code=123456&", "it is 123456."] {
         assert!(has_code(text, "123456"), "{text}");
     }

@@ -199,7 +199,7 @@ fn doctor_accepts_an_audit_log_that_grows_during_the_check() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn two_concurrent_requests_with_one_key_get_the_same_response() {
+fn two_concurrent_requests_with_one_idempotency_key_get_the_same_response() {
     let server = Server::on_postgres();
     let operator = server.operator();
     let community = operator.create_community("湖光小区");

@@ -67,7 +67,7 @@ fn body_errors_name_the_field_and_what_was_expected(server: &Server) {
     );
 }
 
-fn body_errors_reach_into_agenda_items(server: &Server) {
+fn body_errors_identify_fields_inside_agenda_items(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
@@ -138,7 +138,7 @@ fn every_problem_type_resolves_to_its_description(server: &Server) {
 
 stories!(
     body_errors_name_the_field_and_what_was_expected,
-    body_errors_reach_into_agenda_items,
+    body_errors_identify_fields_inside_agenda_items,
     query_and_header_errors_say_what_to_send,
     every_problem_type_resolves_to_its_description,
 );

@@ -158,7 +158,7 @@ fn rename(person: &Person<'_>, name: &str) {
     person.put(path, &person.get(path).etag(), &json!({ "name": name })).ok(200);
 }
 
-fn a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days(server: &Server) {
+fn renaming_the_chair_does_not_avoid_the_thirty_day_recall_restrictions(server: &Server) {
     let mut working = Working::new(server, 900);
     let unlinked = working.operator.add_staff(&working.estate.community, "chair");
     rename(&unlinked, "老王");
@@ -333,7 +333,7 @@ fn a_sitting_member_cannot_win_a_vacant_seat(server: &Server) {
     election.accept(&nominees[1]);
 }
 
-fn a_candidate_on_the_staff_is_recognised_by_seat_even_with_another_phone_number(server: &Server) {
+fn a_staff_member_is_recognised_as_a_candidate_despite_a_different_phone_number(server: &Server) {
     let (estate, election) = open_nominations(server, "renewal", &[]);
     let director = server.accept_invitation(&estate.invite(&election.chair, "张三"));
     let sent = election.request_code("101", "张三").ok(202);
@@ -383,12 +383,12 @@ fn a_candidate_on_the_staff_is_recognised_by_seat_even_with_another_phone_number
 }
 
 stories!(
-    a_chair_renamed_before_the_recall_draft_is_still_restricted_for_thirty_days,
+    renaming_the_chair_does_not_avoid_the_thirty_day_recall_restrictions,
     a_published_recall_suspends_the_members_earlier_invitations,
     a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked,
     a_chair_facing_recall_cannot_change_the_roll_or_the_property_company,
     a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year,
     an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name,
     a_sitting_member_cannot_win_a_vacant_seat,
-    a_candidate_on_the_staff_is_recognised_by_seat_even_with_another_phone_number
+    a_staff_member_is_recognised_as_a_candidate_despite_a_different_phone_number
 );

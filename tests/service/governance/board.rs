@@ -173,7 +173,7 @@ fn accounts_must_balance_and_start_from_the_previous_closing_balance(server: &Se
     assert_eq!((&last["entry"], &last["accounts"]["closing"]), (&second["id"], &json!(1_620_100)));
 }
 
-fn accounts_can_show_a_deficit_and_their_attachment_gets_a_single_extension(server: &Server) {
+fn accounts_can_show_a_deficit_and_the_attachment_has_only_one_file_extension(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let details = attach(&stage.chair, &stage.community, "details.PDF", &pdf("明细"));
     let accounts = |from: &str, until: &str, figures: [i64; 4]| {
@@ -289,6 +289,6 @@ stories!(
     form_defaults_include_the_accounting_period_that_is_due,
     the_community_page_lists_polls_and_notices_newest_first,
     accounts_must_balance_and_start_from_the_previous_closing_balance,
-    accounts_can_show_a_deficit_and_their_attachment_gets_a_single_extension,
+    accounts_can_show_a_deficit_and_the_attachment_has_only_one_file_extension,
     taking_down_an_entry_leaves_other_attachments_available,
 );

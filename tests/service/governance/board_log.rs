@@ -213,7 +213,7 @@ fn minutes_are_referenced_by_digest_and_included_only_in_the_full_evidence(serve
     );
 }
 
-fn an_older_board_joins_the_log_and_reports_when_its_proof_begins(server: &Server) {
+fn existing_notices_are_added_to_the_board_log_and_its_start_is_reported(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let post = |text| post_and_print(server, &stage.chair, &stage.community, text);
     let older = post("明天停水");
@@ -246,7 +246,7 @@ stories!(
     a_printed_notice_reveals_a_tampered_entry,
     posters_and_notices_show_the_community_fingerprint,
     minutes_are_referenced_by_digest_and_included_only_in_the_full_evidence,
-    an_older_board_joins_the_log_and_reports_when_its_proof_begins,
+    existing_notices_are_added_to_the_board_log_and_its_start_is_reported,
 );
 
 #[test]

@@ -90,7 +90,7 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
     assert_eq!(read_titles(&teller), json!([true, null]));
 }
 
-fn a_completed_handover_task_does_not_return_when_a_member_joins(server: &Server) {
+fn a_completed_handover_task_does_not_reappear_when_a_member_joins(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let leader = operator.add_staff(&community, "chair");
@@ -142,5 +142,5 @@ fn a_completed_handover_task_does_not_return_when_a_member_joins(server: &Server
 stories!(
     a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over,
     role_titles_depend_on_whether_a_committee_has_taken_over,
-    a_completed_handover_task_does_not_return_when_a_member_joins
+    a_completed_handover_task_does_not_reappear_when_a_member_joins
 );

@@ -224,7 +224,7 @@ fn the_result_discloses_when_removing_flats_changed_the_verdict(server: &Server)
     assert_eq!(json!([own["left_out"], own["line"]["answers"]]), json!([true, [AGAINST]]));
 }
 
-fn changes_shortly_before_the_publication_are_disclosed(server: &Server) {
+fn roll_changes_made_shortly_before_publication_are_disclosed(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     vote.import(&(write_roll(&ROOMS[..11]) + &write_row(401, 401) + &write_row(402, 402)));
     vote.change_number(101, STAFF_PHONE);
@@ -254,7 +254,7 @@ fn changes_shortly_before_the_publication_are_disclosed(server: &Server) {
     );
 }
 
-fn the_result_discloses_when_the_earlier_roll_has_been_erased(server: &Server) {
+fn the_result_discloses_that_the_earlier_roll_has_been_erased(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     vote.import(&write_roll(&ROOMS[..11]));
     vote.change_number(101, STAFF_PHONE);
@@ -284,7 +284,7 @@ fn correcting_an_id_number_is_not_flagged_as_a_phone_change(server: &Server) {
     assert_eq!(vote.answer(101, FAVOUR)["line"]["marks"], json!([]));
 }
 
-fn sales_after_the_deadline_change_nothing(server: &Server) {
+fn a_flat_sale_after_the_deadline_does_not_affect_the_result(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..9], FAVOUR);
 
@@ -332,7 +332,7 @@ fn a_response_stays_valid_while_its_signer_owns_the_flat(server: &Server) {
     assert_eq!(closed["disclosure"]["renamed"], 4);
 }
 
-fn a_vote_closes_automatically_after_48_hours_of_late_entry(server: &Server) {
+fn a_vote_closes_automatically_after_the_48_hour_data_entry_period(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..6], FAVOUR);
     vote.answer(303, AGAINST);
@@ -380,7 +380,7 @@ fn a_vote_closes_automatically_after_48_hours_of_late_entry(server: &Server) {
     );
 }
 
-fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
+fn a_response_from_a_changed_phone_number_does_not_replace_the_owners(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     vote.answer(101, AGAINST);
     vote.change_number(101, STAFF_PHONE);
@@ -426,7 +426,7 @@ fn a_changed_number_does_not_replace_the_owners_answer(server: &Server) {
     assert!(vote.read_entry().contains("有 1 户已用原手机号答复，改号以后的答复没有计入"));
 }
 
-fn an_added_or_renamed_owner_is_marked_like_a_changed_number(server: &Server) {
+fn an_added_or_renamed_owner_is_flagged_like_a_changed_phone_number(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     for room in [101, 102, 103] {
         vote.answer(room, AGAINST);
@@ -596,7 +596,7 @@ fn upgrade(server: &Server) {
     alter(server, "UPDATE named_lists SET entry_ends_at = 0 WHERE state = 'published'");
 }
 
-fn late_entry_begins_at_the_upgrade_for_a_list_past_its_deadline(server: &Server) {
+fn an_upgrade_starts_the_data_entry_period_of_an_overdue_consultation(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..7], FAVOUR);
     keep_lists_open(server);
@@ -612,7 +612,7 @@ fn late_entry_begins_at_the_upgrade_for_a_list_past_its_deadline(server: &Server
     assert_eq!(vote.read_public()["totals"]["verdict"], "carried");
 }
 
-fn a_list_whose_responses_were_erased_before_the_upgrade_ends_without_totals(server: &Server) {
+fn a_consultation_whose_responses_were_erased_before_the_upgrade_ends_without_totals(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     keep_lists_open(server);
     vote.estate.wait_days(3 * 365);
@@ -630,21 +630,21 @@ fn a_list_whose_responses_were_erased_before_the_upgrade_ends_without_totals(ser
 }
 
 stories!(
-    the_result_discloses_when_the_earlier_roll_has_been_erased,
+    the_result_discloses_that_the_earlier_roll_has_been_erased,
     declared_entry_mistakes_are_reported_separately_from_conflicting_responses,
     a_later_phone_change_does_not_hide_one_made_before_publication,
     flats_removed_after_the_deadline_still_count_as_not_responding,
     the_result_discloses_when_removing_flats_changed_the_verdict,
-    changes_shortly_before_the_publication_are_disclosed,
+    roll_changes_made_shortly_before_publication_are_disclosed,
     correcting_an_id_number_is_not_flagged_as_a_phone_change,
-    sales_after_the_deadline_change_nothing,
+    a_flat_sale_after_the_deadline_does_not_affect_the_result,
     a_response_stays_valid_while_its_signer_owns_the_flat,
-    a_vote_closes_automatically_after_48_hours_of_late_entry,
-    a_changed_number_does_not_replace_the_owners_answer,
-    an_added_or_renamed_owner_is_marked_like_a_changed_number,
+    a_vote_closes_automatically_after_the_48_hour_data_entry_period,
+    a_response_from_a_changed_phone_number_does_not_replace_the_owners,
+    an_added_or_renamed_owner_is_flagged_like_a_changed_phone_number,
     a_cancelled_vote_publishes_option_counts_only_with_five_or_more_responses,
     a_closed_objection_is_printed_as_answered,
     a_vote_that_nobody_closes_has_a_result_after_three_years,
-    late_entry_begins_at_the_upgrade_for_a_list_past_its_deadline,
-    a_list_whose_responses_were_erased_before_the_upgrade_ends_without_totals,
+    an_upgrade_starts_the_data_entry_period_of_an_overdue_consultation,
+    a_consultation_whose_responses_were_erased_before_the_upgrade_ends_without_totals,
 );

@@ -125,7 +125,7 @@ pub(super) fn assert_evidence_passes(estate: &Estate<'_>, list: &str) {
     }
 }
 
-fn evidence_passes_when_a_list_closes_with_its_text_taken_down(server: &Server) {
+fn evidence_verifies_when_a_consultation_closes_with_its_text_taken_down(server: &Server) {
     let estate = Estate::new(server);
     let supervisor = server.operator().add_staff(&estate.community, "supervisor");
     for scope in ["text", "everything"] {
@@ -141,7 +141,7 @@ fn evidence_passes_when_a_list_closes_with_its_text_taken_down(server: &Server) 
     }
 }
 
-fn evidence_passes_when_the_questions_look_like_parts_of_the_result(server: &Server) {
+fn evidence_verifies_when_the_questions_look_like_parts_of_the_result(server: &Server) {
     let estate = Estate::new(server);
     let options = ["=\"甲\",\"乙\"", "” 9 人、1.00 平方米", "有 3 户是截止以后补录的。"];
     for text in ["-答复的方式：手机 5 户", "先办哪件【本文按范本起草，请修改】？"]
@@ -532,8 +532,8 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
 }
 
 stories!(
-    evidence_passes_when_a_list_closes_with_its_text_taken_down,
-    evidence_passes_when_the_questions_look_like_parts_of_the_result,
+    evidence_verifies_when_a_consultation_closes_with_its_text_taken_down,
+    evidence_verifies_when_the_questions_look_like_parts_of_the_result,
     every_response_has_a_receipt_and_the_full_evidence_can_be_recounted,
     a_saved_receipt_reveals_a_tampered_response,
     a_take_down_and_a_cancellation_leave_receipts_valid,

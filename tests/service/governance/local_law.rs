@@ -482,7 +482,7 @@ fn the_office_sees_the_committees_dates_and_warning_for_a_petition(server: &Serv
     }
 }
 
-fn a_poll_that_answers_a_petition_inherits_its_duty_and_deadline(server: &Server) {
+fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server: &Server) {
     let [mut fixture] = create_communities(server, ["jilin-changchun"]);
     fixture.record_term();
     let petition = fixture.open_petition("meeting", 106);
@@ -702,7 +702,7 @@ fn publishing_a_roll_early_for_a_petition_explains_the_earlier_notice_deadline(s
 stories!(
     publishing_a_roll_early_for_a_petition_explains_the_earlier_notice_deadline,
     the_office_sees_the_committees_dates_and_warning_for_a_petition,
-    a_poll_that_answers_a_petition_inherits_its_duty_and_deadline,
+    a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline,
     shanghai_warns_about_its_official_platform_but_allows_the_poll,
     a_recorded_vote_published_under_beijing_rules_never_accepts_phone_responses,
     a_change_of_jurisdiction_is_posted_on_the_board,

@@ -95,7 +95,7 @@ fn draft_part(chair: &Person<'_>, poll: &str, kind: &str, part: &str) -> String 
     found.unwrap()["text"].as_str().unwrap().to_owned()
 }
 
-fn the_result_notice_says_that_a_matter_passed_whatever_its_title(server: &Server) {
+fn the_result_notice_reports_a_passed_item_regardless_of_its_title(server: &Server) {
     let items = json!([matter("rules_of_procedure", "对照新条例修订议事规则")]);
     let poll = Community::new(server, "jilin-changchun").hold_poll(server, &items, 3);
 
@@ -104,7 +104,7 @@ fn the_result_notice_says_that_a_matter_passed_whatever_its_title(server: &Serve
     assert!(text.ends_with("都过半数，通过。"), "{text}");
 }
 
-fn trigger_words_change_no_verdict_duty_share_or_text(server: &Server) {
+fn keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let offers = ["公开招标", "协议选聘"].map(|name| format!("{SHORT_TRIGGERS}{name}"));
     let mut plan = matter("property_company", "是否选聘本市的物业");
@@ -185,7 +185,7 @@ fn the_duties_after_a_recorded_vote_follow_its_stated_decision(server: &Server) 
     assert!(!has_duty("follow_decision"), "{open_duties:?}");
 }
 
-fn a_repeated_poll_keeps_the_meaning_of_its_items(server: &Server) {
+fn a_repeated_poll_keeps_the_decision_types_of_its_items(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let items = json!([repair("修屋顶", &community.attach(TRIGGERS), "area")]);
     let poll = community.hold_poll(server, &items, 1);
@@ -194,7 +194,7 @@ fn a_repeated_poll_keeps_the_meaning_of_its_items(server: &Server) {
     assert_eq!(repeat["items"][0]["effective_meaning"], json!({ "share_basis": "area" }));
 }
 
-fn an_older_client_neither_erases_a_stated_meaning_nor_stores_an_inferred_one(server: &Server) {
+fn an_older_client_neither_erases_nor_sets_an_items_decision_type(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let mut item = matter("property_company", "是否续聘绿园物业");
     let poll = community.publish(&json!({ "title": "业主大会", "items": [item] }));
@@ -214,7 +214,7 @@ fn an_older_client_neither_erases_a_stated_meaning_nor_stores_an_inferred_one(se
     assert_eq!(save(&item), json!({ "company_decision": "other" }));
 }
 
-fn agreed_shares_are_refused_without_an_attachment(server: &Server) {
+fn agreed_cost_shares_are_refused_without_an_attachment(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let mut item = repair("修屋顶", &community.attach("各户出资表"), "agreement");
     let poll = community.publish(&json!({ "title": "业主大会", "items": [item] }));
@@ -291,7 +291,7 @@ fn delivery_is_inferred_from_a_notice_title_only_when_not_stated(server: &Server
     assert!(!is_delivery(json!({ "kind": "roll", "delivery": false })));
 }
 
-fn changed_seats_are_noticed_however_the_call_for_candidates_is_worded(server: &Server) {
+fn a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded(server: &Server) {
     let community = Community::new(server, "jilin-changchun");
     let chair = &community.chair;
     let election = |seats: u16| json!({ "type": "committee", "title": "选举委员", "scope": "whole", "seats": seats });
@@ -315,7 +315,7 @@ fn changed_seats_are_noticed_however_the_call_for_candidates_is_worded(server: &
     }
 }
 
-fn a_recall_does_not_pass_to_a_namesake_when_its_member_resigns(server: &Server) {
+fn a_recall_does_not_transfer_to_a_namesake_when_the_member_resigns(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
@@ -332,16 +332,16 @@ fn a_recall_does_not_pass_to_a_namesake_when_its_member_resigns(server: &Server)
 }
 
 stories!(
-    the_result_notice_says_that_a_matter_passed_whatever_its_title,
-    trigger_words_change_no_verdict_duty_share_or_text,
+    the_result_notice_reports_a_passed_item_regardless_of_its_title,
+    keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares,
     the_duties_after_a_recorded_vote_follow_its_stated_decision,
-    a_repeated_poll_keeps_the_meaning_of_its_items,
-    an_older_client_neither_erases_a_stated_meaning_nor_stores_an_inferred_one,
-    agreed_shares_are_refused_without_an_attachment,
+    a_repeated_poll_keeps_the_decision_types_of_its_items,
+    an_older_client_neither_erases_nor_sets_an_items_decision_type,
+    agreed_cost_shares_are_refused_without_an_attachment,
     only_a_first_meeting_cites_the_articles_on_first_meetings,
     restarting_a_poll_changes_only_the_number_appended_to_its_title,
     only_the_entry_that_announces_a_cancellation_completes_its_task,
     delivery_is_inferred_from_a_notice_title_only_when_not_stated,
-    changed_seats_are_noticed_however_the_call_for_candidates_is_worded,
-    a_recall_does_not_pass_to_a_namesake_when_its_member_resigns
+    a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded,
+    a_recall_does_not_transfer_to_a_namesake_when_the_member_resigns
 );

@@ -154,7 +154,7 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
     owner.post(&additions, &more).problem(409, "statement_closed");
 }
 
-fn an_owner_withdraws_objections_with_a_code(server: &Server) {
+fn an_owner_withdraws_objections_with_an_sms_code(server: &Server) {
     let election = Election::nominating(server);
     let chair = &election.chair;
     let [owner, neighbour] = [0, 1].map(|index| Owner::sign_in(&election, index));
@@ -220,7 +220,7 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
     assert_eq!(count_waiting(), 1);
 }
 
-stories!(an_owner_reads_and_adds_to_their_own_issues, an_owner_withdraws_objections_with_a_code);
+stories!(an_owner_reads_and_adds_to_their_own_issues, an_owner_withdraws_objections_with_an_sms_code);
 
 #[test]
 fn replies_trigger_an_sms_if_the_templates_support_it() {

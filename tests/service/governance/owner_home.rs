@@ -75,7 +75,7 @@ fn pick(rows: &Value, pointer: &str) -> Value {
         .collect()
 }
 
-fn my_home_shows_flats_and_survey_answers_but_hides_recorded_vote_choices(server: &Server) {
+fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choices(server: &Server) {
     let mut estate = Estate::with_roll(server, &write_roll(101));
     let lift = publish(
         &estate,
@@ -213,7 +213,7 @@ fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server
     assert_eq!(count_own(&estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))), [0, 0]);
 }
 
-fn my_home_is_unchanged_after_opening_and_signing_petitions(server: &Server) {
+fn the_my_home_page_is_unchanged_after_opening_and_signing_petitions(server: &Server) {
     let estate = petitions::Estate::new(server);
     estate.chair.import_roll(&estate.community, petitions::roll("3", phone_of).as_bytes());
     let passes = [101, 102]
@@ -244,7 +244,7 @@ fn my_home_is_unchanged_after_opening_and_signing_petitions(server: &Server) {
     assert_eq!(read_homes(), before);
 }
 
-fn my_home_is_unchanged_after_casting_a_secret_ballot(server: &Server) {
+fn the_my_home_page_is_unchanged_after_casting_a_secret_ballot(server: &Server) {
     let open = Open::new(server, 4);
     let community = &open.poll.community;
     let teller = open.poll.appoints("teller");
@@ -293,10 +293,10 @@ fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
 
 stories!(
     only_the_owner_sees_that_a_paper_ballot_was_issued,
-    my_home_shows_flats_and_survey_answers_but_hides_recorded_vote_choices,
+    the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choices,
     a_seller_loses_access_to_my_home_and_the_buyer_sees_none_of_their_history,
     removing_ones_own_phone_number_requires_a_fresh_code,
     a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims,
-    my_home_is_unchanged_after_opening_and_signing_petitions,
-    my_home_is_unchanged_after_casting_a_secret_ballot,
+    the_my_home_page_is_unchanged_after_opening_and_signing_petitions,
+    the_my_home_page_is_unchanged_after_casting_a_secret_ballot,
 );

@@ -53,7 +53,7 @@ fn list_upcoming(estate: &Estate<'_>, person: &Person<'_>) -> Vec<Value> {
     person.get(&estate.path("retention")).ok(200)["upcoming"].as_array().unwrap().clone()
 }
 
-fn only_a_supervisor_changes_or_lifts_a_supervisors_hold(server: &Server) {
+fn only_a_supervisor_changes_or_lifts_a_supervisors_retention_hold(server: &Server) {
     let estate = Estate::new(server);
     let chair = &estate.chair;
     let supervisor = &estate.supervisor;
@@ -250,7 +250,7 @@ fn an_initiator_can_try_only_a_limited_number_of_names(server: &Server) {
     estate.enter(&petition, &owner(102)).ok(200);
 }
 
-fn a_signature_withdrawn_from_a_changed_number_can_be_reentered_and_is_flagged(server: &Server) {
+fn a_signature_withdrawn_from_a_changed_phone_number_can_be_reentered_and_is_flagged(server: &Server) {
     let mut estate = Estate::new(server);
     import(&estate, &roll("3", phone_of));
     // The owner of 103 changed numbers long ago. The chair then puts his own number on flat 102.
@@ -333,13 +333,13 @@ fn a_withdrawal_counts_on_an_instance_whose_clock_is_behind(server: &Server) {
 }
 
 stories!(
-    only_a_supervisor_changes_or_lifts_a_supervisors_hold,
+    only_a_supervisor_changes_or_lifts_a_supervisors_retention_hold,
     a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see,
     a_retention_hold_does_not_prevent_owners_from_opening_petitions,
     a_petitions_version_of_the_roll_is_kept_as_long_as_the_petition,
     before_submission_the_initiator_sees_only_the_details_entered,
     submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll,
     an_initiator_can_try_only_a_limited_number_of_names,
-    a_signature_withdrawn_from_a_changed_number_can_be_reentered_and_is_flagged,
+    a_signature_withdrawn_from_a_changed_phone_number_can_be_reentered_and_is_flagged,
     a_withdrawal_counts_on_an_instance_whose_clock_is_behind
 );

@@ -12,7 +12,7 @@ use crate::support::server::{Person, Server};
 use crate::voting::notices::{begun, filled, froze};
 use crate::voting::polls::{Stage, matter};
 
-fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: &Server) {
+fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
     let estate = Estate::new(server);
     let operator = server.operator();
     let [member, supervisor] =
@@ -87,7 +87,7 @@ fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: 
     assert!(replies.iter().all(|reply| reply["relayed"] == !reply["relayed_by"].is_null()));
 }
 
-fn a_list_published_for_another_body_and_its_result_are_marked_as_relayed(server: &Server) {
+fn a_consultation_published_for_another_body_and_its_result_are_marked_as_relayed(server: &Server) {
     let estate = Estate::new(server);
     let questions = json!([{ "text": "换物业吗？", "options": ["换", "不换"] }]);
     let list = estate.draft(&json!({
@@ -147,7 +147,7 @@ fn a_poll_notice_signed_as_an_authority_is_marked_as_relayed(server: &Server) {
     }
 }
 
-fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server: &Server) {
+fn a_poll_signed_on_behalf_of_another_group_shows_the_authors_role(server: &Server) {
     let working = Working::new(server, 900);
     let Working { director, member, roll, estate, .. } = &working;
     let create = |convener: &str| {
@@ -251,7 +251,7 @@ fn caretakers_and_expired_committees_are_marked_when_posting_for_each_other(serv
     assert_eq!(find_marks(&working.bring_caretaker()), json!(["chair", null]));
 }
 
-fn the_mark_names_the_director_and_the_committee_can_undo_her_take_down(server: &Server) {
+fn a_relayed_entry_identifies_the_chair_and_the_committee_can_undo_her_take_down(server: &Server) {
     let working = Working::new(server, 100);
     let director = &working.director;
     let board = format!("{}/board", working.estate.path);
@@ -276,11 +276,11 @@ fn the_mark_names_the_director_and_the_committee_can_undo_her_take_down(server: 
 }
 
 stories!(
-    the_mark_names_the_director_and_the_committee_can_undo_her_take_down,
+    a_relayed_entry_identifies_the_chair_and_the_committee_can_undo_her_take_down,
     a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box,
     caretakers_and_expired_committees_are_marked_when_posting_for_each_other,
-    entries_and_replies_for_another_body_name_the_role_that_entered_them,
-    a_list_published_for_another_body_and_its_result_are_marked_as_relayed,
+    posts_on_behalf_of_another_body_show_the_authors_role,
+    a_consultation_published_for_another_body_and_its_result_are_marked_as_relayed,
     a_poll_notice_signed_as_an_authority_is_marked_as_relayed,
-    a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role,
+    a_poll_signed_on_behalf_of_another_group_shows_the_authors_role,
 );

@@ -91,7 +91,7 @@ fn a_backdated_departure_does_not_change_signed_minutes(server: &Server) {
     assert!(director.get(&meeting).ok(200)["next_notice"].as_str().unwrap().contains("孙七已于"));
 }
 
-fn moving_the_term_or_undoing_a_seat_does_not_change_past_meetings(server: &Server) {
+fn editing_the_term_dates_or_members_does_not_change_past_meetings(server: &Server) {
     let mut working = Working::new(server, 900);
     let community = working.estate.community.clone();
     let count = |working: &Working<'_>, meeting: &str| {
@@ -162,6 +162,6 @@ fn a_resolution_on_a_matter_reserved_for_owners_is_posted_as_a_motion(server: &S
 stories!(
     a_backdated_departure_does_not_give_a_past_meeting_a_quorum,
     a_backdated_departure_does_not_change_signed_minutes,
-    moving_the_term_or_undoing_a_seat_does_not_change_past_meetings,
+    editing_the_term_dates_or_members_does_not_change_past_meetings,
     a_resolution_on_a_matter_reserved_for_owners_is_posted_as_a_motion
 );

@@ -114,7 +114,7 @@ fn an_owner_gets_a_code_however_name_and_flat_are_written(server: &Server) {
     }
 }
 
-fn prefixing_other_names_does_not_reset_the_code_limit(server: &Server) {
+fn adding_a_prefix_to_the_name_does_not_reset_the_sms_code_limit(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let ask = |stranger: char| identity("3-1-101", &format!("王{stranger}、陈国华"));
 
@@ -194,7 +194,7 @@ fn a_co_owners_phone_gets_no_code_for_a_nomination(server: &Server) {
     assert!(nomination.contains("陈国华") && !nomination.contains('陳'), "{nomination}");
 }
 
-fn a_number_that_changed_hands_is_replaced_or_removed(server: &Server) {
+fn a_reassigned_phone_number_is_replaced_or_removed(server: &Server) {
     let estate = Estate::with_roll(server, &roll());
     let pass = get_pass(&estate, &identity("3-1-601", "杜春生"), "19900010006");
     let correct = |owner: Value| {
@@ -384,7 +384,7 @@ fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: 
     assert_eq!(nameless.look(&company).ok(200)["text"], "业主们都说水压低");
 }
 
-fn an_answer_does_not_publish_who_objected(server: &Server) {
+fn the_published_answer_does_not_identify_the_objector(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     stage.publishes(ROLL);
     stage.objects("roll", "陳 國華").ok(201);
@@ -441,7 +441,7 @@ fn a_comment_cannot_be_published_with_details_that_identify_its_author(server: &
     answer(json!({ "summary": "小型犬应当允许" })).ok(200);
 }
 
-fn the_lift_form_suggests_only_unambiguous_values(server: &Server) {
+fn the_lift_installation_form_suggests_only_unambiguous_values(server: &Server) {
     let units = [
         ("5A", "住宅"),
         ("4楼东", "住宅"),
@@ -523,17 +523,17 @@ fn survey_remarks_are_exported_in_the_workbook(server: &Server) {
 
 stories!(
     an_owner_gets_a_code_however_name_and_flat_are_written,
-    prefixing_other_names_does_not_reset_the_code_limit,
+    adding_a_prefix_to_the_name_does_not_reset_the_sms_code_limit,
     a_co_owners_phone_gives_access_only_to_the_shared_flat,
     a_co_owners_phone_gets_no_code_for_a_nomination,
-    a_number_that_changed_hands_is_replaced_or_removed,
+    a_reassigned_phone_number_is_replaced_or_removed,
     search_ignores_chinese_script_letter_case_and_numeral_style,
     without_a_roll_a_flat_counts_once_and_a_phone_signs_once,
     household_search_excludes_addresses_that_conflict_with_the_query,
     details_withheld_by_an_issues_author_are_neither_shown_nor_published,
-    an_answer_does_not_publish_who_objected,
+    the_published_answer_does_not_identify_the_objector,
     a_comment_cannot_be_published_with_details_that_identify_its_author,
-    the_lift_form_suggests_only_unambiguous_values,
+    the_lift_installation_form_suggests_only_unambiguous_values,
     a_pasted_agenda_is_numbered_once,
     survey_remarks_are_exported_in_the_workbook,
 );

@@ -353,7 +353,7 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
     );
 }
 
-fn taking_down_a_list_hides_its_text_and_keeps_its_totals(server: &Server) {
+fn taking_down_a_consultation_hides_its_text_and_keeps_its_totals(server: &Server) {
     let fixture = Fixture::new(server);
     let file = fixture.attach("方案");
     let chair = &fixture.estate.chair;
@@ -707,7 +707,7 @@ stories!(
     a_result_cannot_be_taken_down_corrected_or_imitated,
     a_committee_cannot_hide_its_membership_or_its_vote_counts,
     a_notice_of_a_jurisdiction_change_cannot_be_taken_down,
-    taking_down_a_list_hides_its_text_and_keeps_its_totals,
+    taking_down_a_consultation_hides_its_text_and_keeps_its_totals,
     a_comment_can_be_taken_down_after_its_authors_data_is_erased,
     taking_down_a_petition_does_not_involve_the_committee,
     an_issue_retains_its_original_due_date_and_earlier_text,

@@ -492,7 +492,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     assert!(!estate.has_access(&open.poll.chair));
 }
 
-fn major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_ends(server: &Server) {
+fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term_ends(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community_with_rules("湖光小区", "shanghai");
     let chair = operator.add_staff(&community, "chair");
@@ -591,5 +591,5 @@ stories!(
     two_polls_of_one_kind_in_a_year_get_different_titles,
     staff_access_follows_the_handover_and_later_membership_changes,
     a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes,
-    major_matters_need_a_reason_during_renewal_and_are_refused_after_the_term_ends
+    major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term_ends
 );

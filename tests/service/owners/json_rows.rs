@@ -76,7 +76,7 @@ fn json_row_with_a_mistyped_id_number_needs_review(server: &Server) {
     assert_eq!(waiting["items"][0]["reasons"][0]["code"], "id_check_digit");
 }
 
-fn invalid_json_row_is_named_without_its_values(server: &Server) {
+fn invalid_json_row_is_reported_without_its_values(server: &Server) {
     let (chair, community) = set_up(server);
 
     for (field, value) in
@@ -94,7 +94,7 @@ fn invalid_json_row_is_named_without_its_values(server: &Server) {
 }
 
 #[test]
-fn json_rows_have_the_same_line_limit_as_a_spreadsheet() {
+fn json_rows_have_the_same_row_limit_as_a_spreadsheet() {
     let server = Server::on_sqlite();
     let (chair, community) = set_up(&server);
     let roll = format!("/api/v1/communities/{community}/roll");
@@ -118,5 +118,5 @@ fn json_rows_have_the_same_line_limit_as_a_spreadsheet() {
 stories!(
     json_rows_give_the_same_roll_as_a_spreadsheet,
     json_row_with_a_mistyped_id_number_needs_review,
-    invalid_json_row_is_named_without_its_values
+    invalid_json_row_is_reported_without_its_values
 );

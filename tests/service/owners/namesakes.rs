@@ -108,7 +108,7 @@ impl<'s> Fixture<'s> {
     }
 }
 
-fn open_questions_only_warn_and_answers_are_logged_and_published(server: &Server) {
+fn unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_published(server: &Server) {
     let rows = [
         "101,李秀英,,13900000001",
         "102,李秀英,,13900000002",
@@ -155,7 +155,7 @@ fn open_questions_only_warn_and_answers_are_logged_and_published(server: &Server
     assert!(!log.contains("王建国"));
 }
 
-fn answers_survive_imports_until_a_new_namesake_appears(server: &Server) {
+fn namesake_decisions_survive_imports_until_a_new_namesake_appears(server: &Server) {
     let rows = ["101,王建国,,13900000001", "102,王建国,,", "103,王建国,,"];
     let fixture = Fixture::new(server, &rows);
     let merged = fixture.merge(&json!([[0, 1]])).ok(200);
@@ -289,8 +289,8 @@ fn finding_namesakes_in_ten_times_the_flats_costs_at_most_twelve_times_as_much()
 }
 
 stories!(
-    open_questions_only_warn_and_answers_are_logged_and_published,
-    answers_survive_imports_until_a_new_namesake_appears,
+    unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_published,
+    namesake_decisions_survive_imports_until_a_new_namesake_appears,
     undoing_a_merge_restores_each_owners_name_and_phone,
     a_merge_can_include_only_one_id_number,
 );

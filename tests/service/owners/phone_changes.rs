@@ -292,7 +292,7 @@ fn removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change(server:
     assert!(changed_at.is_string() && fixture.read_owner(101)["phone_changed_at"] == changed_at);
 }
 
-fn a_roll_change_preview_counts_lapsing_responses_and_changed_phones(server: &Server) {
+fn a_roll_change_preview_counts_invalidated_responses_and_changed_phones(server: &Server) {
     let fixture = Fixture::new(server);
     for room in [101, 106] {
         let request =
@@ -426,7 +426,7 @@ fn reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number(server:
     );
 }
 
-fn a_poll_publishes_how_many_frozen_voters_have_a_changed_phone_number(server: &Server) {
+fn a_poll_publishes_how_many_eligible_voters_have_a_changed_phone_number(server: &Server) {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(phone_of), &items);
@@ -459,11 +459,11 @@ stories!(
     every_kind_of_phone_change_is_logged_and_revokes_the_owner_token,
     a_code_is_valid_only_while_its_phone_number_is_on_the_roll,
     removing_a_flat_or_changing_an_id_number_does_not_hide_a_phone_change,
-    a_roll_change_preview_counts_lapsing_responses_and_changed_phones,
+    a_roll_change_preview_counts_invalidated_responses_and_changed_phones,
     a_former_owner_can_get_a_token_but_cannot_respond,
     staff_cannot_infer_a_petition_code_from_the_times_of_other_codes,
     reviewers_see_when_a_nominee_was_verified_with_a_changed_phone_number,
-    a_poll_publishes_how_many_frozen_voters_have_a_changed_phone_number
+    a_poll_publishes_how_many_eligible_voters_have_a_changed_phone_number
 );
 
 /// Like [`id_number`], for more than a thousand people.
@@ -477,7 +477,7 @@ fn serve_with_templates(set: &str) -> Server {
 }
 
 #[test]
-fn the_old_number_is_notified_once_a_day_and_only_with_template_set_4() {
+fn the_old_phone_number_is_notified_once_a_day_and_only_with_template_set_4() {
     for (set, quota, notices) in [("3", 0, 0), ("4", 200, 3)] {
         let server = serve_with_templates(set);
         let fixture = Fixture::new(&server);
@@ -507,7 +507,7 @@ fn the_old_number_is_notified_once_a_day_and_only_with_template_set_4() {
 
 #[test]
 #[ignore = "tests scale"]
-fn a_bulk_phone_change_caps_its_notices_without_blocking_those_for_corrections() {
+fn bulk_phone_change_notifications_are_capped_without_blocking_individual_ones() {
     let server = serve_with_templates("4");
     let fixture = Fixture::new(&server);
     let take = |prefix: &str| {

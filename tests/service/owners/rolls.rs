@@ -304,7 +304,7 @@ fn concurrent_imports_must_each_acknowledge_the_previous_version(server: &Server
     }
 }
 
-fn a_version_shows_its_changes_without_id_numbers(server: &Server) {
+fn a_roll_version_shows_its_changes_without_id_numbers(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
@@ -1127,7 +1127,7 @@ stories!(
     a_messy_file_matches_the_clean_roll_after_review,
     concurrent_reviewers_do_not_overwrite_each_other,
     concurrent_imports_must_each_acknowledge_the_previous_version,
-    a_version_shows_its_changes_without_id_numbers,
+    a_roll_version_shows_its_changes_without_id_numbers,
     overlapping_voters_remain_separate_after_review,
     a_corrected_column_mapping_is_reused_for_later_imports,
     a_file_that_is_not_a_roll_is_refused_with_a_reason,

@@ -330,7 +330,7 @@ fn the_flats_of_one_building_are_listed_without_their_owners(server: &Server) {
     assert_eq!(list("?building=4")["flats"], json!([]));
 }
 
-fn a_remembered_owner_still_gets_codes_after_a_neighbour_has_used_them_up(server: &Server) {
+fn a_remembered_owner_still_gets_codes_after_a_neighbour_exhausts_the_quota(server: &Server) {
     let fixture = Fixture::new(server);
     let phone = fixture.open_browser();
     let neighbour = fixture.open_browser();
@@ -453,7 +453,7 @@ fn signing_out_everywhere_locks_a_lost_phone_out_of_its_petition(server: &Server
 }
 
 stories!(
-    a_remembered_owner_still_gets_codes_after_a_neighbour_has_used_them_up,
+    a_remembered_owner_still_gets_codes_after_a_neighbour_exhausts_the_quota,
     a_removed_co_owner_sees_only_responses_from_before_the_removal,
     signing_out_everywhere_locks_a_lost_phone_out_of_its_petition,
     a_browser_remembers_up_to_four_owners_for_180_days_if_they_opt_in,

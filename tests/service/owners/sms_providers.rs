@@ -298,7 +298,7 @@ fn an_owner_gets_a_code_through_tencent() {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn a_retired_signature_of_aliyun_verify_holds_codes_until_it_is_replaced() {
+fn codes_stay_queued_until_a_retired_aliyun_verify_signature_is_replaced() {
     let fixture = Fixture::new("aliyun-verify", None);
     let (election, _) = fixture.election();
     fixture.mock.script(&json!({ "send": ["isv.INVALID_PARAMETERS|非法参数"] }));
@@ -321,7 +321,7 @@ fn a_retired_signature_of_aliyun_verify_holds_codes_until_it_is_replaced() {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn aliyun_verify_sends_staff_codes_without_the_fourth_set() {
+fn aliyun_verify_sends_staff_codes_without_template_set_4() {
     let fixture = Fixture::new("aliyun-verify", None);
     let operator = fixture.server.operator();
     fixture.run(&["admin", "second-factor", "on"], "").ok();
@@ -394,7 +394,7 @@ fn check_errors(provider: &str, errors: &[(&str, Effect)]) {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn aliyun_errors_fail_delay_or_hold_a_notice_depending_on_their_code() {
+fn the_aliyun_error_code_decides_whether_an_sms_fails_is_retried_or_is_held() {
     let errors = [
         ("isv.MOBILE_NUMBER_ILLEGAL", Effect::Refused),
         ("isv.BUSINESS_LIMIT_CONTROL|触发分钟级流控Permits:1", Effect::Waits(60, 0)),
@@ -417,7 +417,7 @@ fn aliyun_errors_fail_delay_or_hold_a_notice_depending_on_their_code() {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn tencent_errors_fail_delay_or_hold_a_notice_depending_on_their_code() {
+fn the_tencent_error_code_decides_whether_an_sms_fails_is_retried_or_is_held() {
     let errors = [
         ("InvalidParameterValue.IncorrectPhoneNumber", Effect::Refused),
         ("LimitExceeded.PhoneNumberThirtySecondLimit", Effect::Waits(60, 0)),
@@ -756,7 +756,7 @@ fn keys_without_query_permission_do_not_mark_templates_as_unapproved() {
 
 #[test]
 #[ignore = "needs the SMS providers' SDKs"]
-fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced() {
+fn an_expired_sms_signature_is_detected_when_a_poll_is_announced() {
     let fixture = Fixture::new("aliyun", None);
     let server = &fixture.server;
     let operator = fixture.server.operator();

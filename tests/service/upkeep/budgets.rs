@@ -220,7 +220,7 @@ fn a_community_can_send_five_test_messages_an_hour(server: &Server) {
     send_trial(&server.sign_in(&chair.login, PASSWORD), &community).ok(202);
 }
 
-fn voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_the_roll(
+fn sms_quota_is_reserved_for_voting_and_exhaustion_does_not_reveal_the_roll(
     server: &Server,
 ) {
     let (open, operator) = open_poll(server, 8);
@@ -509,7 +509,7 @@ fn rolls_stored_before_the_upgrade_count_towards_storage_usage(server: &Server) 
     assert_eq!(read_stored(), [1000 + 4 * 512, 3 * 512]);
 }
 
-fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server: &Server) {
+fn a_phone_is_limited_to_seven_non_voting_codes_a_day_even_if_all_are_used(server: &Server) {
     let open = Open::new(server, 2);
     let community = &open.poll.community;
     let phone = "13804310000";
@@ -609,7 +609,7 @@ fn a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore(server: &
 }
 
 #[test]
-fn a_code_for_staff_that_was_not_sent_is_not_counted() {
+fn an_unsent_staff_code_does_not_count_towards_the_quota() {
     let gateway = Gateway::new();
     let server = Server::spawn_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4"]);
     let operator = server.operator();
@@ -636,12 +636,12 @@ fn a_code_for_staff_that_was_not_sent_is_not_counted() {
 
 stories!(
     rolls_stored_before_the_upgrade_count_towards_storage_usage,
-    a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered,
+    a_phone_is_limited_to_seven_non_voting_codes_a_day_even_if_all_are_used,
     a_nearly_full_disk_accepts_a_tally_sheet_but_refuses_a_roll_restore,
     an_ip_address_gets_thirty_codes_an_hour_for_manually_entered_numbers,
     usage_counts_only_sent_messages_and_shows_petitions_only_in_the_total,
     a_community_can_send_five_test_messages_an_hour,
-    voting_keeps_its_allocation_and_an_exhausted_one_does_not_reveal_who_is_on_the_roll,
+    sms_quota_is_reserved_for_voting_and_exhaustion_does_not_reveal_the_roll,
     requesting_codes_by_name_cannot_exhaust_a_voters_daily_limit,
     uploads_are_limited_by_a_community_quota_that_the_operator_can_raise,
     photos_and_signatures_from_door_visits_are_subject_to_the_quota,

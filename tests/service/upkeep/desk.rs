@@ -94,7 +94,7 @@ fn the_work_list_shows_each_person_only_their_pending_tasks(server: &Server) {
     assert_eq!(tasks(&member), (vec!["claims 1".into()], Vec::new()));
 }
 
-fn a_notice_is_a_task_from_its_due_date_until_it_is_written(server: &Server) {
+fn a_due_notice_stays_on_the_task_list_until_it_is_written(server: &Server) {
     let stage = Stage::new(server, &[matter("换物业")]);
     let alone = |chair| tasks(chair).0.contains(&"member_missing 1".to_owned());
     assert!(alone(&stage.chair));
@@ -108,7 +108,7 @@ fn a_notice_is_a_task_from_its_due_date_until_it_is_written(server: &Server) {
     assert_eq!(tasks(&stage.chair).1, ["next_step 1", "notice_drafts 1"]);
 }
 
-fn the_groups_deadline_is_computed_from_its_formation_date(server: &Server) {
+fn the_preparatory_groups_deadline_is_computed_from_its_formation_date(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let path = format!("/api/v1/communities/{community}");
@@ -178,7 +178,7 @@ fn a_dry_run_of_a_step_changes_nothing(server: &Server) {
     assert_eq!(tried["title"], taken["title"]);
 }
 
-fn a_flats_card_gathers_its_data_and_access_is_logged(server: &Server) {
+fn the_flat_details_include_all_related_data_and_access_is_logged(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
@@ -238,8 +238,8 @@ stories!(
     all_invalid_fields_are_reported_together,
     the_preparatory_group_notice_includes_its_formation_date,
     the_work_list_shows_each_person_only_their_pending_tasks,
-    a_notice_is_a_task_from_its_due_date_until_it_is_written,
-    the_groups_deadline_is_computed_from_its_formation_date,
+    a_due_notice_stays_on_the_task_list_until_it_is_written,
+    the_preparatory_groups_deadline_is_computed_from_its_formation_date,
     a_dry_run_of_a_step_changes_nothing,
-    a_flats_card_gathers_its_data_and_access_is_logged
+    the_flat_details_include_all_related_data_and_access_is_logged
 );

@@ -155,7 +155,7 @@ fn an_empty_folder_becomes_a_private_installation_that_survives_a_restart() {
 // Other systems have a `script` with different options.
 #[cfg(target_os = "linux")]
 #[test]
-fn a_terminal_gets_a_link_that_works_once() {
+fn the_first_start_prints_a_single_use_link_in_the_terminal() {
     use std::io::Write as _;
 
     let folder = tempdir().unwrap();
@@ -228,7 +228,7 @@ fn leftover_test_secrets_are_not_used_by_accident() {
 }
 
 #[test]
-fn an_admin_command_in_the_wrong_folder_says_so() {
+fn an_admin_command_in_the_wrong_folder_reports_an_error() {
     let folder = tempdir().unwrap();
     let folder = &folder.path().canonicalize().unwrap();
     assert!(run(folder, &INVITE).expect_error().contains("same folder as yepiao serve"));

@@ -57,7 +57,7 @@ fn assert_omits(answer: &Answer, words: &[&str]) {
 }
 
 #[test]
-fn paper_only_survives_edits_and_is_fixed_once_the_roll_is_published() {
+fn the_paper_only_setting_survives_edits_and_is_locked_once_the_roll_is_published() {
     let server = Server::on_sqlite();
     let poll = publish_paper_poll(&server, ROLL);
 
@@ -153,7 +153,7 @@ fn notices_and_slips_ask_for_an_id_card_when_there_is_no_sms() {
 }
 
 #[test]
-fn consultations_offer_phones_only_where_owners_can_use_them() {
+fn consultations_offer_phone_responses_only_when_available() {
     let question = json!({ "text": "先办哪件？", "options": ["电梯", "停车"] });
     let survey = json!({ "purpose": "opinion", "title": "问问大家", "questions": [question] });
     let vote = json!({
@@ -192,7 +192,7 @@ fn record_sleep(server: &Server, minutes: i64) {
 }
 
 #[test]
-fn staff_at_a_laptop_confirm_a_short_sleep_and_only_the_operator_a_long_one() {
+fn staff_can_confirm_the_clock_after_a_short_suspend_but_a_long_one_needs_the_operator() {
     const CONFIRM: &str = "/api/v1/system/clock/confirm";
 
     let server = start_laptop();

@@ -309,7 +309,7 @@ fn an_idle_connection_stays_open_longer_than_five_seconds(server: &Server) {
     assert_answers();
 }
 
-fn head_is_get_without_the_body(server: &Server) {
+fn a_head_request_matches_get_but_has_no_body(server: &Server) {
     let head = |path: &str| {
         send_raw(
             server.address(),
@@ -348,7 +348,7 @@ fn a_truncated_body_returns_400(server: &Server) {
 
 stories!(
     an_idle_connection_stays_open_longer_than_five_seconds,
-    head_is_get_without_the_body,
+    a_head_request_matches_get_but_has_no_body,
     a_truncated_body_returns_400
 );
 

@@ -189,7 +189,7 @@ fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
     download(&released).problem(410, "record_not_public");
 }
 
-fn erasure_gives_notice_respects_holds_and_keeps_data_in_use(server: &Server) {
+fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) {
     let open = cancelled(server);
     let community = open.poll.community.clone();
     let record = open.path("record");
@@ -322,7 +322,7 @@ fn erasure_gives_notice_respects_holds_and_keeps_data_in_use(server: &Server) {
 
 stories!(
     the_record_is_restricted_to_staff_and_owners_after_30_days,
-    erasure_gives_notice_respects_holds_and_keeps_data_in_use
+    erasure_is_announced_first_and_skips_data_on_hold_or_in_use
 );
 
 fn erases_only_the_named_community(server: &Server) {

@@ -103,7 +103,7 @@ fn the_system_page_matches_doctor_and_gives_advice() {
 }
 
 #[test]
-fn only_the_last_link_for_the_first_operator_works() {
+fn only_the_latest_operator_setup_link_works() {
     let server = Server::spawn(None);
     let secrets = server.folder().join("secrets.toml");
     let now = server.now().to_string();
@@ -166,7 +166,7 @@ fn serve_handshakes(folder: &Path) -> u16 {
 
 #[test]
 #[ignore = "needs openssl"]
-fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
+fn the_tls_certificate_is_validated_only_on_request() {
     let folder = tempfile::tempdir().unwrap();
     let made =
         Command::new("sh").args(["-c", MAKE_CERTIFICATES]).current_dir(&folder).output().unwrap();

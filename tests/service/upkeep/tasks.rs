@@ -136,7 +136,7 @@ fn the_first_tasks_are_derived_from_the_communitys_state(server: &Server) {
     assert_eq!(in_office["committee"]["in_office"], true);
 }
 
-fn a_step_is_a_task_only_when_it_can_be_taken(server: &Server) {
+fn a_step_appears_in_the_task_list_only_when_it_is_available(server: &Server) {
     let mut stage = Stage::new(server, &[election()]);
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
     stage.chair.add_staff(&community, "member");
@@ -720,7 +720,7 @@ fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Se
     assert_eq!(read_titles()[1], "重新选表决范围");
 }
 
-fn a_consultation_has_a_task_during_late_entry_and_for_a_week_after_closing(server: &Server) {
+fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_closing(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let mut chair = operator.add_staff(&community, "chair");
@@ -802,7 +802,7 @@ fn the_print_task_remains_until_a_paper_ballot_is_printed(server: &Server) {
     );
 }
 
-fn objections_are_due_on_the_last_day_that_causes_no_delay(server: &Server) {
+fn objections_must_be_answered_by_the_last_day_that_does_not_delay_the_poll(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否换物业")]);
     let community = stage.community.rsplit('/').next().unwrap().to_owned();
     stage.publishes(ROLL);
@@ -981,16 +981,16 @@ fn a_committee_notices_display_period_ends_on_a_working_day(server: &Server) {
 
 stories!(
     a_committee_notices_display_period_ends_on_a_working_day,
-    objections_are_due_on_the_last_day_that_causes_no_delay,
+    objections_must_be_answered_by_the_last_day_that_does_not_delay_the_poll,
     cancelling_a_public_poll_creates_a_task_to_notify_owners,
     the_task_list_shows_a_deputy_vacancy_and_an_upcoming_meeting,
     the_print_task_remains_until_a_paper_ballot_is_printed,
     the_delivery_count_reflects_retractions_void_slips_and_failed_messages,
     a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready,
-    a_consultation_has_a_task_during_late_entry_and_for_a_week_after_closing,
+    a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_closing,
     a_title_has_the_year_in_which_the_owners_will_vote,
     the_first_tasks_are_derived_from_the_communitys_state,
-    a_step_is_a_task_only_when_it_can_be_taken,
+    a_step_appears_in_the_task_list_only_when_it_is_available,
     incomplete_agenda_items_and_overlaps_must_be_resolved_before_the_next_step,
     blocking_tasks_come_first_in_the_task_list_and_the_office_overview,
     vacancy_tasks_clear_when_ticked_off_drafted_or_recorded_on_the_roll,

@@ -76,7 +76,7 @@ fn assert_still_announced(server: &Server, poll: &Announced<'_>) {
     assert_eq!(poll.state(), "announced");
 }
 
-fn a_late_photo_need_not_shorten_the_voting_period(server: &Server) {
+fn a_late_photo_of_the_notice_does_not_have_to_shorten_the_voting_period(server: &Server) {
     let latest = later(13 * DAY, 45);
     let (mut poll, notice) = prepare_poll(server, &json!({ "extend_until": latest }));
 
@@ -194,7 +194,7 @@ fn a_delayed_voting_period_must_be_opened_manually(server: &Server) {
     poll.comes_to("closed");
 }
 
-fn opening_needs_no_reason_once_a_late_notice_period_has_ended(server: &Server) {
+fn voting_can_open_without_a_reason_once_a_delayed_notice_period_has_ended(server: &Server) {
     let (mut poll, notice) = prepare_poll(server, &json!({}));
     poll.wait(server, 7 * DAY);
 
@@ -282,7 +282,7 @@ fn cancelling_a_poll_preserves_its_notice_period(server: &Server) {
     assert_eq!(poll.step("cancel", &json!({ "reason": "事项写错了" }))["periods"], periods);
 }
 
-fn opening_without_all_notice_photos_requires_a_specific_reason(server: &Server) {
+fn opening_a_poll_without_all_notice_photos_requires_a_specific_reason(server: &Server) {
     let (mut poll, _) = prepare_poll(server, &json!({}));
     poll.wait(server, 21 * DAY + 60);
     assert_still_announced(server, &poll);
@@ -294,7 +294,7 @@ fn opening_without_all_notice_photos_requires_a_specific_reason(server: &Server)
     assert_eq!(poll.state(), "open");
 }
 
-fn preparing_the_opening_reports_the_extension_limit(server: &Server) {
+fn preparing_to_open_a_poll_reports_the_extension_limit(server: &Server) {
     let poll = Announced::new(server);
     poll.chair
         .post(
@@ -457,12 +457,12 @@ fn restarting_a_cancelled_poll_copies_its_contents(server: &Server) {
 }
 
 stories!(
-    opening_needs_no_reason_once_a_late_notice_period_has_ended,
+    voting_can_open_without_a_reason_once_a_delayed_notice_period_has_ended,
     cancelling_a_poll_preserves_its_notice_period,
-    a_late_photo_need_not_shorten_the_voting_period,
+    a_late_photo_of_the_notice_does_not_have_to_shorten_the_voting_period,
     a_delayed_voting_period_must_be_opened_manually,
-    opening_without_all_notice_photos_requires_a_specific_reason,
-    preparing_the_opening_reports_the_extension_limit,
+    opening_a_poll_without_all_notice_photos_requires_a_specific_reason,
+    preparing_to_open_a_poll_reports_the_extension_limit,
     each_shortened_period_requires_its_own_reason,
     a_corrected_roll_must_be_posted_before_nominations_open,
     restarting_a_cancelled_poll_copies_its_contents

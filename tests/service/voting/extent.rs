@@ -272,7 +272,7 @@ fn a_new_roll_blocks_the_announcement_only_if_it_differs_within_the_scope(server
     try_announcing().ok(200);
 }
 
-fn each_bid_is_split_across_all_units_unless_shares_were_agreed(server: &Server) {
+fn the_cost_of_each_bid_is_split_across_all_flats_unless_shares_were_agreed(server: &Server) {
     let parking = format!(
         "{}3,1,C01,12.00,张三,{},车位\n3,1,C02,12.00,孙七,{},车位\n",
         community_roll(),
@@ -375,7 +375,7 @@ fn vote_for_the_roof(desk: &mut Desk<'_>) {
     desk.open.opens();
 }
 
-fn a_single_building_can_approve_and_settle_a_roof_repair(server: &Server) {
+fn a_single_building_can_approve_and_pay_for_a_roof_repair(server: &Server) {
     let mut poll = draft(server, &community_roll(), &content(&building_3(), &roof()));
     publish_roll(&poll);
     announce(server, &mut poll);
@@ -558,6 +558,6 @@ stories!(
     fewer_than_thirty_voters_get_a_warning_before_anything_is_published,
     a_scoped_roll_is_recomputed_after_corrections,
     a_new_roll_blocks_the_announcement_only_if_it_differs_within_the_scope,
-    each_bid_is_split_across_all_units_unless_shares_were_agreed,
-    a_single_building_can_approve_and_settle_a_roof_repair,
+    the_cost_of_each_bid_is_split_across_all_flats_unless_shares_were_agreed,
+    a_single_building_can_approve_and_pay_for_a_roof_repair,
 );

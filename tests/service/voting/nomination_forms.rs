@@ -74,7 +74,7 @@ fn add_photo(server: &Server, nominee: &Nominee) -> Value {
     nominee.asks(server, "POST", "/photo").raw("image/jpeg", &photo(40, 30)).send().ok(200)
 }
 
-fn a_form_is_accepted_when_two_reviewers_have_seen_its_sender(server: &Server) {
+fn a_nomination_form_is_accepted_after_two_reviewers_verify_its_sender(server: &Server) {
     let election = Election::nominating(server);
     let nominee = send(&election, "107", "孙七");
     let receipt = add_photo(server, &nominee);
@@ -97,7 +97,7 @@ fn a_form_is_accepted_when_two_reviewers_have_seen_its_sender(server: &Server) {
     assert_eq!(server.get(&election.public(&format!("candidates/photos/{digest}"))).status, 200);
 }
 
-fn a_form_reveals_nothing_about_the_roll(server: &Server) {
+fn a_nomination_form_reveals_nothing_about_the_roll(server: &Server) {
     let election = Election::nominating(server);
     election.nominate("102", &form());
 
@@ -133,7 +133,7 @@ fn a_form_reveals_nothing_about_the_roll(server: &Server) {
     execute(server, "ALTER TABLE hidden_units RENAME TO roll_units;");
 }
 
-fn a_flood_of_forms_blocks_neither_owners_nor_reviewers(server: &Server) {
+fn a_flood_of_nomination_forms_blocks_neither_owners_nor_reviewers(server: &Server) {
     let election = Election::nominating(server);
     for _ in 0..500 {
         send(&election, "107", "孙七");
@@ -207,7 +207,7 @@ fn excluded_forms_are_counted_publicly_and_can_still_be_reviewed(server: &Server
     assert_eq!(election.names(), ["孙七", "张三"]);
 }
 
-fn one_staff_member_cannot_withdraw_or_alter_a_sent_form(server: &Server) {
+fn a_staff_member_acting_alone_cannot_withdraw_or_alter_a_submitted_form(server: &Server) {
     let election = Election::nominating(server);
     let nominee = send(&election, "107", "孙七");
     let withdraw = |member: usize| {
@@ -226,7 +226,7 @@ fn one_staff_member_cannot_withdraw_or_alter_a_sent_form(server: &Server) {
     assert_eq!(withdraw(1).ok(200)["standing"], "withdrawn");
 }
 
-fn a_sender_who_stays_away_after_one_review_can_be_rejected(server: &Server) {
+fn a_nominee_who_does_not_attend_the_second_review_can_be_rejected(server: &Server) {
     let election = Election::nominating(server);
     let nominee = send(&election, "107", "孙七");
     let rejection = json!({ "verdict": "reject", "reasons": ["local_rule"], "note": "没有来核对" });
@@ -238,7 +238,7 @@ fn a_sender_who_stays_away_after_one_review_can_be_rejected(server: &Server) {
     assert_eq!(nominee.sees(server)["standing"], "rejected");
 }
 
-fn an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest(server: &Server) {
+fn an_unused_forms_photo_is_erased_and_its_sender_can_erase_the_rest(server: &Server) {
     let election = Election::nominating(server);
     let nominee = send(&election, "101", "吴新来");
     add_photo(server, &nominee);
@@ -299,12 +299,12 @@ fn editing_a_forged_form_does_not_stop_its_withdrawal(server: &Server) {
 stories!(
     editing_a_forged_form_does_not_stop_its_withdrawal,
     a_forged_nomination_does_not_block_the_real_owner,
-    a_form_is_accepted_when_two_reviewers_have_seen_its_sender,
-    a_form_reveals_nothing_about_the_roll,
-    a_flood_of_forms_blocks_neither_owners_nor_reviewers,
+    a_nomination_form_is_accepted_after_two_reviewers_verify_its_sender,
+    a_nomination_form_reveals_nothing_about_the_roll,
+    a_flood_of_nomination_forms_blocks_neither_owners_nor_reviewers,
     early_forms_are_held_until_nominations_open,
     excluded_forms_are_counted_publicly_and_can_still_be_reviewed,
-    one_staff_member_cannot_withdraw_or_alter_a_sent_form,
-    a_sender_who_stays_away_after_one_review_can_be_rejected,
-    an_unused_form_loses_its_photo_and_its_sender_can_erase_the_rest,
+    a_staff_member_acting_alone_cannot_withdraw_or_alter_a_submitted_form,
+    a_nominee_who_does_not_attend_the_second_review_can_be_rejected,
+    an_unused_forms_photo_is_erased_and_its_sender_can_erase_the_rest,
 );

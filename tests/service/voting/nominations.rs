@@ -435,7 +435,7 @@ fn one_of_two_concurrent_reviews_is_rejected_as_stale(server: &Server) {
     assert!(statuses == [200, 412] || statuses == [412, 200], "{statuses:?}");
 }
 
-fn election_staff_must_leave_their_role_before_standing(server: &Server) {
+fn election_staff_must_leave_their_role_before_becoming_candidates(server: &Server) {
     let election = Election::nominating(server);
     // 赵六 has the phone number that all staff accounts use in tests.
     let sent = election.request_code("106", "赵六").ok(202);
@@ -456,7 +456,7 @@ fn election_staff_must_leave_their_role_before_standing(server: &Server) {
         .problem(409, "candidate_in_group");
 }
 
-fn a_former_member_of_the_preparatory_group_can_stand(server: &Server) {
+fn a_former_member_of_the_preparatory_group_can_be_a_candidate(server: &Server) {
     let election = Election::nominating(server);
     let body = json!({ "secret": election.chair.invite(
         &election.community,
@@ -842,8 +842,8 @@ stories!(
     a_nominee_without_a_phone_needs_two_document_checks,
     a_rejection_gives_reasons_and_a_third_reviewer_breaks_a_tie,
     one_of_two_concurrent_reviews_is_rejected_as_stale,
-    election_staff_must_leave_their_role_before_standing,
-    a_former_member_of_the_preparatory_group_can_stand,
+    election_staff_must_leave_their_role_before_becoming_candidates,
+    a_former_member_of_the_preparatory_group_can_be_a_candidate,
     a_candidate_cannot_be_a_teller,
     an_outdated_candidate_list_blocks_the_announcement,
     candidates_are_in_stroke_order_and_a_changed_list_is_posted_again,

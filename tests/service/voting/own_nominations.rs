@@ -36,7 +36,7 @@ fn withdraw(server: &Server, own: &Value, pass: &str) -> Answer {
     server.request("POST", &path).header("Yepiao-Secret", pass).send()
 }
 
-fn standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read(server: &Server) {
+fn a_remembered_owner_needs_an_sms_code_to_submit_or_withdraw_a_nomination(server: &Server) {
     let election = Election::nominating(server);
     let browser = Browser::new(server, &election.community);
     let pass = browser.sign_in(&unit(ZHANG.room), ZHANG.name, ZHANG.phone);
@@ -91,7 +91,7 @@ fn a_recommended_owner_can_consent_without_the_link(server: &Server) {
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "accepted");
 }
 
-fn a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(server: &Server) {
+fn a_phone_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(server: &Server) {
     let election = Election::nominating(server);
 
     let own = stand(
@@ -111,7 +111,7 @@ fn a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(server: &Se
         .ok(204);
 }
 
-fn a_nomination_from_a_changed_number_does_not_block_the_owners_form(server: &Server) {
+fn a_nomination_from_a_changed_phone_number_does_not_block_the_owners_form(server: &Server) {
     let election = Election::nominating(server);
     let changed = Owner { phone: "13904319999", ..ZHANG };
     let body = json!({ "unit": unit(ZHANG.room), "name": ZHANG.name, "form": form() });
@@ -130,8 +130,8 @@ fn a_nomination_from_a_changed_number_does_not_block_the_owners_form(server: &Se
 }
 
 stories!(
-    a_nomination_from_a_changed_number_does_not_block_the_owners_form,
-    standing_and_withdrawing_need_a_code_and_a_remembered_owner_can_only_read,
+    a_nomination_from_a_changed_phone_number_does_not_block_the_owners_form,
+    a_remembered_owner_needs_an_sms_code_to_submit_or_withdraw_a_nomination,
     a_recommended_owner_can_consent_without_the_link,
-    a_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week
+    a_phone_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week
 );

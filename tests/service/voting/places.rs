@@ -124,7 +124,7 @@ fn a_poll_may_choose_any_rule_that_complies_with_the_statute(server: &Server) {
     );
 }
 
-fn a_draft_follows_the_corrected_law_and_a_published_roll_keeps_its_rules(server: &Server) {
+fn legal_corrections_apply_to_drafts_but_not_after_the_roll_is_published(server: &Server) {
     let stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     let mut chosen = UNCORRECTED.replacen("value = 3\n", "value = 2\n", 1);
     for key in ["proxy_cap", "tie", "result_publish_days"] {
@@ -154,5 +154,5 @@ fn a_draft_follows_the_corrected_law_and_a_published_roll_keeps_its_rules(server
 stories!(
     each_jurisdiction_has_its_own_rules_with_citations,
     a_poll_may_choose_any_rule_that_complies_with_the_statute,
-    a_draft_follows_the_corrected_law_and_a_published_roll_keeps_its_rules
+    legal_corrections_apply_to_drafts_but_not_after_the_roll_is_published
 );

@@ -517,7 +517,7 @@ fn the_reason_for_shortening_a_period_is_published(server: &Server) {
     assert!(!steps.to_string().contains(&stage.chair.id), "who it was is not public");
 }
 
-fn going_back_restarts_the_legal_periods(server: &Server) {
+fn returning_to_an_earlier_stage_restarts_the_legal_periods(server: &Server) {
     let mut stage = Stage::new(server, &[election()]);
     let version = stage.publishes(ROLL);
     stage.wait_for("roll");
@@ -814,7 +814,7 @@ stories!(
     a_roll_imported_after_publication_cannot_be_ignored,
     the_public_contact_can_be_changed_after_the_announcement,
     the_reason_for_shortening_a_period_is_published,
-    going_back_restarts_the_legal_periods,
+    returning_to_an_earlier_stage_restarts_the_legal_periods,
     a_step_taken_by_two_chairs_concurrently_happens_once,
     a_cancelled_poll_shows_its_reason_and_has_no_next_step,
     only_rules_that_the_statute_leaves_open_can_be_changed,

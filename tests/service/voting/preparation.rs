@@ -50,7 +50,7 @@ fn template_hints_are_stripped_from_items_and_notices(server: &Server) {
     assert_eq!(refused["errors"][0]["pointer"], "/parts/3/text");
 }
 
-fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) {
+fn a_template_hint_in_a_stored_draft_is_removed_at_the_announcement(server: &Server) {
     let mut item = matter("是否通过《管理规约》");
     item["text"] = json!("管理规约（草案）\n第一条");
     let stage = Stage::new(server, &[item]);
@@ -76,7 +76,7 @@ fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) 
     }
 }
 
-fn changing_the_seats_causes_a_warning_until_the_call_for_candidates_is_corrected(server: &Server) {
+fn changing_the_seat_count_causes_a_warning_until_the_call_for_candidates_is_corrected(server: &Server) {
     let poll = Election::nominating(server);
     let chair = &poll.chair;
     let path = poll.path();
@@ -119,8 +119,8 @@ fn changing_the_seats_causes_a_warning_until_the_call_for_candidates_is_correcte
 }
 
 stories!(
-    a_draft_that_was_stored_with_a_hint_is_announced_without_it,
+    a_template_hint_in_a_stored_draft_is_removed_at_the_announcement,
     frozen_notices_are_public_while_the_poll_is_still_a_draft,
     template_hints_are_stripped_from_items_and_notices,
-    changing_the_seats_causes_a_warning_until_the_call_for_candidates_is_corrected
+    changing_the_seat_count_causes_a_warning_until_the_call_for_candidates_is_corrected
 );

@@ -41,7 +41,7 @@ fn has_task(person: &Person<'_>, community: &str, kind: &str) -> bool {
     list_kinds(&read_list(person, community)).contains(&kind)
 }
 
-fn one_invitation_makes_a_reviewer_teller_and_trustee(server: &Server) {
+fn one_invitation_grants_the_reviewer_teller_and_trustee_roles(server: &Server) {
     let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
     assert_eq!(list_kinds(&read_list(&chair, &community))[0], "name_team");
 
@@ -182,7 +182,7 @@ fn an_overseer_with_a_staff_role_joins_only_by_invitation(server: &Server) {
 
 stories!(
     an_overseer_with_a_staff_role_joins_only_by_invitation,
-    one_invitation_makes_a_reviewer_teller_and_trustee,
+    one_invitation_grants_the_reviewer_teller_and_trustee_roles,
     one_account_cannot_fill_two_team_positions,
     property_staff_and_auditors_cannot_be_put_on_the_team,
     replaced_members_lose_their_invitation_appointment_and_key,

@@ -59,7 +59,7 @@ it('accepts a voter list saved by a text editor, but only for the address on the
   await guest.press('和公告一样');
 });
 
-it('creates a list that the CLI can read, and refuses to continue with a different one', async () => {
+it('creates a credential list that the CLI can read, and refuses to continue with a different one', async () => {
   await guest.typePassphrase('1234567');
   await guest.waitForText('口令太短');
   await guest.inspect('credentials-passphrase');
@@ -71,7 +71,7 @@ it('creates a list that the CLI can read, and refuses to continue with a differe
   expect(hideCredentials(readSlips(list))).toBe(hideCredentials(slips));
 });
 
-it('opens a list from the CLI, derives the same points and slips, and stores nothing', async () => {
+it('opens a credential list from the CLI, derives the same points and slips, and stores nothing', async () => {
   await guest.page.reload();
   await guest.pick('做过了', tempPath('voters.json'));
   await guest.waitForText('这不是资格码文件');

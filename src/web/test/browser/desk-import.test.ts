@@ -137,7 +137,7 @@ it('asks one question at a time, shows the row’s remarks, and accepts every an
   expect(complaints).toEqual([]);
 });
 
-it('confirms whose number was entered, and warns when a flat would be left out', async () => {
+it('confirms whose ID number was entered, and warns when a flat would be left out', async () => {
   const { page } = clerk;
   const save = (): Promise<void> => page.getByRole('button', { name: '记下，问下一个' }).click();
   const rows = [`1,101,90.50,赵德柱、孙玉梅,${idNumber(1)},`, `1,102,80.00,王桂兰,${idNumber(2)},已迁出`];

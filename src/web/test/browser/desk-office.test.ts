@@ -165,7 +165,7 @@ it('the audit log shows who viewed an owner, and can be exported as a spreadshee
   await close();
 });
 
-it('a dispute puts erasure on hold, and Today shows the hold until it is lifted', async () => {
+it('a dispute puts erasure on hold, and the Today screen shows the hold until it is lifted', async () => {
   await stage.chair.signIn();
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/retention`);
   await page.getByText('各种资料保存多久').click();

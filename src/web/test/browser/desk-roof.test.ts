@@ -78,7 +78,7 @@ async function readSheet(page: Page, name: string): Promise<string> {
   return text;
 }
 
-it('the chair chooses the building and types the amount, and is warned that it is small', async () => {
+it('the chair chooses the building and types the amount, and is warned that it has few voters', async () => {
   const page = await openScreen('/items/edit');
   await page.getByLabel('这次会议叫什么').fill('屋顶维修');
   const extent = page.getByRole('group', { name: '表决范围' });

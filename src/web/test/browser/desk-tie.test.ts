@@ -97,7 +97,7 @@ it('once a revote has been created, the result links to it', async () => {
   expect(await page.getByRole('link', { name: '去再次表决' }).getAttribute('href')).toContain(hash);
 });
 
-it('an election without a winner needs no filing, and can be repeated from Today', async () => {
+it('an election without a winner needs no filing, and can be repeated from the Today screen', async () => {
   const stage = await publishElection('lot', [7, 2, 2, 2, 1, 1]);
   const page = await showResult(stage);
   await page.locator('.tabs').getByRole('link', { name: /^备案/ }).click();

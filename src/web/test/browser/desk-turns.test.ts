@@ -85,7 +85,7 @@ it('a problem that blocks publishing the roll links to the screen that resolves 
   await close();
 });
 
-it('Today lists the tasks of every draft, and hides actions that are not available yet', async () => {
+it('the Today screen lists the tasks of every draft, and hides actions that are not available yet', async () => {
   const first = await Stage.new(program);
   await first.importRoll();
   const titles = ['首次业主大会会议', '更换小区门禁', '修理屋顶', '增设充电棚'];

@@ -52,7 +52,7 @@ afterAll(async () => {
   program.stop();
 });
 
-it('an owner registers, returns and withdraws without being promised a code', async () => {
+it('an owner registers, returns and withdraws without being promised an SMS code', async () => {
   await openNewTab('#/claims');
   await phone.getByText('方便工作人员联系您').waitFor();
   await inspectPhone('register');
@@ -124,7 +124,7 @@ it('a reviewer dismisses one form among many, and its sender reads the reason an
   expect(await phone.getByRole('button', { name: number }).count()).toBe(0);
 });
 
-it('the published list counts the forms that were left out', async () => {
+it('the published candidate list shows how many nomination forms were excluded', async () => {
   await stage.publishCandidates();
   await openNewTab('#/candidates');
   await phone.getByText('未核对本人 21 份，已退回 0 份').waitFor();

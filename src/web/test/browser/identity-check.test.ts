@@ -47,7 +47,7 @@ async function inspectPhone(page: Page, name: string): Promise<void> {
   expect(await axeViolations(page), name).toEqual([]);
 }
 
-it('opens My Home and the ballot after one check', async () => {
+it('opens My Home and the ballot after one identity check', async () => {
   const voter = await openSlip(browser, `${program.url}/e/${stage.community}#/me`, PHONE);
   const { page } = voter;
   await page.getByText('请用您自己的手机').waitFor();

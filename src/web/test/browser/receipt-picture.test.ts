@@ -152,7 +152,7 @@ it('the CLI accepts the picture’s link for its report', async () => {
   expect(readFileSync(report, 'utf8')).toContain('这张选票在公开记录第 1 条');
 });
 
-it('finds the ballot of an old picture, without claiming to have checked a receipt', async () => {
+it('finds the ballot from an old receipt image, without claiming to have verified the receipt', async () => {
   const page = await visit('/verify');
   await choose(page, await drawCode(page, `${program.url}${stage.page}#/check/${encodeURIComponent(tracker)}`));
 
@@ -160,7 +160,7 @@ it('finds the ballot of an old picture, without claiming to have checked a recei
   expect(await printReport(page, 'old-picture')).toContain('没有核对回执');
 });
 
-it('explains how to save a file in WeChat instead of pretending to', async () => {
+it('explains how to save a file in WeChat, where downloads do not work', async () => {
   const page = await visit('/verify');
   await likeWeChat(page.context());
   const messages: string[] = [];

@@ -113,7 +113,7 @@ it('suggests a computer when memory runs out or the tab is killed', async () => 
   await page.close();
 });
 
-it('makes the key by scanning, and refuses the wrong person’s screen', async () => {
+it('generates the key by scanning QR codes, and refuses a code from the wrong person', async () => {
   const { members } = await stage.chair.ok<Schema<'Team'>>('GET', `${stage.path}/team`);
   const chair = await makeOwnKey({ page: await signIn(stage.chair.login), name: members[0]?.name ?? '' }, folder);
   liu = await makeOwnKey({ page: await signIn('liu'), name: '刘敏' }, folder);
@@ -130,7 +130,7 @@ it('makes the key by scanning, and refuses the wrong person’s screen', async (
   for (const { page } of [chair, liu, chen]) await page.close();
 });
 
-it('counts once two members have scanned each other', async () => {
+it('decrypts the tally once two members have scanned each other’s QR codes', async () => {
   await voting.makeSlips();
   await voting.opens();
   await voting.end();

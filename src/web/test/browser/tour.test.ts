@@ -144,7 +144,7 @@ describe.runIf(hasDemo)('the demo', () => {
     }
   });
 
-  it('has a subtitle for every text of its polls', async () => {
+  it('has an English subtitle for every text in the demo polls', async () => {
     const read = async <Answer>(path: string): Promise<Answer> =>
       (
         await fetch(`${demo.origin}/api/v1/public/${path}`, { headers: { Connection: 'close' } })

@@ -119,7 +119,7 @@ async function sendFileFromLi(name: string): Promise<void> {
   await chair.page.getByText('收下了李师傅的文件').waitFor();
 }
 
-it('the service and the CLI report the digests of the offline pages, whose policy allows no host', async () => {
+it('the service and the CLI report the digests of the offline pages, whose CSP blocks all network access', async () => {
   const { offline_pages: pages } = await program.ok<Schema<'Service'>>('GET', '/api/v1/public/service');
   expect(pages).toHaveLength(3);
   expect(run(['pages', '--out', folder])).toBe(pages.map(({ name, sha256 }) => `${sha256}  ${name}\n`).join(''));

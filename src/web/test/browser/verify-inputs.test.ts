@@ -77,7 +77,7 @@ it('lists the published results, and does not report another poll’s receipt as
   await context.close();
 });
 
-it('says what a certificate needs, and verifies a folder or a pasted URL', async () => {
+it('explains that a certificate alone cannot be verified, and verifies a folder or a pasted URL', async () => {
   const { page, context, complaints } = await visit();
   const chooser = page.waitForEvent('filechooser');
 
@@ -99,7 +99,7 @@ it('says what a certificate needs, and verifies a folder or a pasted URL', async
   await context.close();
 });
 
-it('shows no green tick for a replaced receipt, or for a vote that the replacements decided', async () => {
+it('shows no green tick for a replaced receipt, or for a vote decided by replaced responses', async () => {
   const receipt = readKeptNote(replaced.kept[0]?.text ?? '');
   if (receipt?.kind !== 'receipt') throw new Error('The vector has no receipt');
   publish('communities/lakeside/board/checkpoint', { key: EVIDENCE.key });

@@ -17,7 +17,7 @@ fn drop_times_of_day(text: &str) -> String {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() {
+fn governance_data_is_unchanged_after_a_database_move() {
     let target = Database::new();
     let server = Server::spawn_with(None, &["--log", "warn"]);
     let world = World::new(&server);

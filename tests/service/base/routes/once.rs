@@ -17,7 +17,7 @@ fn idempotent_routes() -> Vec<Route> {
     routes().into_iter().filter(|route| named(route.known)).collect()
 }
 
-fn repeating_a_post_with_the_same_key_replays_the_response(server: &Server) {
+fn repeating_a_post_request_with_the_same_idempotency_key_replays_the_response(server: &Server) {
     let world = World::new(server);
     let mut done = 0;
     for (at, route) in idempotent_routes().into_iter().enumerate() {
@@ -62,4 +62,4 @@ fn repeating_a_post_with_the_same_key_replays_the_response(server: &Server) {
     assert!(done > 30, "{done}");
 }
 
-stories!(repeating_a_post_with_the_same_key_replays_the_response);
+stories!(repeating_a_post_request_with_the_same_idempotency_key_replays_the_response);

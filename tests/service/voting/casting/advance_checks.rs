@@ -73,7 +73,7 @@ fn an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check(server: &
     assert!(annex.contains(&format!("{witness}（事先核验）")), "{annex}");
 }
 
-fn a_sale_a_revocation_or_a_newer_check_ends_a_check(server: &Server) {
+fn an_id_check_is_invalidated_by_a_sale_a_revocation_or_a_newer_check(server: &Server) {
     let open = Open::of(server, announce(server, 6));
     let poll = &open.poll;
     let [teller, colleague] = [(); 2].map(|()| poll.appoints("teller"));
@@ -160,7 +160,7 @@ fn an_id_check_allows_voting_only_for_its_owner_and_if_the_poll_offers_checks(se
     assert_eq!(read_public_count(server, poll), Value::Null);
 }
 
-fn requests_reveal_nothing_and_a_flood_blocks_no_owner(server: &Server) {
+fn id_check_requests_reveal_nothing_and_a_flood_does_not_block_owners(server: &Server) {
     let poll = announce(server, 2);
     let teller = poll.appoints("teller");
     let [phone, stranger] = [(); 2].map(|()| Browser::new(server, &poll.community));
@@ -191,7 +191,7 @@ fn requests_reveal_nothing_and_a_flood_blocks_no_owner(server: &Server) {
     stranger.collect_check(&flood[1]).problem(410, "check_request_ended");
 }
 
-fn a_check_expires_after_180_days_and_is_erased_after_three_years(server: &Server) {
+fn an_id_check_expires_after_180_days_and_is_erased_after_three_years(server: &Server) {
     let mut poll = announce(server, 2);
     let phone = Browser::new(server, &poll.community);
     phone.get_checked(&poll, &poll.appoints("teller"), &owner(1));
@@ -276,8 +276,8 @@ stories!(
     an_id_check_cannot_be_used_to_vote_once_its_witness_is_a_candidate,
     a_verified_owner_without_a_phone_number_can_report_issues_and_read_old_records,
     an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check,
-    a_sale_a_revocation_or_a_newer_check_ends_a_check,
+    an_id_check_is_invalidated_by_a_sale_a_revocation_or_a_newer_check,
     an_id_check_allows_voting_only_for_its_owner_and_if_the_poll_offers_checks,
-    requests_reveal_nothing_and_a_flood_blocks_no_owner,
-    a_check_expires_after_180_days_and_is_erased_after_three_years
+    id_check_requests_reveal_nothing_and_a_flood_does_not_block_owners,
+    an_id_check_expires_after_180_days_and_is_erased_after_three_years
 );

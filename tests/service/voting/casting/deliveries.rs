@@ -51,7 +51,7 @@ pub(super) fn delivery_row(open: &Open<'_>, voter: &Voter) -> Value {
         .clone()
 }
 
-fn whoever_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
+fn staff_who_delivered_a_slip_cannot_confirm_its_voter(server: &Server) {
     let open = Open::new(server, 2);
     let teller = || open.poll.appoints("teller");
     let first = teller();
@@ -260,7 +260,7 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
 }
 
 stories!(
-    whoever_delivered_a_slip_cannot_confirm_its_voter,
+    staff_who_delivered_a_slip_cannot_confirm_its_voter,
     a_replacement_slip_keeps_the_credential_and_the_delivery_history,
     delivered_and_pending_slips_are_counted_by_stairwell
 );

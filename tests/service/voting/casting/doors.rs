@@ -98,7 +98,7 @@ fn a_request_made_at_the_door_is_a_task_until_it_is_fulfilled(server: &Server) {
     assert_eq!(count_requests(), None);
 }
 
-fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
+fn a_delivery_reported_by_two_phones_is_recorded_once(server: &Server) {
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let voter = &open.voters[0];
@@ -338,7 +338,7 @@ fn reminders_go_to_owners_who_asked_and_to_non_voters_in_a_chosen_stairwell(serv
 
 stories!(
     a_request_made_at_the_door_is_a_task_until_it_is_fulfilled,
-    a_slip_that_two_phones_report_is_delivered_once,
+    a_delivery_reported_by_two_phones_is_recorded_once,
     revoking_a_role_ends_its_rights_in_a_poll,
     the_delivery_register_lists_recipients_attempts_and_the_public_notice,
     reminders_go_to_owners_who_asked_and_to_non_voters_in_a_chosen_stairwell

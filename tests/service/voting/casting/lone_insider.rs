@@ -105,7 +105,7 @@ fn try_plan(
 }
 
 #[test]
-fn no_order_of_acts_gives_one_person_both_the_slip_and_the_check() {
+fn one_person_cannot_both_handle_a_slip_and_verify_its_owner_in_any_order() {
     let mut plans = Vec::new();
     for order in list_orders(&[Act::Print, Act::Deliver, Act::Reissue, Act::Check, Act::Reset]) {
         plans.push(Plan { order, disguised: Act::Check });
@@ -131,7 +131,7 @@ fn no_order_of_acts_gives_one_person_both_the_slip_and_the_check() {
     }
 }
 
-fn a_reset_by_the_chair_bars_only_later_checks_until_the_operator_resets(server: &Server) {
+fn a_password_reset_by_the_chair_blocks_new_id_checks_until_an_operator_reset(server: &Server) {
     let open = Open::of(server, announce(server, 3));
     let teller = open.poll.appoints("teller");
     let phone = Browser::new(server, &open.poll.community);
@@ -157,4 +157,4 @@ fn a_reset_by_the_chair_bars_only_later_checks_until_the_operator_resets(server:
     open.use_check(&page, &[&phone.get_checked(&open.poll, &teller, &owner(1))]).ok(200);
 }
 
-stories!(a_reset_by_the_chair_bars_only_later_checks_until_the_operator_resets);
+stories!(a_password_reset_by_the_chair_blocks_new_id_checks_until_an_operator_reset);

@@ -303,7 +303,7 @@ fn on_postgres_polls_share_a_commit_but_fail_and_lock_independently() {
 
 #[test]
 #[ignore = "needs PostgreSQL"]
-fn on_postgres_a_locked_poll_blocks_no_other_and_a_single_ballot_needs_few_statements() {
+fn on_postgres_a_locked_poll_does_not_block_others_and_a_single_ballot_needs_few_statements() {
     let server = Server::on_postgres();
     let polls = open_polls(&server, 2, 24);
     let locked = &polls[0];

@@ -26,7 +26,7 @@ fn forget_origins(server: &Server) {
     alter(server, "UPDATE slip_origins SET origin = ''");
 }
 
-fn a_slip_works_at_its_printed_address_and_the_new_one_but_no_other(server: &Server) {
+fn a_slip_works_only_at_its_printed_url_and_the_new_url(server: &Server) {
     let open = Open::new(server, 4);
     let moved = server.peer_at(NEW_ORIGIN);
     let check = || {
@@ -43,7 +43,7 @@ fn a_slip_works_at_its_printed_address_and_the_new_one_but_no_other(server: &Ser
 }
 
 #[test]
-fn doctor_names_the_address_on_slips_until_voting_ends() {
+fn doctor_reports_the_url_printed_on_slips_until_voting_ends() {
     let server = Server::spawn(None);
     let mut open = Open::new(&server, 4);
     let secrets = server.folder().join("secrets.toml");
@@ -74,4 +74,4 @@ fn doctor_names_the_address_on_slips_until_voting_ends() {
     assert_eq!(find_note(NEW_ORIGIN), None);
 }
 
-stories!(a_slip_works_at_its_printed_address_and_the_new_one_but_no_other);
+stories!(a_slip_works_only_at_its_printed_url_and_the_new_url);

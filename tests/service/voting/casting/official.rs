@@ -216,7 +216,7 @@ fn real_name_verification_is_not_offered_if_the_rules_exclude_it(server: &Server
     request_referral(&open, &open.page(voter)).problem(409, "level_not_allowed");
 }
 
-fn references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Server) {
+fn verification_references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Server) {
     let open = Open::new(server, 2);
     let voter = of_room(&open, "1-1-101");
     let page = open.page(voter);
@@ -319,7 +319,7 @@ stories!(
     only_the_real_name_service_can_report_a_verification,
     real_name_verification_is_not_offered_unless_configured,
     real_name_verification_is_not_offered_if_the_rules_exclude_it,
-    references_are_limited_to_twenty_a_day_and_expire_with_their_slip,
+    verification_references_are_limited_to_twenty_a_day_and_expire_with_their_slip,
     companies_need_a_witness_and_either_joint_owner_can_be_verified,
     real_name_verification_is_not_offered_to_companies_or_owners_without_an_id_number
 );

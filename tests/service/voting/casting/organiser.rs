@@ -71,7 +71,7 @@ fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
     is_told_of(server, STAFF_PHONE, "ballot_received");
 }
 
-fn a_voter_is_notified_when_their_ballot_is_voided(server: &Server) {
+fn voters_are_notified_when_their_ballot_is_voided(server: &Server) {
     let open = Open::new(server, 2);
     let voter = of_room(&open, "1-1-101");
     let teller = open.poll.appoints("teller");
@@ -172,7 +172,7 @@ fn a_canvassers_buildings_match_in_any_spelling(server: &Server) {
 
 stories!(
     a_phone_number_corrected_during_voting_gets_no_voting_code,
-    a_voter_is_notified_when_their_ballot_is_voided,
+    voters_are_notified_when_their_ballot_is_voided,
     staff_who_issued_slips_cannot_confirm_voters,
     staff_who_only_printed_slips_cannot_confirm_voters,
     a_canvassers_buildings_match_in_any_spelling

@@ -404,7 +404,7 @@ fn guesses_at_the_code_and_id_digits_are_limited(server: &Server) {
     release_credential(server, &serial, &challenge, &code, &four).ok(200);
 }
 
-fn a_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced(server: &Server) {
+fn a_credential_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced(server: &Server) {
     let open = Open::new(server, 4);
     let voter = of_room(&open, "1-1-101");
     let chair = by_day(server, &open.poll.chair);
@@ -493,7 +493,7 @@ stories!(
     an_sms_slip_goes_only_to_the_number_on_the_frozen_roll,
     an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper,
     guesses_at_the_code_and_id_digits_are_limited,
-    a_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced,
+    a_credential_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced,
     credentials_are_not_released_before_opening_or_after_cancellation,
     an_sms_slip_is_rejected_after_voting_ends,
     sms_slips_are_unavailable_with_an_external_credential_authority

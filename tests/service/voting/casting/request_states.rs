@@ -179,7 +179,7 @@ fn a_visit_fulfils_a_request_and_retracting_it_reopens_the_request(server: &Serv
     assert_eq!(states(&open), ["expired", "expired"]);
 }
 
-fn a_last_hour_paper_request_is_due_at_closing_and_only_its_owner_sees_the_issue_time(
+fn a_last_minute_paper_request_is_due_at_closing_and_its_issue_time_is_private(
     server: &Server,
 ) {
     let mut open = Open::new(server, 2);
@@ -311,7 +311,7 @@ fn only_request_methods_that_the_poll_allows_are_offered(server: &Server) {
 stories!(
     a_replacement_slip_can_be_tracked_from_request_to_delivery,
     a_visit_fulfils_a_request_and_retracting_it_reopens_the_request,
-    a_last_hour_paper_request_is_due_at_closing_and_only_its_owner_sees_the_issue_time,
+    a_last_minute_paper_request_is_due_at_closing_and_its_issue_time_is_private,
     voting_changes_neither_a_request_nor_the_door_list,
     an_absent_owners_callback_number_is_retained_until_the_poll_ends,
     only_request_methods_that_the_poll_allows_are_offered

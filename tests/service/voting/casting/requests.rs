@@ -54,7 +54,7 @@ fn cast_vote(open: &Open<'_>, witness: &Person<'_>, voter: usize) {
     open.cast(&open.token(witness, voter), &open.ballot(voter, 0, 1), None).ok(201);
 }
 
-fn a_request_reaches_the_staff_once_and_voids_nothing(server: &Server) {
+fn a_slip_request_reaches_staff_once_and_does_not_void_the_slip(server: &Server) {
     let mut open = Open::new(server, 4);
     assert_eq!(task(&open.poll.chair), None);
     request_by_address(&open, "1号楼", "１０１", "paper").ok(204);
@@ -208,7 +208,7 @@ fn an_owner_can_request_a_slip_for_any_of_their_flats_once_slips_exist(server: &
 }
 
 stories!(
-    a_request_reaches_the_staff_once_and_voids_nothing,
+    a_slip_request_reaches_staff_once_and_does_not_void_the_slip,
     a_request_closes_when_it_is_fulfilled,
     requests_by_address_do_not_reveal_who_has_voted,
     an_owner_can_request_a_slip_for_any_of_their_flats_once_slips_exist

@@ -7,7 +7,7 @@ use super::world::Open;
 use crate::support::server::{PASSWORD, Server, program};
 
 #[test]
-fn a_restored_copy_accepts_ballots_once_it_is_proved_complete() {
+fn a_restored_database_accepts_ballots_once_it_is_proved_complete() {
     let server = Server::spawn(None);
     let (path, waited, casts, copy, [oldest, early, late], receipt, chair) = {
         let open = Open::new(&server, 4);

@@ -306,7 +306,7 @@ fn an_owner_token_is_neither_a_voting_session_nor_a_second_factor(server: &Serve
     open.renew(voter, &page).problem(403, "not_recognised");
 }
 
-fn an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn(server: &Server) {
+fn an_objection_to_a_ballot_can_be_supplemented_but_not_withdrawn(server: &Server) {
     let open = Open::new(server, 2);
     let pass =
         Browser::new(server, &open.poll.community).sign_in(&name_owner()["unit"], "业主甲", PHONE);
@@ -333,7 +333,7 @@ fn an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn(server: &Server) {
 
 stories!(
     an_owner_token_is_neither_a_voting_session_nor_a_second_factor,
-    an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn,
+    an_objection_to_a_ballot_can_be_supplemented_but_not_withdrawn,
     a_session_needs_the_credential_the_serial_and_a_witness,
     property_company_staff_cannot_confirm_voters,
     voters_cannot_be_confirmed_in_a_cancelled_poll,

@@ -39,7 +39,7 @@ fn sign_in_again(desk: &mut Desk<'_>) {
     }
 }
 
-fn each_voter_counts_from_the_day_of_the_first_vote_that_is_not_void(server: &Server) {
+fn turnout_counts_each_voter_on_the_day_of_their_first_valid_vote(server: &Server) {
     let revote = json!({ "key": "revote", "value": "once", "basis": "S", "source": "议事规则" });
     let mut desk = Desk::new(server, 6, &[revote], 1);
     server.wait_until(23);
@@ -71,7 +71,7 @@ fn each_voter_counts_from_the_day_of_the_first_vote_that_is_not_void(server: &Se
     assert_eq!(days(open, &open.poll.chair), closed);
 }
 
-fn stairwell_turnout_names_canvassers_and_shows_them_only_their_buildings(server: &Server) {
+fn stairwell_turnout_lists_canvassers_who_each_see_only_their_own_buildings(server: &Server) {
     let desk = Desk::new(server, 4, &[], 1);
     let open = &desk.open;
     (0..4).for_each(|voter| vote_online(&desk, voter, 1));
@@ -121,6 +121,6 @@ fn stairwell_turnout_names_canvassers_and_shows_them_only_their_buildings(server
 }
 
 stories!(
-    each_voter_counts_from_the_day_of_the_first_vote_that_is_not_void,
-    stairwell_turnout_names_canvassers_and_shows_them_only_their_buildings
+    turnout_counts_each_voter_on_the_day_of_their_first_valid_vote,
+    stairwell_turnout_lists_canvassers_who_each_see_only_their_own_buildings
 );

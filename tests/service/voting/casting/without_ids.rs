@@ -181,7 +181,7 @@ fn a_tenant_can_neither_sign_in_nor_join_a_recorded_vote(server: &Server) {
     chair.post(&format!("{list}/lines"), &line).problem(409, "owner_unknown");
 }
 
-fn a_witness_sees_the_full_name_only_with_the_digits_from_the_voters_page(server: &Server) {
+fn a_witness_sees_the_full_name_only_after_entering_the_voters_confirmation_digits(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];
@@ -214,5 +214,5 @@ stories!(
     merged_and_late_owners_each_count_once_in_the_result,
     nobody_can_vote_for_a_flat_whose_owner_is_unknown,
     a_tenant_can_neither_sign_in_nor_join_a_recorded_vote,
-    a_witness_sees_the_full_name_only_with_the_digits_from_the_voters_page,
+    a_witness_sees_the_full_name_only_after_entering_the_voters_confirmation_digits,
 );

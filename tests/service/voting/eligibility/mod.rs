@@ -53,7 +53,7 @@ fn asks_for_notice(list: &Value) -> bool {
     list["tasks"].as_array().unwrap().iter().any(|task| task["subject"] == "candidates")
 }
 
-fn a_nominee_who_has_sold_is_not_accepted_or_published(server: &Server) {
+fn a_nominee_who_sold_their_flat_is_not_accepted_or_published(server: &Server) {
     let (election, [zhao, qian]) = start(server, ROLL);
     election.register_buyer("402", "高新民", BUYER_ID);
 
@@ -94,7 +94,7 @@ fn the_announcement_waits_until_every_candidate_owns_a_flat(server: &Server) {
     election.announce().ok(200);
 }
 
-fn an_imported_sale_stops_the_announcement(server: &Server) {
+fn importing_the_sale_of_a_candidates_flat_blocks_the_announcement(server: &Server) {
     let (election, [_, _]) = start(server, ROLL);
     election.publish().ok(200);
 
@@ -123,7 +123,7 @@ fn a_corrected_name_is_published(server: &Server) {
     election.announce().ok(200);
 }
 
-fn an_owner_whose_flats_are_merged_stands_once(server: &Server) {
+fn an_owner_whose_flats_are_merged_is_a_candidate_only_once(server: &Server) {
     let (election, [first, _, _]) = start(server, ROLL_WITHOUT_IDS);
     election.answer_namesakes(|_| 0);
 
@@ -225,7 +225,7 @@ fn elect_everyone(open: &mut Open<'_>) {
     open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
 }
 
-fn a_sale_after_the_announcement_puts_the_seat_in_doubt(server: &Server) {
+fn a_candidates_seat_is_flagged_if_they_sell_after_the_announcement(server: &Server) {
     let (election, _) = start::<5>(server, ROLL);
     election.publish().ok(200);
     election.announce().ok(200);
@@ -248,15 +248,15 @@ fn a_sale_after_the_announcement_puts_the_seat_in_doubt(server: &Server) {
 }
 
 stories!(
-    a_nominee_who_has_sold_is_not_accepted_or_published,
+    a_nominee_who_sold_their_flat_is_not_accepted_or_published,
     the_announcement_waits_until_every_candidate_owns_a_flat,
-    an_imported_sale_stops_the_announcement,
+    importing_the_sale_of_a_candidates_flat_blocks_the_announcement,
     a_corrected_name_is_published,
-    an_owner_whose_flats_are_merged_stands_once,
+    an_owner_whose_flats_are_merged_is_a_candidate_only_once,
     a_merged_nominee_can_be_matched_after_a_correction_and_a_new_merge,
     adding_an_id_number_does_not_allow_a_second_nomination,
     the_published_list_marks_a_death_and_a_withdrawal_immediately,
     the_nominee_or_a_reviewer_can_undo_a_false_report_of_death,
     a_candidate_who_was_struck_off_is_not_carried_into_a_new_poll,
-    a_sale_after_the_announcement_puts_the_seat_in_doubt,
+    a_candidates_seat_is_flagged_if_they_sell_after_the_announcement,
 );

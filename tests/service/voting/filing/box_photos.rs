@@ -7,7 +7,7 @@ use crate::support::server::Server;
 use crate::upkeep::tasks::{list_kinds, read_list};
 use crate::voting::paper::{Desk, tally, weight};
 
-fn the_chair_can_add_missing_box_photos_but_not_delete_them(server: &Server) {
+fn the_chair_can_add_missing_ballot_box_photos_but_not_delete_them(server: &Server) {
     let mut desk = Desk::new(server, 4, &[], 1);
     desk.votes(0);
     desk.upload_document(&desk.open.poll.chair, "boxes").problem(403, "forbidden");
@@ -47,4 +47,4 @@ fn the_chair_can_add_missing_box_photos_but_not_delete_them(server: &Server) {
     );
 }
 
-stories!(the_chair_can_add_missing_box_photos_but_not_delete_them);
+stories!(the_chair_can_add_missing_ballot_box_photos_but_not_delete_them);

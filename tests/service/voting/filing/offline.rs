@@ -231,7 +231,7 @@ fn an_undelivered_ballot_cannot_be_entered_after_the_close(server: &Server) {
     );
 }
 
-fn tellers_are_reminded_of_hand_overs_while_they_can_record_them(server: &Server) {
+fn tellers_are_reminded_to_record_ballot_deliveries_while_they_still_can(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
     let is_reminded = |desk: &Desk<'_>| {
         list_kinds(&read_list(&desk.tellers[0], &desk.open.poll.community)).contains(&"seal_boxes")
@@ -306,7 +306,7 @@ fn the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot(
     assert!(!minutes.contains("计入 1 个"));
 }
 
-fn a_replacement_paper_is_offered_only_while_voting_is_open(server: &Server) {
+fn a_replacement_paper_ballot_is_offered_only_while_voting_is_open(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 2);
     let [first, second] = [0, 1].map(|voter| desk.issue_for_box(voter));
     let received = desk.takes(&first, "unsigned").ok(200);
@@ -321,13 +321,13 @@ fn a_replacement_paper_is_offered_only_while_voting_is_open(server: &Server) {
 }
 
 stories!(
-    a_replacement_paper_is_offered_only_while_voting_is_open,
+    a_replacement_paper_ballot_is_offered_only_while_voting_is_open,
     the_minutes_list_every_envelope_and_do_not_promise_secrecy_for_a_lone_ballot,
     an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time,
     the_count_does_not_wait_for_boxes_once_all_ballots_are_returned,
     a_timely_envelope_counts_when_two_tellers_enter_it_after_the_close,
     an_undelivered_ballot_cannot_be_entered_after_the_close,
-    tellers_are_reminded_of_hand_overs_while_they_can_record_them,
+    tellers_are_reminded_to_record_ballot_deliveries_while_they_still_can,
     the_count_waits_at_most_two_days_for_envelopes,
     a_poll_can_be_cancelled_while_it_waits_for_envelopes
 );

@@ -52,7 +52,7 @@ fn elect<'s>(
     current(&voting.open.poll.chair, &estate.community)
 }
 
-fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Server) {
+fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server: &Server) {
     let estate = Estate::new(server);
     let terms = format!("/api/v1/communities/{}/terms", estate.community);
     let members = ["张三", "李四", "王小明", "欧阳春"].map(|name| json!({ "name": name }));
@@ -110,4 +110,4 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
     assert_eq!(print().matches(">主任<").count(), 1);
 }
 
-stories!(a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term);
+stories!(a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term);

@@ -84,7 +84,7 @@ fn assert_logged(open: &Open<'_>, index: &Value, text: &str) {
     );
 }
 
-fn a_reproducible_lot_breaks_a_tie(server: &Server) {
+fn a_reproducible_drawing_of_lots_breaks_a_tie(server: &Server) {
     let mut open = tied_poll(server);
     let result = open.result();
     let tie = &result["certified"]["items"][0]["readings"]["by_rule"]["ties"][0];
@@ -188,4 +188,4 @@ fn a_reproducible_lot_breaks_a_tie(server: &Server) {
         .problem(403, "forbidden");
 }
 
-stories!(a_reproducible_lot_breaks_a_tie);
+stories!(a_reproducible_drawing_of_lots_breaks_a_tie);

@@ -154,7 +154,7 @@ fn the_quorum_is_reached_after_an_extension(server: &Server) {
     );
 }
 
-fn the_result_names_the_threshold_that_was_missed_despite_an_extension(server: &Server) {
+fn the_result_reports_which_threshold_was_missed_despite_an_extension(server: &Server) {
     // The four owners have 80 + 81 + 82 + 83 m², which is 4 m² short of the quorum.
     let item = run_extended_poll(server, [0, 1], 2, 3);
     let reading = &item["readings"]["by_rule"];
@@ -175,5 +175,5 @@ fn the_result_names_the_threshold_that_was_missed_despite_an_extension(server: &
 
 stories!(
     the_quorum_is_reached_after_an_extension,
-    the_result_names_the_threshold_that_was_missed_despite_an_extension
+    the_result_reports_which_threshold_was_missed_despite_an_extension
 );

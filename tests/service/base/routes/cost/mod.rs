@@ -72,7 +72,7 @@ fn list_whole_reads() -> Vec<Operation> {
 }
 
 #[test]
-fn every_route_is_measured_or_says_why_not() {
+fn every_route_is_benchmarked_or_has_a_documented_exemption() {
     let everything = READS_EVERYTHING
         .iter()
         .flat_map(|reading| [reading.measured, reading.once, reading.without_data]);
@@ -213,7 +213,7 @@ fn check_ratios(create_database: fn() -> Option<Database>) {
 /// the ratios are not checked.
 #[test]
 #[ignore = "measures; by hand"]
-fn every_measured_route_answers() {
+fn every_benchmarked_route_responds() {
     compare_sizes(|| None, Some([80, 400]), Some([60, 300]));
 }
 
