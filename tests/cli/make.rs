@@ -181,7 +181,7 @@ fn election() -> &'static str {
 
 const CREDENTIAL: &str = "My9nJ-ruuhJC-Dt8gP-ZhGg1C\n";
 
-fn make(folder: &Path, credential: &str, choices: &str) -> Output {
+fn make_ballot(folder: &Path, credential: &str, choices: &str) -> Output {
     fs::write(folder.join("credential"), credential).unwrap();
     fs::write(folder.join("choices"), choices).unwrap();
     let inputs = [
@@ -209,7 +209,7 @@ fn check(folder: &Path, ballot: &str) -> Output {
 #[test]
 fn ballot_check_accepts_a_new_ballot_and_rejects_a_modified_one() {
     let folder = tempfile::tempdir().unwrap();
-    let made = make(folder.path(), CREDENTIAL, "[[0,1],[1,0,0]]\n");
+    let made = make_ballot(folder.path(), CREDENTIAL, "[[0,1],[1,0,0]]\n");
     assert_eq!(made.status.code(), Some(0), "{}", output_text(&made));
     let checked = check(folder.path(), "ballot.json");
     assert_eq!((checked.status.code(), output_text(&checked).as_str()), (Some(0), ""));
@@ -268,7 +268,7 @@ fn secrets_are_not_repeated_in_errors() {
             "choices: expected JSON with an array of 0s and 1s for each question",
         ),
     ] {
-        let refused = make(folder.path(), credential, choices);
+        let refused = make_ballot(folder.path(), credential, choices);
         assert_eq!(refused.status.code(), Some(2));
         assert!(output_text(&refused).starts_with(message), "{}", output_text(&refused));
         assert!(

@@ -71,7 +71,7 @@ impl RunOutput {
 }
 
 /// Finds the offset where each event ends, after the padded body of its `….event.json` member.
-fn events(archive: &[u8]) -> Vec<usize> {
+fn event_offsets(archive: &[u8]) -> Vec<usize> {
     let mut at = 0;
     let mut ends = Vec::new();
     while at < archive.len() {
@@ -89,7 +89,7 @@ fn events(archive: &[u8]) -> Vec<usize> {
 
 /// Compares the text with a file in `tests/data/snapshots`. `UPDATE_SNAPSHOTS=1` rewrites the file,
 /// which must then be reviewed.
-fn snapshot(name: &str, text: &str) {
+fn assert_snapshot(name: &str, text: &str) {
     let text = text.replace(Workspace::new().run(&["--version"]).out.trim_end(), "yepiao VERSION");
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/snapshots").join(name);
     if std::env::var_os("UPDATE_SNAPSHOTS").is_some() {
@@ -104,7 +104,7 @@ fn valid_archive_produces_the_expected_report() {
     for lang in ["zh", "en"] {
         let ran = workspace.run(&["verify", "mini.bel", "--lang", lang]);
         assert_eq!((ran.code, ran.err.as_str()), (Some(0), ""));
-        snapshot(&format!("verify_mini_{lang}.txt"), &ran.out);
+        assert_snapshot(&format!("verify_mini_{lang}.txt"), &ran.out);
     }
 }
 
@@ -117,7 +117,7 @@ fn tampered_archive_produces_the_expected_report() {
         let ran =
             workspace.run(&["--lang", lang, "verify", "stuffed.bel", "--against", "mini.bel"]);
         assert_eq!((ran.code, ran.err.as_str()), (Some(1), ""));
-        snapshot(&format!("verify_stuffed_{lang}.txt"), &ran.out);
+        assert_snapshot(&format!("verify_stuffed_{lang}.txt"), &ran.out);
     }
 }
 
@@ -128,7 +128,7 @@ fn valid_archive_produces_the_expected_json() {
         workspace.run(&["verify", "mini.bel", "--json", "--against", "mini.bel", "--lang", "zh"]);
     assert_eq!((ran.code, ran.out.lines().count()), (Some(0), 1));
     let value: Value = serde_json::from_str(&ran.out).unwrap();
-    snapshot("verify_mini.json", &format!("{value:#}\n"));
+    assert_snapshot("verify_mini.json", &format!("{value:#}\n"));
 
     // Check the field order in the raw output, because parsing sorts the keys.
     let order = [
@@ -234,7 +234,7 @@ fn truncated_archive_is_valid_only_at_event_boundaries() {
         "decrypting",
         "result",
     ];
-    let ends = events(MINI);
+    let ends = event_offsets(MINI);
     assert_eq!(ends.len(), stages.len());
     for (&end, stage) in ends.iter().zip(stages) {
         workspace.put("cut.bel", &MINI[..end]);
@@ -258,7 +258,7 @@ fn truncated_archive_is_valid_only_at_event_boundaries() {
 #[test]
 fn decrypted_totals_are_marked_as_unpublished() {
     let workspace = Workspace::new();
-    let ends = events(MINI);
+    let ends = event_offsets(MINI);
     workspace.put("cut.bel", &MINI[..ends[7]]);
     assert!(
         workspace

@@ -47,7 +47,7 @@ fn print_report(zip: &[u8]) -> String {
     fs::read_to_string(folder.path().join("report.html")).unwrap()
 }
 
-fn list_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
+fn extract_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
     text.split(start).skip(1).filter_map(|part| Some(part.split_once(end)?.0)).collect()
 }
 
@@ -70,9 +70,9 @@ fn printed_report_matches_the_shared_vectors() {
         let page = print_report(&zip);
 
         let (verdict, rest) = page.split_once("<h2>").unwrap();
-        assert_eq!(list_between(verdict, "<i class=\"", "\""), [tone], "{name}");
-        assert_eq!(list_between(verdict, "<li>", "</li>"), warnings, "{name}");
-        assert_eq!(list_between(rest, " (", ")</td>"), shares, "{name}");
+        assert_eq!(extract_between(verdict, "<i class=\"", "\""), [tone], "{name}");
+        assert_eq!(extract_between(verdict, "<li>", "</li>"), warnings, "{name}");
+        assert_eq!(extract_between(rest, " (", ")</td>"), shares, "{name}");
         for phrase in phrases {
             assert!(page.contains(&phrase), "{name}: {phrase}");
         }

@@ -377,7 +377,7 @@ fn step_6_checks_keys_against_polynomials_and_certificates() {
 }
 
 /// Copies the messages and flips one bit in the given member's.
-fn flipped(texts: &[String], member: usize, at: usize, bit: u8) -> Vec<Vec<u8>> {
+fn with_flipped_bit(texts: &[String], member: usize, at: usize, bit: u8) -> Vec<Vec<u8>> {
     let mut all = bytes(texts);
     all[member][at] ^= 1 << bit;
     all
@@ -388,14 +388,14 @@ fn every_flipped_byte_of_a_certificate_is_refused() {
     let honest = Honest::run(3, 2, "flip");
     for at in 0..honest.certificates[1].len() {
         let fault = honest
-            .step_2(&flipped(&honest.certificates, 1, at, u8::try_from(at % 8).unwrap()))
+            .step_2(&with_flipped_bit(&honest.certificates, 1, at, u8::try_from(at % 8).unwrap()))
             .unwrap();
         assert_eq!(culprit(&fault), Some(2), "{at}: {fault}");
     }
 }
 
 /// The byte range and sender of each value in an administrator's message.
-fn owners_of(received: &str, recipient: usize) -> Vec<(std::ops::Range<usize>, usize)> {
+fn sender_ranges(received: &str, recipient: usize) -> Vec<(std::ops::Range<usize>, usize)> {
     let value: serde_json::Value = serde_json::from_str(received).unwrap();
     let mut owners = Vec::new();
     let mut at = 0;
@@ -423,9 +423,9 @@ proptest! {
 
     #[test]
     fn any_flipped_bit_of_a_polynomial_is_refused(member in 0..3_usize, at: Index, bit in 0..8_u8) {
-        let honest = shared();
+        let honest = shared_ceremony();
         let at = at.index(honest.polynomials[member].len());
-        let fault = honest.steps_4_and_5(&flipped(&honest.polynomials, member, at, bit)).unwrap();
+        let fault = honest.steps_4_and_5(&with_flipped_bit(&honest.polynomials, member, at, bit)).unwrap();
         prop_assert_eq!(culprit(&fault), Some(member + 1), "{}: {}", at, fault);
     }
 
@@ -435,13 +435,13 @@ proptest! {
         at: Index,
         bit in 0..8_u8
     ) {
-        let honest = shared();
+        let honest = shared_ceremony();
         let mut message = honest.received[member].clone().into_bytes();
         let at = at.index(message.len());
         message[at] ^= 1 << bit;
         let fault = honest.step_5(member + 1, &message).unwrap();
 
-        let owners = owners_of(&honest.received[member], member + 1);
+        let owners = sender_ranges(&honest.received[member], member + 1);
         let owner = owners.into_iter().find_map(
             |(range, owner)| range.contains(&at).then_some(owner)
         );
@@ -456,9 +456,9 @@ proptest! {
 
     #[test]
     fn any_flipped_bit_of_a_share_is_refused(member in 0..3_usize, at: Index, bit in 0..8_u8) {
-        let honest = shared();
+        let honest = shared_ceremony();
         let at = at.index(honest.finished[member].len());
-        let named = match honest.step_6(&flipped(&honest.finished, member, at, bit)).unwrap() {
+        let named = match honest.step_6(&with_flipped_bit(&honest.finished, member, at, bit)).unwrap() {
             Ok(fault) => culprit(&fault),
             Err((index, _)) => Some(index),
         };
@@ -467,7 +467,7 @@ proptest! {
 
     #[test]
     fn rejects_arbitrary_bytes_as_messages(bytes in prop::collection::vec(any::<u8>(), 0..200), cut: Index) {
-        let honest = shared();
+        let honest = shared_ceremony();
         let member = &honest.members[0];
         prop_assert!(Certificates::read(honest.shape, &[&bytes, &bytes, &bytes]).is_err());
         prop_assert!(honest.step_5(1, &bytes).is_some());
@@ -478,7 +478,7 @@ proptest! {
     }
 }
 
-fn shared() -> &'static Honest {
+fn shared_ceremony() -> &'static Honest {
     static HONEST: std::sync::OnceLock<Honest> = std::sync::OnceLock::new();
     HONEST.get_or_init(|| Honest::run(3, 2, "flip"))
 }

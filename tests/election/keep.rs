@@ -20,7 +20,7 @@ pub(crate) fn pin_record_name(name: &'static str) {
 }
 
 /// Saves a record under its pinned name, or under the current test's name by default.
-pub(crate) fn keep_record(zip: &[u8]) {
+pub(crate) fn save_record(zip: &[u8]) {
     let thread = std::thread::current();
     let test_name = thread.name().unwrap_or("record").replace("::", "-");
     keep(PINNED_NAME.get().unwrap_or(test_name.as_str()), "zip", zip);

@@ -207,7 +207,7 @@ fn seal(
     (sealed, ballot)
 }
 
-fn size(number: u32) -> usize {
+fn to_usize(number: u32) -> usize {
     usize::try_from(number).unwrap()
 }
 
@@ -224,8 +224,8 @@ fn shapes(asked: &Question, selection: Option<&Vec<u8>>) -> Vec<Shape> {
     let mut shapes: Vec<Shape> =
         plain.iter().enumerate().map(|(i, m)| ("individual", i, 2, *m)).collect();
     let chosen: usize = plain.iter().skip(blank).sum();
-    let true_branch = if selection.is_none() { 0 } else { chosen - size(asked.min) + blank };
-    shapes.push(("overall", 0, size(asked.max - asked.min) + 1 + blank, true_branch));
+    let true_branch = if selection.is_none() { 0 } else { chosen - to_usize(asked.min) + blank };
+    shapes.push(("overall", 0, to_usize(asked.max - asked.min) + 1 + blank, true_branch));
     if asked.allows_blank() {
         shapes.push(("blank", 0, 2, usize::from(selection.is_none())));
     }
@@ -422,7 +422,7 @@ fn branch_of(
     let (proof, ciphertext, value) = match kind {
         "individual" => (given.individual_proofs[answer][branch], choices[answer], branch),
         "overall" if branch < blank => (given.overall_proof[branch], choices[0], 1),
-        "overall" => (given.overall_proof[branch], sum, size(asked.min) + branch - blank),
+        "overall" => (given.overall_proof[branch], sum, to_usize(asked.min) + branch - blank),
         "blank" if branch == 0 => (given.blank_proof.as_ref().unwrap()[0], choices[0], 0),
         "blank" => (given.blank_proof.as_ref().unwrap()[branch], sum, 0),
         other => panic!("{other}"),

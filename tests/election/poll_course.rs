@@ -427,7 +427,7 @@ fn announced(before: &[(Act, Phase)]) -> (i64, i64) {
 }
 
 /// Applies all attempts, and returns the journal and the final state.
-fn play(attempts: &[Attempt]) -> (Vec<(Act, Phase)>, Course) {
+fn apply_attempts(attempts: &[Attempt]) -> (Vec<(Act, Phase)>, Course) {
     let mut course = Course::draft(BEGIN);
     let mut journal: Vec<(Act, Phase)> = Vec::new();
     let mut now = BEGIN;
@@ -458,7 +458,7 @@ proptest! {
     fn no_sequence_of_actions_bypasses_a_state_guard(
         attempts in prop::collection::vec(attempt(), 1..60)
     ) {
-        let (journal, course) = play(&attempts);
+        let (journal, course) = apply_attempts(&attempts);
         // Every override is recorded with its reason, and there are no others.
         prop_assert!(course.overrides().iter().all(|entry| entry.reason == "街道要求"));
         let reasons = journal.iter().filter(
@@ -482,7 +482,7 @@ fn random_actions_reach_every_state() {
     for _ in 0..400 {
         let attempts =
             prop::collection::vec(attempt(), 60).new_tree(&mut runner).unwrap().current();
-        reached.extend(play(&attempts).0.into_iter().map(|(_, phase)| phase));
+        reached.extend(apply_attempts(&attempts).0.into_iter().map(|(_, phase)| phase));
     }
 
     // The draft phase is only reached through `GoBack`.

@@ -251,7 +251,7 @@ const DEVIATIONS: [(usize, &str); 6] = [
 ];
 
 /// The lengths of two texts' common prefix and suffix, without overlap.
-fn common(a: &str, b: &str) -> (usize, usize) {
+fn common_prefix_and_suffix(a: &str, b: &str) -> (usize, usize) {
     let start = a.bytes().zip(b.bytes()).take_while(|(a, b)| a == b).count();
     let most = a.len().min(b.len()) - start;
     let end = a.bytes().rev().zip(b.bytes().rev()).take(most).take_while(|(a, b)| a == b).count();
@@ -260,8 +260,8 @@ fn common(a: &str, b: &str) -> (usize, usize) {
 
 /// Applies the edit that turns `good` into `bad` to `ours`, at the same distance from the nearer
 /// end.
-fn same_edit(good: &str, bad: &str, ours: &str) -> String {
-    let (start, end) = common(good, bad);
+fn apply_same_edit(good: &str, bad: &str, ours: &str) -> String {
+    let (start, end) = common_prefix_and_suffix(good, bad);
     let removed = good.len() - start - end;
     let put = &bad[start..bad.len() - end];
     let at =
@@ -302,17 +302,17 @@ impl Ours {
         };
 
         let is_similar = |index: usize, part: &str| {
-            let (start, end) = common(&good_parts[index], part);
+            let (start, end) = common_prefix_and_suffix(&good_parts[index], part);
             part.is_empty() || (start + end) * 2 >= good_parts[index].len()
         };
         let header = match (decoded(&good_parts[0]), decoded(header), decoded(&ours[0])) {
             (Some(good), Some(bad), Some(own)) if !bad.is_empty() => {
-                URL_SAFE_NO_PAD.encode(same_edit(&good, &bad, &own))
+                URL_SAFE_NO_PAD.encode(apply_same_edit(&good, &bad, &own))
             }
-            _ => same_edit(&good_parts[0], header, &ours[0]),
+            _ => apply_same_edit(&good_parts[0], header, &ours[0]),
         };
         let payload = match decoded(payload) {
-            _ if is_similar(1, payload) => same_edit(&good_parts[1], payload, &ours[1]),
+            _ if is_similar(1, payload) => apply_same_edit(&good_parts[1], payload, &ours[1]),
             // A different payload is valid, but a non-canonical encoding is not.
             Some(_) => ours[1].clone(),
             None => payload.clone(),
@@ -320,7 +320,7 @@ impl Ours {
 
         let signed = format!("{header}.{payload}");
         let signature = if is_similar(2, signature) {
-            same_edit(&good_parts[2], signature, &ours[2])
+            apply_same_edit(&good_parts[2], signature, &ours[2])
         } else {
             URL_SAFE_NO_PAD.encode(self.key.sign(signed.as_bytes()))
         };
@@ -351,7 +351,7 @@ fn faulty_documents_get_the_result_that_the_vectors_specify() {
 
         for case in &group.tests {
             let near = |good: &&&str| {
-                let (start, end) = common(good, &case.jws);
+                let (start, end) = common_prefix_and_suffix(good, &case.jws);
                 start + end
             };
             let text = ours.with_the_fault(good.iter().max_by_key(near).unwrap(), &case.jws);

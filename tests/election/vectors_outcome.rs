@@ -19,7 +19,7 @@ use yepiao::election::rules::{BlankBallots, Ranking};
 use yepiao::election::weight::Weight;
 
 /// Both languages of a sentence.
-fn both(say: impl Fn(Language) -> String) -> Value {
+fn in_both_languages(say: impl Fn(Language) -> String) -> Value {
     json!({ "zh": say(Language::Chinese), "en": say(Language::English) })
 }
 
@@ -82,14 +82,14 @@ fn matter(dice: &mut Dice) -> Value {
         Ok(Matter { readings, .. }) => json!({
             "readings": readings,
             "sentences": [
-                both(
+                in_both_languages(
                     |language| participation_sentence(
                         language,
                         readings.by_rule.took_part,
                         turnout.total
                     )
                 ),
-                both(
+                in_both_languages(
                     |language| matter_sentence(
                         language,
                         "选聘物业",
@@ -144,9 +144,12 @@ fn committee(dice: &mut Dice) -> Value {
             let reading = &readings.by_rule;
             let candidates = favour.iter().zip(names).enumerate();
             let candidates = candidates.map(|(at, (votes, name))| {
-                both(|language| candidate_sentence(language, name, *votes, reading, at))
+                in_both_languages(|language| {
+                    candidate_sentence(language, name, *votes, reading, at)
+                })
             });
-            let mut sentences = vec![both(|language| committee_sentence(language, seats, reading))];
+            let mut sentences =
+                vec![in_both_languages(|language| committee_sentence(language, seats, reading))];
             sentences.extend(candidates);
             json!({ "readings": readings, "sentences": sentences })
         }
@@ -169,7 +172,7 @@ fn kind(case: &Value) -> String {
 }
 
 /// Draws many cases and keeps the first few of each kind, since some kinds are rare.
-fn some_of_each(dice: &mut Dice, draw: fn(&mut Dice) -> Value) -> Vec<Value> {
+fn sample_each_kind(dice: &mut Dice, draw: fn(&mut Dice) -> Value) -> Vec<Value> {
     let mut seen = BTreeMap::<String, usize>::new();
     let drawn = (0..2_000).map(|_| draw(dice));
     drawn
@@ -185,8 +188,8 @@ fn some_of_each(dice: &mut Dice, draw: fn(&mut Dice) -> Value) -> Vec<Value> {
 fn outcomes_match_the_vectors() {
     let mut dice = Dice(ChaCha20Rng::from_seed(Digest::of(b"outcome-v1").0));
     let made = json!({
-        "matters": some_of_each(&mut dice, matter),
-        "committees": some_of_each(&mut dice, committee)
+        "matters": sample_each_kind(&mut dice, matter),
+        "committees": sample_each_kind(&mut dice, committee)
     });
 
     let verdicts = |cases: &Value| {

@@ -44,7 +44,7 @@ fn pages() -> Vec<PathBuf> {
 }
 
 /// The lines outside of blocks of code, with their numbers.
-fn prose(text: &str) -> impl Iterator<Item = (usize, &str)> {
+fn prose_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let mut code = false;
     text.lines().enumerate().filter(move |(_, line)| {
         let fence = line.trim_start().starts_with("```");
@@ -90,7 +90,7 @@ fn broken_links<'l>(page: &Path, line: &'l str) -> impl Iterator<Item = &'l str>
             anchor(heading) == part || heading.contains(&format!("<a id=\"{part}\">"))
         };
         let has_part = || {
-            prose(&fs::read_to_string(&file).unwrap())
+            prose_lines(&fs::read_to_string(&file).unwrap())
                 .any(|(_, line)| line.starts_with('#') && names_part(line))
         };
         !file.exists() || (!part.is_empty() && !has_part())
@@ -134,7 +134,7 @@ fn everything_that_the_manual_refers_to_exists() {
     let mut walked = 0;
     for page in pages() {
         let text = fs::read_to_string(&page).unwrap();
-        for (at, line) in prose(&text) {
+        for (at, line) in prose_lines(&text) {
             let place = format!("{}:{}", page.display(), at + 1);
             wrong.extend(
                 broken_links(&page, line)
@@ -175,7 +175,7 @@ fn both_changelogs_begin_with_this_version() {
 }
 
 /// The tests that a line names in comments, `<!-- test: FILE FUNCTION -->`.
-fn named_tests(line: &str) -> Vec<(&str, &str)> {
+fn cited_tests(line: &str) -> Vec<(&str, &str)> {
     line.split("<!-- test: ")
         .skip(1)
         .map(|rest| rest.split_once(" -->").unwrap().0.split_once(' ').unwrap())
@@ -209,9 +209,9 @@ fn each_security_claim_cites_the_same_existing_tests_in_both_languages() {
     );
 
     for (chinese, english) in chinese.into_iter().zip(english) {
-        let tests = named_tests(english);
+        let tests = cited_tests(english);
         assert!(
-            !tests.is_empty() && tests == named_tests(chinese),
+            !tests.is_empty() && tests == cited_tests(chinese),
             "no test, or not the same: {english}"
         );
         for (file, name) in tests {

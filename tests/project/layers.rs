@@ -246,7 +246,7 @@ impl Collector {
                     }
                 }
                 TokenTree::Group(group) if in_use && group.delimiter() == Delimiter::Brace => {
-                    self.tree(group.stream(), &[], module);
+                    self.scan_tokens(group.stream(), &[], module);
                     at += 1;
                 }
                 TokenTree::Group(group) => {
@@ -263,7 +263,7 @@ impl Collector {
     }
 
     /// The inside of `{…}` in a `use`.
-    fn tree(&mut self, stream: TokenStream, before: &[String], module: &[String]) {
+    fn scan_tokens(&mut self, stream: TokenStream, before: &[String], module: &[String]) {
         let tokens: Vec<TokenTree> = stream.into_iter().collect();
         let mut at = 0;
         while let Some(token) = tokens.get(at) {
@@ -297,7 +297,7 @@ impl Collector {
             match tokens.get(at) {
                 Some(TokenTree::Ident(ident)) => segments.push(text(ident)),
                 Some(TokenTree::Group(group)) if group.delimiter() == Delimiter::Brace => {
-                    self.tree(group.stream(), &segments, module);
+                    self.scan_tokens(group.stream(), &segments, module);
                     return at + 1;
                 }
                 other => {
@@ -434,7 +434,7 @@ fn broken_module_rule(file: &str, name: &Name) -> Option<&'static str> {
     }
 }
 
-fn lacks_area(file: &str) -> bool {
+fn is_outside_known_areas(file: &str) -> bool {
     let Some(inner) = WITH_AREAS.iter().find_map(|folder| file.strip_prefix(folder)) else {
         return false;
     };
@@ -448,7 +448,7 @@ fn violations(file: &str, source: &str) -> Vec<Violation> {
     let is_in = |folders: &[&str]| folders.iter().any(|start| file.starts_with(start));
 
     let mut found = Vec::new();
-    if lacks_area(file) {
+    if is_outside_known_areas(file) {
         found.push(Violation {
             file: file.into(),
             line: 1,
@@ -480,13 +480,13 @@ fn violations(file: &str, source: &str) -> Vec<Violation> {
     found
 }
 
-fn sources(folder: &Path, found: &mut Vec<(String, String)>) {
+fn collect_sources(folder: &Path, found: &mut Vec<(String, String)>) {
     for entry in std::fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {
             // npm packages may contain Rust files of their own.
             if path.file_name().is_some_and(|name| name != "node_modules") {
-                sources(&path, found);
+                collect_sources(&path, found);
             }
         } else if path.extension().is_some_and(|extension| extension == "rs") {
             let name = path
@@ -504,9 +504,9 @@ fn sources(folder: &Path, found: &mut Vec<(String, String)>) {
 fn read_sources() -> Vec<(String, String)> {
     let mut files = Vec::new();
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    sources(&root.join("src"), &mut files);
+    collect_sources(&root.join("src"), &mut files);
     for package in std::fs::read_dir(root.join("crates")).unwrap() {
-        sources(&package.unwrap().path().join("src"), &mut files);
+        collect_sources(&package.unwrap().path().join("src"), &mut files);
     }
     files
 }

@@ -36,7 +36,7 @@ const EXCEPTIONS: [(&str, &str); 15] = [
 ];
 
 /// The words of the column "never" in the glossary's first table.
-fn retired() -> Vec<String> {
+fn deprecated_terms() -> Vec<String> {
     let glossary = fs::read_to_string(GLOSSARY).unwrap();
     let rows = glossary
         .lines()
@@ -51,12 +51,12 @@ fn retired() -> Vec<String> {
         .collect()
 }
 
-fn files(path: &Path, found: &mut Vec<PathBuf>) {
+fn collect_files(path: &Path, found: &mut Vec<PathBuf>) {
     if SKIPPED.iter().any(|skipped| path == Path::new(skipped)) {
         return;
     }
     if path.is_dir() {
-        fs::read_dir(path).unwrap().for_each(|entry| files(&entry.unwrap().path(), found));
+        fs::read_dir(path).unwrap().for_each(|entry| collect_files(&entry.unwrap().path(), found));
     } else {
         found.push(path.to_owned());
     }
@@ -70,11 +70,11 @@ fn find_retired_words<'w>(path: &str, line: &str, words: &'w [String]) -> Vec<&'
 
 #[test]
 fn deprecated_terms_are_not_used() {
-    let words = retired();
+    let words = deprecated_terms();
     let mut paths = Vec::new();
     let mut found = Vec::new();
     for path in SEARCHED {
-        files(Path::new(path), &mut paths);
+        collect_files(Path::new(path), &mut paths);
     }
 
     for path in paths {
@@ -94,7 +94,7 @@ fn deprecated_terms_are_not_used() {
 
 #[test]
 fn a_retired_word_is_reported_unless_it_is_a_listed_exception() {
-    let words = retired();
+    let words = deprecated_terms();
     assert_eq!(
         find_retired_words("crates/api/src/http/problem.rs", "请用票单或纸质票，保留凭证", &words),
         ["票单", "纸质票", "凭证"]

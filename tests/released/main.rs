@@ -105,7 +105,7 @@ fn an_open_poll_can_be_completed_and_counted(stored: &Stored) {
     let poll = Poll::new(&service, stored.folder());
     let voted = stored.release.early_turnout;
     assert_eq!((poll.state().as_str(), poll.turnout()), ("open", voted));
-    poll.checks_receipt("receipt", &[]);
+    poll.assert_receipt_verifies("receipt", &[]);
 
     let slip = stored.text("slip");
     let slips = poll.slips();
@@ -114,7 +114,7 @@ fn an_open_poll_can_be_completed_and_counted(stored: &Stored) {
         .position(|printed| printed["link"] == slip.trim())
         .expect("the same slips are printed again");
     poll.votes(slip.trim(), "new-receipt");
-    poll.checks_receipt("new-receipt", &[]);
+    poll.assert_receipt_verifies("new-receipt", &[]);
     assert_eq!(poll.turnout(), voted + 1);
 
     // Return paper ballots from two new voters and from one who has voted online.
@@ -141,7 +141,7 @@ fn a_published_result_can_be_finalised_and_filed(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
     assert_eq!((poll.state().as_str(), poll.turnout()), ("published", stored.release.turnout));
-    poll.checks_receipt("receipt", &["--checkpoint", "head"]);
+    poll.assert_receipt_verifies("receipt", &["--checkpoint", "head"]);
 
     let answer = json!({ "decision": "rejected", "summary": "已核对", "answer": "已核对，没有改变。",
         "disputed": { "people": 1, "area_centi_m2": 8000 } });

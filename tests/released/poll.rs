@@ -211,7 +211,7 @@ impl<'s> Poll<'s> {
         assert!(voter.wait().unwrap().success(), "{line}");
     }
 
-    pub(crate) fn checks_receipt(&self, receipt: &str, more: &[&str]) {
+    pub(crate) fn assert_receipt_verifies(&self, receipt: &str, more: &[&str]) {
         let page = format!("{}/p/{}", self.service.url(), self.id);
         let said = yepiao(self.folder, &[&["receipt", receipt, "--poll", &page], more].concat());
         assert!(said.contains("its ballot stands in the log"), "{said}");

@@ -4,7 +4,7 @@ use yepiao::election::intake::{Action, Code, Decision, Field, Mapping, Preview};
 
 use super::world::*;
 
-fn decided(rows: &[Vec<String>], decisions: &[Decision]) -> Preview {
+fn preview_with_decisions(rows: &[Vec<String>], decisions: &[Decision]) -> Preview {
     // Round-trip through JSON, as the service does when it stores decisions.
     let stored: Vec<Decision> =
         serde_json::from_str(&serde_json::to_string(decisions).unwrap()).unwrap();
@@ -30,7 +30,7 @@ fn rows() -> Vec<Vec<String>> {
 
 #[test]
 fn fixing_or_excluding_rows_resolves_their_review() {
-    let before = decided(&rows(), &[]);
+    let before = preview_with_decisions(&rows(), &[]);
     assert_eq!(
         waiting(&before),
         [(2, Code::IdMissing), (3, Code::AreaMissing), (4, Code::AreaImplausible)]
@@ -41,7 +41,7 @@ fn fixing_or_excluding_rows_resolves_their_review() {
         fix(3, Field::Area, "60㎡"),
         Decision { at: at(4), action: Action::LeaveOut },
     ];
-    let after = decided(&rows(), &decisions);
+    let after = preview_with_decisions(&rows(), &decisions);
     assert_eq!(
         (waiting(&after), total(&after), after.unused.clone()),
         (vec![], (2, 11_000), vec![])
@@ -51,7 +51,7 @@ fn fixing_or_excluding_rows_resolves_their_review() {
 
 #[test]
 fn a_manual_fix_is_validated_like_an_imported_row() {
-    let after = decided(
+    let after = preview_with_decisions(
         &rows(),
         &[fix(2, Field::IdNumber, "990104194702218135"), confirm(4, Code::AreaImplausible)],
     );
@@ -59,7 +59,7 @@ fn a_manual_fix_is_validated_like_an_imported_row() {
     assert_eq!(total(&after), (1, 500_000));
 
     let confirmed = [fix(2, Field::IdNumber, "990104194702218135"), confirm(2, Code::IdCheckDigit)];
-    let after = decided(&rows()[..1], &confirmed);
+    let after = preview_with_decisions(&rows()[..1], &confirmed);
     assert_eq!((waiting(&after), total(&after)), (vec![], (1, 5000)));
 }
 
@@ -71,7 +71,7 @@ fn inapplicable_decisions_are_reported_as_unused() {
         confirm(99, Code::IdMissing),
         fix(98, Field::Area, "1"),
     ];
-    let after = decided(&rows(), &decisions);
+    let after = preview_with_decisions(&rows(), &decisions);
     assert_eq!(waiting(&after).len(), 3);
     assert_eq!(after.unused, [0, 1, 2, 3]);
 }
@@ -79,19 +79,19 @@ fn inapplicable_decisions_are_reported_as_unused() {
 #[test]
 fn an_owner_confirmed_without_an_id_is_not_merged_with_a_namesake() {
     let rows = [row("1", "1", "101", "50", "张三", ""), row("1", "1", "102", "60", "张三", ZHANG)];
-    let after = decided(&rows, &[confirm(2, Code::IdMissing)]);
+    let after = preview_with_decisions(&rows, &[confirm(2, Code::IdMissing)]);
     assert_eq!((waiting(&after), total(&after)), (vec![], (2, 11_000)));
 }
 
 #[test]
 fn co_owners_may_be_confirmed() {
     let rows = [row("1", "1", "101", "50", "张三", ZHANG), row("1", "1", "101", "50", "李四", LI)];
-    assert_eq!(waiting(&decided(&rows, &[])).len(), 2);
+    assert_eq!(waiting(&preview_with_decisions(&rows, &[])).len(), 2);
 
-    let after = decided(&rows, &[confirm(3, Code::UnitTwice)]);
+    let after = preview_with_decisions(&rows, &[confirm(3, Code::UnitTwice)]);
     assert_eq!((waiting(&after), total(&after)), (vec![], (1, 5000)));
 
-    let after = decided(&rows, &[Decision { at: at(2), action: Action::LeaveOut }]);
+    let after = preview_with_decisions(&rows, &[Decision { at: at(2), action: Action::LeaveOut }]);
     assert_eq!(after.taken[0].row.name, "李四");
 }
 
@@ -99,8 +99,10 @@ fn co_owners_may_be_confirmed() {
 fn deceased_owners_and_placeholder_names_can_be_confirmed() {
     let rows =
         [row("1", "1", "101", "50", "张三（已故）", ZHANG), row("1", "1", "102", "50", "业主", LI)];
-    let after =
-        decided(&rows, &[confirm(2, Code::OwnerDeceased), confirm(3, Code::OwnerPlaceholder)]);
+    let after = preview_with_decisions(
+        &rows,
+        &[confirm(2, Code::OwnerDeceased), confirm(3, Code::OwnerPlaceholder)],
+    );
     assert_eq!((waiting(&after), total(&after)), (vec![], (2, 10_000)));
     assert_eq!(after.taken[0].row.name, "张三");
 }

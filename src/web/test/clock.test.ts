@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-it("uses the server time when the phone clock is ten days ahead", () => {
+it('uses the server time when the phone clock is ten days ahead', () => {
   expect(serviceNow()).toBe(NOW);
 
   vi.setSystemTime(NOW + 11 * DAY);

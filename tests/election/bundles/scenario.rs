@@ -37,7 +37,7 @@ use yepiao::election::trustees::Trustees;
 use yepiao::election::weight::Weight;
 
 use crate::bundles::world::{AREAS, END, World, key, rng};
-use crate::keep::keep_record;
+use crate::keep::save_record;
 
 /// The last stage included in the record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -461,7 +461,7 @@ impl Bundle {
 }
 
 pub(crate) fn audit_zip(zip: &[u8]) -> AuditedRecord {
-    keep_record(zip);
+    save_record(zip);
     audit(&Record::open(Cursor::new(zip)).unwrap(), &mut |_| {})
 }
 

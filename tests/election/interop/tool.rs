@@ -73,7 +73,7 @@ fn release_of(program: &Path) -> Option<Release> {
     Release::of(str::from_utf8(&out.stdout).ok()?.trim())
 }
 
-fn on_the_path(release: Release) -> Option<PathBuf> {
+fn find_on_path(release: Release) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
     std::env::split_paths(&path)
         .map(|dir| dir.join("belenios-tool"))
@@ -95,7 +95,7 @@ impl Tool {
             );
         }
 
-        let program = named.map(PathBuf::from).or_else(|| on_the_path(release));
+        let program = named.map(PathBuf::from).or_else(|| find_on_path(release));
         program.map(|program| Self { program, release })
     }
 
@@ -131,7 +131,7 @@ impl Tool {
     /// Runs `election verify`, which checks the chain, setup, decryptions and result, but misses
     /// some invalid ballots.
     pub(crate) fn verify(&self, archive: &Path) -> Result<(), String> {
-        let folder = folder_of(&read(archive)?)?;
+        let folder = copy_to_temp_folder(&read(archive)?)?;
         self.invoke(&[
             OsStr::new("election"),
             OsStr::new("verify"),
@@ -144,7 +144,7 @@ impl Tool {
     /// Runs `verify-ballot` against this archive's setup. The archive may be at any stage.
     pub(crate) fn verify_ballot(&self, archive: &Path, ballot: &[u8]) -> Result<(), String> {
         // Use only the setup, or a ballot already in the archive would be rejected as a duplicate.
-        let folder = folder_of(archive::setup_only(&read(archive)?)?)?;
+        let folder = copy_to_temp_folder(archive::setup_only(&read(archive)?)?)?;
         self.verify_ballot_in(folder.path(), "ballot.json", ballot)
     }
 
@@ -175,7 +175,7 @@ impl Tool {
         let bytes = read(archive)?;
         let ballots: Vec<(usize, &[u8])> =
             archive::ballots(&bytes)?.into_iter().enumerate().collect();
-        let folder = folder_of(archive::setup_only(&bytes)?)?;
+        let folder = copy_to_temp_folder(archive::setup_only(&bytes)?)?;
 
         let failures = run_in_parallel(&ballots, |(i, ballot)| {
             self.verify_ballot_in(folder.path(), &format!("ballot{i}.json"), ballot)
@@ -189,7 +189,7 @@ impl Tool {
     /// which no release checks itself.
     pub(crate) fn recompute_tally(&self, archive: &Path) -> Result<(), String> {
         let bytes = read(archive)?;
-        let folder = folder_of(archive::up_to_last_ballot(&bytes)?)?;
+        let folder = copy_to_temp_folder(archive::up_to_last_ballot(&bytes)?)?;
         let command = ["election", "compute-encrypted-tally", "--dir"].map(OsStr::new);
         let recomputed = self.invoke(&[&command[..], &[folder.path().as_os_str()]].concat())?;
         let recomputed: Vec<&[u8]> = recomputed.trim_ascii_end().split(|b| *b == b'\n').collect();
@@ -230,7 +230,7 @@ fn read(archive: &Path) -> Result<Vec<u8>, String> {
 }
 
 /// Copies an archive to its own folder, because the tool expects exactly one `.bel` file.
-fn folder_of(archive: &[u8]) -> Result<tempfile::TempDir, String> {
+fn copy_to_temp_folder(archive: &[u8]) -> Result<tempfile::TempDir, String> {
     let folder = tempfile::tempdir().map_err(|e| e.to_string())?;
     fs::write(folder.path().join("archive.bel"), archive).map_err(|e| e.to_string())?;
     Ok(folder)

@@ -290,7 +290,7 @@ fn rejects_non_canonical_containers() {
     ]);
 }
 
-fn plain() -> Vec<u8> {
+fn unmodified_archive() -> Vec<u8> {
     let mut world = World::smallest();
     world.write_setup();
     world.cast();
@@ -301,7 +301,7 @@ fn plain() -> Vec<u8> {
 /// 61st byte after that.
 #[test]
 fn rejects_archive_with_any_changed_byte() {
-    let good = plain();
+    let good = unmodified_archive();
     let near = (0..1536).flat_map(|at| [1, 0x80].map(|bit| (at, bit)));
     let far = (1536..good.len()).step_by(61).map(|at| (at, 1));
     let places: Vec<(usize, u8)> = near.chain(far).collect();
@@ -320,7 +320,7 @@ fn rejects_archive_with_any_changed_byte() {
 
 #[test]
 fn truncated_archive_is_never_accepted_as_complete() {
-    let good = plain();
+    let good = unmodified_archive();
     let events = tape::members(&{
         let mut world = World::smallest();
         world.write_setup();

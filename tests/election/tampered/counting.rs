@@ -12,7 +12,7 @@ use yepiao::election::audit::Check;
 use yepiao::election::json::to_canonical;
 use yepiao::election::tally::{PartialDecryption, make_share};
 
-fn events(
+fn event_case(
     name: &'static str,
     kind: Kind,
     change: fn(&mut World, &mut Vec<Event>),
@@ -67,7 +67,7 @@ fn change_owner(e: &mut [Event], at: usize, from: &str, to: &str) {
     replace(&mut e[at].data[1], &format!("\"owner\":{from},"), &format!("\"owner\":{to},"));
 }
 
-fn result(e: &mut [Event], to: &str) {
+fn set_result(e: &mut [Event], to: &str) {
     e.last_mut().unwrap().data[0] = to.as_bytes().to_vec();
 }
 
@@ -88,56 +88,56 @@ fn rejects_incorrect_encrypted_totals() {
             EncryptedTally,
             "event 6: encrypted tally: [1][0]",
         ),
-        events(
+        event_case(
             "t_gift_rechained",
             Mixed,
             |_, e| edit_tally(e, ADD_VOTES),
             EncryptedTally,
             "event 6: encrypted tally: [1][0]",
         ),
-        events(
+        event_case(
             "t_gift_leaves_the_result_wrong",
             Mixed,
             |_, e| edit_tally(e, ADD_VOTES),
             Check::Result,
             "result[1][0]",
         ),
-        events(
+        event_case(
             "t_answers_swapped",
             Plain,
             |_, e| edit_tally(e, |s| s[0].swap(0, 2)),
             EncryptedTally,
             "event 6: encrypted tally: [0][0]",
         ),
-        events(
+        event_case(
             "t_questions_swapped",
             Plain,
             |_, e| edit_tally(e, |s| s.swap(0, 1)),
             EncryptedTally,
             "encrypted tally: [0][0]",
         ),
-        events(
+        event_case(
             "t_row_missing",
             Plain,
             |_, e| edit_tally(e, |s| drop(s.pop())),
             EncryptedTally,
             "expected one ciphertext",
         ),
-        events(
+        event_case(
             "t_cell_extra",
             Plain,
             |_, e| edit_tally(e, |s| s[0].push(Ciphertext::zero())),
             EncryptedTally,
             "expected one ciphertext",
         ),
-        events(
+        event_case(
             "t_all_zero",
             Plain,
             |_, e| edit_tally(e, |s| s.iter_mut().flatten().for_each(|c| *c = Ciphertext::zero())),
             EncryptedTally,
             "encrypted tally: [0][0]",
         ),
-        events(
+        event_case(
             "t_space",
             Plain,
             |_, e| {
@@ -148,28 +148,28 @@ fn rejects_incorrect_encrypted_totals() {
             EncryptedTally,
             "event 6: encrypted tally: not canonical",
         ),
-        events(
+        event_case(
             "t_deep",
             Plain,
             |_, e| replace_tally(e, "[".repeat(10_000).into_bytes()),
             EncryptedTally,
             "event 6: encrypted tally",
         ),
-        events(
+        event_case(
             "t_num_tallied",
             Plain,
             |_, e| replace(&mut e[6].data[1], "num_tallied\":3", "num_tallied\":4"),
             TallySize,
             "event 6: num_tallied: the archive states 4, but the recount gives 3",
         ),
-        events(
+        event_case(
             "t_total_weight",
             Plain,
             |_, e| replace(&mut e[6].data[1], "21924", "21925"),
             TallySize,
             "event 6: total_weight: the archive states 21925, but the recount gives 21924",
         ),
-        events(
+        event_case(
             "t_total_weight_as_text",
             Plain,
             |_, e| replace(&mut e[6].data[1], "21924", "\"21924\""),
@@ -177,7 +177,7 @@ fn rejects_incorrect_encrypted_totals() {
             "event 6: its sized",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "t_large_weight_as_number",
             Heavy,
             |_, e| replace(&mut e[6].data[1], "\"1073751698\"", "1073751698"),
@@ -185,28 +185,28 @@ fn rejects_incorrect_encrypted_totals() {
             "event 6: its sized",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "b_dropped_rechained",
             Plain,
             |_, e| drop(e.remove(2)),
             EncryptedTally,
             "event 5: encrypted tally: [0][1]",
         ),
-        events(
+        event_case(
             "b_re_vote_dropped_rechained",
             Plain,
             |_, e| drop(e.remove(4)),
             EncryptedTally,
             "event 5: encrypted tally: [0][0]",
         ),
-        events(
+        event_case(
             "b_re_vote_before_the_first_rechained",
             Plain,
             |_, e| e.swap(1, 4),
             EncryptedTally,
             "event 6: encrypted tally: [0][0]",
         ),
-        events(
+        event_case(
             "b_re_vote_replaced_by_the_first_rechained",
             Plain,
             |_, e| e[4] = e[1].clone(),
@@ -221,7 +221,7 @@ fn rejects_incorrect_partial_decryptions() {
     use Check::{Quorum, Shares};
     use Kind::{Blank, Joint, Mixed, Plain};
     run_cases(&[
-        events(
+        event_case(
             "d_owners_swapped",
             Blank,
             |_, e| {
@@ -232,7 +232,7 @@ fn rejects_incorrect_partial_decryptions() {
             Shares,
             "event 7: partial decryption of trustee 2",
         ),
-        events(
+        event_case(
             "d_of_another_trustee",
             Blank,
             |w, e| {
@@ -243,7 +243,7 @@ fn rejects_incorrect_partial_decryptions() {
             Shares,
             "event 8: partial decryption of trustee 2: decryption_proofs[0][0]",
         ),
-        events(
+        event_case(
             "d_for_another_election",
             Blank,
             |w, e| {
@@ -254,7 +254,7 @@ fn rejects_incorrect_partial_decryptions() {
             Shares,
             "event 8: partial decryption of trustee 2",
         ),
-        events(
+        event_case(
             "d_of_the_other_archive",
             Blank,
             |w, e| {
@@ -266,14 +266,14 @@ fn rejects_incorrect_partial_decryptions() {
             Shares,
             "event 8: partial decryption of trustee 2",
         ),
-        events(
+        event_case(
             "d_factor_identity",
             Plain,
             |_, e| share(e, 7, |s| s.decryption_factors[1][2] = Point::identity().encode()),
             Shares,
             "event 7: partial decryption of trustee 1: decryption_proofs[1][2]",
         ),
-        events(
+        event_case(
             "d_factor_moved_by_5000",
             Mixed,
             |_, e| {
@@ -286,21 +286,21 @@ fn rejects_incorrect_partial_decryptions() {
             Shares,
             "event 8: partial decryption of trustee 2: decryption_proofs[1][0]",
         ),
-        events(
+        event_case(
             "d_proof_changed",
             Plain,
             |_, e| share(e, 7, |s| s.decryption_proofs[0][1].response = Scalar::ONE),
             Shares,
             "decryption_proofs[0][1]",
         ),
-        events(
+        event_case(
             "d_proofs_swapped",
             Plain,
             |_, e| share(e, 7, |s| s.decryption_proofs[0].swap(0, 1)),
             Shares,
             "decryption_proofs[0][0]",
         ),
-        events(
+        event_case(
             "d_factors_and_proofs_swapped",
             Plain,
             |_, e| {
@@ -312,28 +312,28 @@ fn rejects_incorrect_partial_decryptions() {
             Shares,
             "decryption_proofs[0][0]",
         ),
-        events(
+        event_case(
             "d_row_missing",
             Plain,
             |_, e| share(e, 7, |s| drop(s.decryption_factors.pop())),
             Shares,
             "trustee 1: expected one factor",
         ),
-        events(
+        event_case(
             "d_row_extra",
             Plain,
             |_, e| share(e, 7, |s| s.decryption_proofs.push(Vec::new())),
             Shares,
             "trustee 1: expected one factor",
         ),
-        events(
+        event_case(
             "d_cell_missing",
             Plain,
             |_, e| share(e, 7, |s| s.decryption_proofs[0].truncate(1)),
             Shares,
             "trustee 1: expected one factor",
         ),
-        events(
+        event_case(
             "d_factor_order_2",
             Plain,
             |_, e| {
@@ -349,7 +349,7 @@ fn rejects_incorrect_partial_decryptions() {
             Shares,
             "decryption_factors[0][0]: not in the subgroup",
         ),
-        events(
+        event_case(
             "d_challenge_above_q",
             Plain,
             |_, e| {
@@ -364,14 +364,14 @@ fn rejects_incorrect_partial_decryptions() {
             Shares,
             "event 7: partial decryption: decryption_proofs[0][0]",
         ),
-        events(
+        event_case(
             "d_deep",
             Plain,
             |_, e| replace_share(e, 7, "[".repeat(10_000).into_bytes()),
             Shares,
             "event 7: partial decryption:",
         ),
-        events(
+        event_case(
             "d_owner_0",
             Plain,
             |_, e| change_owner(e, 7, "1", "0"),
@@ -379,7 +379,7 @@ fn rejects_incorrect_partial_decryptions() {
             "there is no trustee 0",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "d_owner_2_to_32",
             Plain,
             |_, e| change_owner(e, 7, "1", "4294967296"),
@@ -387,7 +387,7 @@ fn rejects_incorrect_partial_decryptions() {
             "event 7: its owned",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "d_owner_minus_1",
             Plain,
             |_, e| change_owner(e, 7, "1", "-1"),
@@ -395,7 +395,7 @@ fn rejects_incorrect_partial_decryptions() {
             "event 7: its owned",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "d_of_nobody",
             Joint,
             |_, e| change_owner(e, 8, "3", "4"),
@@ -403,14 +403,14 @@ fn rejects_incorrect_partial_decryptions() {
             "event 8: partial decryption: there is no trustee 4",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "d_twice",
             Plain,
             |_, e| e.insert(8, e[7].clone()),
             Shares,
             "event 8: partial decryption: trustee 1 submitted more than one",
         ),
-        events(
+        event_case(
             "d_single_missing",
             Blank,
             |_, e| drop(e.remove(8)),
@@ -418,7 +418,7 @@ fn rejects_incorrect_partial_decryptions() {
             "trustee 2 is required but submitted no valid partial decryption",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "d_below_threshold",
             Joint,
             |_, e| drop(e.remove(8)),
@@ -426,7 +426,7 @@ fn rejects_incorrect_partial_decryptions() {
             "among trustees 1 to 3, only 1 submitted a valid partial decryption, but 2 are required",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "d_two_members_without_the_single",
             Mixed,
             |_, e| drop(e.remove(7)),
@@ -434,7 +434,7 @@ fn rejects_incorrect_partial_decryptions() {
             "trustee 1 is required",
         )
         .blocks_other_checks(),
-        events(
+        event_case(
             "d_above_threshold_with_one_false",
             Joint,
             |w, e| {
@@ -447,7 +447,7 @@ fn rejects_incorrect_partial_decryptions() {
         ),
         // The forged third share has a valid proof and the result is correct, so only comparing all
         // three shares detects it.
-        events(
+        event_case(
             "d_surplus_forged",
             Joint,
             |w, e| {
@@ -499,39 +499,39 @@ fn rejects_incorrect_results() {
     // the proposal, they voted for, against and abstain respectively.
     let right = r#"{"result":[[0,1,21923],[12050,9873,1]]}"#;
     let mut cases = vec![
-        events(
+        event_case(
             "r_plus_1_minus_1",
             Plain,
-            |_, e| result(e, r#"{"result":[[1,0,21923],[12050,9873,1]]}"#),
+            |_, e| set_result(e, r#"{"result":[[1,0,21923],[12050,9873,1]]}"#),
             Result,
             "result[0][0]: does not match",
         ),
-        events(
+        event_case(
             "r_permuted",
             Plain,
-            |_, e| result(e, r#"{"result":[[0,1,21923],[9873,12050,1]]}"#),
+            |_, e| set_result(e, r#"{"result":[[0,1,21923],[9873,12050,1]]}"#),
             Result,
             "result[1][0]: does not match",
         ),
-        events(
+        event_case(
             "r_questions_swapped",
             Plain,
-            |_, e| result(e, r#"{"result":[[12050,9873,1],[0,1,21923]]}"#),
+            |_, e| set_result(e, r#"{"result":[[12050,9873,1],[0,1,21923]]}"#),
             Result,
             "result[0][0]",
         ),
-        events(
+        event_case(
             "r_negative",
             Plain,
-            |_, e| result(e, r#"{"result":[[-1,2,21923],[12050,9873,1]]}"#),
+            |_, e| set_result(e, r#"{"result":[[-1,2,21923],[12050,9873,1]]}"#),
             Result,
             "result: result[0][0]",
         ),
-        events(
+        event_case(
             "r_q",
             Plain,
             |_, e| {
-                result(
+                set_result(
                     e,
                     r#"{"result":[["7237005577332262213973186563042994240857116359379907606001950938285454250989",1,21923],[12050,9873,1]]}"#,
                 )
@@ -539,68 +539,68 @@ fn rejects_incorrect_results() {
             Result,
             "result: result[0][0]",
         ),
-        events(
+        event_case(
             "r_text_for_a_small_number",
             Plain,
-            |_, e| result(e, r#"{"result":[[0,"1",21923],[12050,9873,1]]}"#),
+            |_, e| set_result(e, r#"{"result":[[0,"1",21923],[12050,9873,1]]}"#),
             Result,
             "result: result[0][1]",
         ),
-        events(
+        event_case(
             "r_exponent",
             Plain,
-            |_, e| result(e, r#"{"result":[[0,1e0,21923],[12050,9873,1]]}"#),
+            |_, e| set_result(e, r#"{"result":[[0,1e0,21923],[12050,9873,1]]}"#),
             Result,
             "result: result[0][1]",
         ),
-        events(
+        event_case(
             "r_minus_0",
             Plain,
-            |_, e| result(e, r#"{"result":[[-0,1,21923],[12050,9873,1]]}"#),
+            |_, e| set_result(e, r#"{"result":[[-0,1,21923],[12050,9873,1]]}"#),
             Result,
             "result: result[0][0]",
         ),
-        events(
+        event_case(
             "r_row_missing",
             Plain,
-            |_, e| result(e, r#"{"result":[[0,1,21923]]}"#),
+            |_, e| set_result(e, r#"{"result":[[0,1,21923]]}"#),
             Result,
             "expected one number",
         ),
-        events(
+        event_case(
             "r_cell_extra",
             Plain,
-            |_, e| result(e, r#"{"result":[[0,1,21923,0],[12050,9873,1]]}"#),
+            |_, e| set_result(e, r#"{"result":[[0,1,21923,0],[12050,9873,1]]}"#),
             Result,
             "expected one number",
         ),
-        events(
+        event_case(
             "r_field_extra",
             Plain,
-            |_, e| result(e, r#"{"result":[[0,1,21923],[12050,9873,1]],"a":1}"#),
+            |_, e| set_result(e, r#"{"result":[[0,1,21923],[12050,9873,1]],"a":1}"#),
             Result,
             "result: ",
         ),
-        events(
+        event_case(
             "r_space",
             Plain,
-            |_, e| result(e, r#"{"result":[[0,1,21923],[12050,9873,1]]} "#),
+            |_, e| set_result(e, r#"{"result":[[0,1,21923],[12050,9873,1]]} "#),
             Result,
             "result: not canonical",
         ),
-        events(
+        event_case(
             "r_deep",
             Plain,
-            |_, e| result(e, &format!(r#"{{"result":{}"#, "[".repeat(10_000))),
+            |_, e| set_result(e, &format!(r#"{{"result":{}"#, "[".repeat(10_000))),
             Result,
             "result: result",
         ),
-        events(
+        event_case(
             "r_large_as_number",
             Heavy,
             |_, e| {
                 let text = String::from_utf8(e.last().unwrap().data[0].clone()).unwrap();
-                result(e, &text.replacen("\"1073741824\"", "1073741824", 1));
+                set_result(e, &text.replacen("\"1073741824\"", "1073741824", 1));
             },
             Result,
             "result: result[0]",

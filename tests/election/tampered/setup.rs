@@ -15,16 +15,20 @@ fn election(name: &'static str, change: fn(&mut World), expected_message: &'stat
         .blocks_other_checks()
 }
 
-fn credentials(name: &'static str, change: fn(&mut World), expected_message: &'static str) -> Case {
+fn credentials_case(
+    name: &'static str,
+    change: fn(&mut World),
+    expected_message: &'static str,
+) -> Case {
     refused(name, Kind::Plain, Tamper::Setup(change), Check::Credentials, expected_message)
 }
 
 /// Changes the weight `,9873` of the second voter.
-fn weight(w: &mut World, to: &str) {
+fn set_weight(w: &mut World, to: &str) {
     replace(&mut w.credentials, ",9873\"", &format!("{to}\""));
 }
 
-fn point(w: &mut World, to: &str) {
+fn set_point(w: &mut World, to: &str) {
     let own = w.voters[3].point.to_string();
     replace(&mut w.credentials, &own, to);
 }
@@ -193,56 +197,68 @@ fn rejects_invalid_election_parameters() {
 #[test]
 fn rejects_invalid_credentials() {
     run_cases(&[
-        credentials(
+        credentials_case(
             "w_leading_zero",
-            |w| weight(w, ",09873"),
+            |w| set_weight(w, ",09873"),
             "event 0: credentials: [1]: the weight",
         ),
-        credentials("w_hex", |w| weight(w, ",0x2691"), "credentials: [1]: the weight"),
-        credentials("w_plus", |w| weight(w, ",+9873"), "credentials: [1]: the weight"),
-        credentials("w_negative", |w| weight(w, ",-9873"), "credentials: [1]: the weight"),
-        credentials("w_empty", |w| weight(w, ","), "credentials: [1]: the weight"),
-        credentials(
+        credentials_case("w_hex", |w| set_weight(w, ",0x2691"), "credentials: [1]: the weight"),
+        credentials_case("w_plus", |w| set_weight(w, ",+9873"), "credentials: [1]: the weight"),
+        credentials_case("w_negative", |w| set_weight(w, ",-9873"), "credentials: [1]: the weight"),
+        credentials_case("w_empty", |w| set_weight(w, ","), "credentials: [1]: the weight"),
+        credentials_case(
             "w_huge",
-            |w| weight(w, ",18446744073709551616"),
+            |w| set_weight(w, ",18446744073709551616"),
             "credentials: [1]: the weight",
         ),
-        credentials("w_decimal", |w| weight(w, ",98.73"), "credentials: [1]: the weight"),
-        credentials("w_user_name", |w| weight(w, ",9873,张三"), "credentials: [1]: the weight"),
-        credentials(
+        credentials_case("w_decimal", |w| set_weight(w, ",98.73"), "credentials: [1]: the weight"),
+        credentials_case(
+            "w_user_name",
+            |w| set_weight(w, ",9873,张三"),
+            "credentials: [1]: the weight",
+        ),
+        credentials_case(
             "w_sum_overflows",
-            |w| weight(w, ",9223372036854775807"),
+            |w| set_weight(w, ",9223372036854775807"),
             "the total weight exceeds",
         ),
-        credentials("w_space", |w| weight(w, ", 9873"), "credentials: [1]: the weight"),
-        credentials(
+        credentials_case("w_space", |w| set_weight(w, ", 9873"), "credentials: [1]: the weight"),
+        credentials_case(
             "w_same_point_other_weight",
             |w| {
                 let own = w.voters[1].point.to_string();
-                point(w, &own);
+                set_point(w, &own);
             },
             "credentials: [3]: duplicate of an earlier credential",
         ),
-        credentials(
+        credentials_case(
             "w_identity",
-            |w| point(w, IDENTITY),
+            |w| set_point(w, IDENTITY),
             "credentials: [3]: must not be the identity",
         ),
-        credentials(
+        credentials_case(
             "w_identity_signed",
-            |w| point(w, IDENTITY_SIGNED),
+            |w| set_point(w, IDENTITY_SIGNED),
             "credentials: [3]: not the canonical",
         ),
-        credentials("w_order_2", |w| point(w, ORDER_2), "credentials: [3]: not in the subgroup"),
-        credentials("w_short", |w| point(w, "abc"), "credentials: [3]: expected <point>"),
-        credentials("w_not_texts", |w| w.credentials = b"[1]".to_vec(), "credentials: [0]"),
-        credentials("w_white_space", |w| w.credentials.push(b'\n'), "credentials: not canonical"),
-        credentials("w_object", |w| w.credentials = b"{}".to_vec(), "credentials:"),
+        credentials_case(
+            "w_order_2",
+            |w| set_point(w, ORDER_2),
+            "credentials: [3]: not in the subgroup",
+        ),
+        credentials_case("w_short", |w| set_point(w, "abc"), "credentials: [3]: expected <point>"),
+        credentials_case("w_not_texts", |w| w.credentials = b"[1]".to_vec(), "credentials: [0]"),
+        credentials_case(
+            "w_white_space",
+            |w| w.credentials.push(b'\n'),
+            "credentials: not canonical",
+        ),
+        credentials_case("w_object", |w| w.credentials = b"{}".to_vec(), "credentials:"),
         refused(
             "w_changed_after_the_tally_rechained",
             Kind::Plain,
             Tamper::Events(|w, events| {
-                weight(w, ",9874");
+                set_weight(w, ",9874");
                 events[0] = w.setup();
             }),
             Check::EncryptedTally,
@@ -252,7 +268,7 @@ fn rejects_invalid_credentials() {
             "w_changed_after_the_tally_size",
             Kind::Plain,
             Tamper::Events(|w, events| {
-                weight(w, ",9874");
+                set_weight(w, ",9874");
                 events[0] = w.setup();
             }),
             Check::TallySize,

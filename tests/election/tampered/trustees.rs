@@ -13,7 +13,10 @@ fn single(w: &mut World, at: usize) -> &mut TrusteeKey {
 }
 
 /// Modifies the joint key of a `Mixed` election, whose members are trustees 2, 3 and 4.
-fn joint(w: &mut World, change: impl FnOnce(&mut Pedersen, &Dkg, &mut chacha20::ChaCha20Rng)) {
+fn edit_joint_key(
+    w: &mut World,
+    change: impl FnOnce(&mut Pedersen, &Dkg, &mut chacha20::ChaCha20Rng),
+) {
     let dkg = w.dkg.clone().unwrap();
     let Item::Pedersen(public) = &mut w.items[1] else { panic!("not a joint key") };
     change(public, &dkg, &mut w.rng);
@@ -39,11 +42,15 @@ fn plan(
     refused(name, kind, Tamper::Plan(change), Check::Trustees, expected_message)
 }
 
-fn mixed(name: &'static str, change: fn(&mut World), expected_message: &'static str) -> Case {
+fn mixed_trustees_case(
+    name: &'static str,
+    change: fn(&mut World),
+    expected_message: &'static str,
+) -> Case {
     plan(name, Kind::Mixed, change, expected_message).blocks_other_checks()
 }
 
-fn text(name: &'static str, change: fn(&mut World), expected_message: &'static str) -> Case {
+fn text_case(name: &'static str, change: fn(&mut World), expected_message: &'static str) -> Case {
     refused(name, Kind::Plain, Tamper::Setup(change), Check::Trustees, expected_message)
         .blocks_other_checks()
 }
@@ -112,12 +119,12 @@ fn rejects_invalid_individual_trustee_keys() {
             Check::ElectionKey,
             "event 0",
         ),
-        text("k_empty_list", |w| w.trustees = b"[]".to_vec(), "there are no trustees"),
-        text("k_unknown_kind", |w| replace(w, "Single", "Double"), "trustees: [0]"),
-        text("k_three_elements", |w| replace(w, "}]]", "},1]]"), "trustees:"),
-        text("k_one_element", |w| w.trustees = b"[[\"Single\"]]".to_vec(), "trustees:"),
-        text("k_space", |w| replace(w, ",", ", "), "trustees: not canonical"),
-        text(
+        text_case("k_empty_list", |w| w.trustees = b"[]".to_vec(), "there are no trustees"),
+        text_case("k_unknown_kind", |w| replace(w, "Single", "Double"), "trustees: [0]"),
+        text_case("k_three_elements", |w| replace(w, "}]]", "},1]]"), "trustees:"),
+        text_case("k_one_element", |w| w.trustees = b"[[\"Single\"]]".to_vec(), "trustees:"),
+        text_case("k_space", |w| replace(w, ",", ", "), "trustees: not canonical"),
+        text_case(
             "k_order_2",
             |w| {
                 let key = single(w, 0).public_key.to_string();
@@ -125,25 +132,29 @@ fn rejects_invalid_individual_trustee_keys() {
             },
             "trustee 1: public key: not in the subgroup",
         ),
-        text("k_deep", |w| w.trustees = "[".repeat(50_000).into_bytes(), "trustees:"),
-        text("k_name_null", |w| replace(w, "}]]", ",\"name\":null}]]"), "trustees: not canonical"),
+        text_case("k_deep", |w| w.trustees = "[".repeat(50_000).into_bytes(), "trustees:"),
+        text_case(
+            "k_name_null",
+            |w| replace(w, "}]]", ",\"name\":null}]]"),
+            "trustees: not canonical",
+        ),
     ]);
 }
 
 #[test]
 fn rejects_joint_keys_that_violate_the_protocol() {
     run_cases(&[
-        mixed(
+        mixed_trustees_case(
             "p_threshold_1_afterwards",
-            |w| joint(w, |p, _, _| p.threshold = 1),
+            |w| edit_joint_key(w, |p, _, _| p.threshold = 1),
             "joint key 2, member 1: the certificate",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_threshold_0",
-            |w| joint(w, |p, _, _| p.threshold = 0),
+            |w| edit_joint_key(w, |p, _, _| p.threshold = 0),
             "joint key 2: the threshold",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_threshold_n",
             |w| {
                 regenerate(w, |d| {
@@ -160,17 +171,17 @@ fn rejects_joint_keys_that_violate_the_protocol() {
             },
             "joint key 2: the threshold",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_threshold_n_plus_1",
-            |w| joint(w, |p, _, _| p.threshold = 4),
+            |w| edit_joint_key(w, |p, _, _| p.threshold = 4),
             "joint key 2: the threshold",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_threshold_2_to_32",
-            |w| joint(w, |p, _, _| p.threshold = u32::MAX),
+            |w| edit_joint_key(w, |p, _, _| p.threshold = u32::MAX),
             "joint key 2: the threshold",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_one_member",
             |w| {
                 w.decryptors = vec![1, 2];
@@ -184,10 +195,10 @@ fn rejects_joint_keys_that_violate_the_protocol() {
             },
             "joint key 2: the threshold",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_no_member",
             |w| {
-                joint(w, |p, _, _| {
+                edit_joint_key(w, |p, _, _| {
                     p.certs.clear();
                     p.coefexps.clear();
                     p.signatures.clear();
@@ -196,40 +207,40 @@ fn rejects_joint_keys_that_violate_the_protocol() {
             },
             "joint key 2: the threshold",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificates_swapped",
-            |w| joint(w, |p, _, _| p.certs.swap(0, 1)),
+            |w| edit_joint_key(w, |p, _, _| p.certs.swap(0, 1)),
             "joint key 2, member 1: the certificate",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificate_twice",
-            |w| joint(w, |p, _, _| p.certs[1] = p.certs[0].clone()),
+            |w| edit_joint_key(w, |p, _, _| p.certs[1] = p.certs[0].clone()),
             "joint key 2, member 2: the certificate",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificate_missing",
-            |w| joint(w, |p, _, _| drop(p.certs.pop())),
+            |w| edit_joint_key(w, |p, _, _| drop(p.certs.pop())),
             "joint key 2: the threshold",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificate_signed_by_another",
             |w| {
-                joint(w, |p, d, rng| {
+                edit_joint_key(w, |p, d, rng| {
                     p.certs[1].signature =
                         dkg::sign(&d.signing[0], &p.certs[1].message.clone(), rng)
                 })
             },
             "joint key 2, member 2: the certificate",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificate_for_another_threshold",
-            |w| joint(w, |p, d, rng| p.certs[1] = d.cert(2, 1, rng)),
+            |w| edit_joint_key(w, |p, d, rng| p.certs[1] = d.cert(2, 1, rng)),
             "joint key 2, member 2: the certificate",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificate_receiving_key_identity",
             |w| {
-                joint(w, |p, d, rng| {
+                edit_joint_key(w, |p, d, rng| {
                     let mut other = d.clone();
                     other.receiving[1] = Scalar::ZERO;
                     p.certs[1] = other.cert(2, 2, rng);
@@ -237,50 +248,50 @@ fn rejects_joint_keys_that_violate_the_protocol() {
             },
             "joint key 2, member 2: the certificate",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificate_with_white_space",
             |w| {
-                joint(w, |p, d, rng| {
+                edit_joint_key(w, |p, d, rng| {
                     let message = p.certs[1].message.replacen(':', ": ", 1);
                     p.certs[1] = dkg::signed(&d.signing[1], message, rng);
                 })
             },
             "joint key 2, member 2: the certificate",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificate_renewed_after_the_others_signed",
-            |w| joint(w, |p, d, rng| p.certs[2] = d.cert(3, 2, rng)),
+            |w| edit_joint_key(w, |p, d, rng| p.certs[2] = d.cert(3, 2, rng)),
             "joint key 2, member 1: did not sign these certificates",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_polynomial_of_higher_degree",
             |w| regenerate(w, |d| d.polynomials[1].push(Scalar::from(9))),
             "joint key 2, member 2: the polynomial",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_polynomial_of_lower_degree",
             |w| regenerate(w, |d| d.polynomials[1].truncate(1)),
             "joint key 2, member 2: the polynomial",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_polynomial_signed_by_another",
             |w| {
-                joint(w, |p, d, rng| {
+                edit_joint_key(w, |p, d, rng| {
                     p.coefexps[1].signature =
                         dkg::sign(&d.signing[0], &p.coefexps[1].message.clone(), rng)
                 })
             },
             "joint key 2, member 2: the polynomial",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_polynomials_swapped",
-            |w| joint(w, |p, _, _| p.coefexps.swap(0, 1)),
+            |w| edit_joint_key(w, |p, _, _| p.coefexps.swap(0, 1)),
             "joint key 2, member 1: the polynomial",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_polynomial_exchanged_for_a_signed_other",
             |w| {
-                joint(w, |p, d, rng| {
+                edit_joint_key(w, |p, d, rng| {
                     let mut other = d.clone();
                     other.polynomials[1][0] = Scalar::from(5);
                     p.coefexps[1] = other.coefexps(2, rng);
@@ -288,10 +299,10 @@ fn rejects_joint_keys_that_violate_the_protocol() {
             },
             "joint key 2, member 2: did not sign these certificates",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_polynomial_exchanged_with_all_signatures",
             |w| {
-                joint(w, |p, d, rng| {
+                edit_joint_key(w, |p, d, rng| {
                     let mut other = d.clone();
                     other.polynomials[1][0] = Scalar::from(5);
                     p.coefexps[1] = other.coefexps(2, rng);
@@ -300,65 +311,69 @@ fn rejects_joint_keys_that_violate_the_protocol() {
             },
             "trustee 2: the key does not match",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificates_signature_missing",
-            |w| joint(w, |p, _, _| p.signatures.truncate(2)),
+            |w| edit_joint_key(w, |p, _, _| p.signatures.truncate(2)),
             "joint key 2, member 3: did not sign",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificates_signature_over_others",
             |w| {
-                joint(w, |p, d, rng| {
+                edit_joint_key(w, |p, d, rng| {
                     let fewer = p.certs[..2].to_vec();
                     p.signatures[1] = d.sign_certificates(2, &fewer, rng);
                 })
             },
             "joint key 2, member 2: did not sign",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_certificates_signatures_swapped",
-            |w| joint(w, |p, _, _| p.signatures.swap(0, 1)),
+            |w| edit_joint_key(w, |p, _, _| p.signatures.swap(0, 1)),
             "joint key 2, member 1: did not sign",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_keys_swapped",
             |w| {
                 w.keys.swap(1, 2);
-                joint(w, |p, _, _| p.verification_keys.swap(0, 1));
+                edit_joint_key(w, |p, _, _| p.verification_keys.swap(0, 1));
             },
             "trustee 2: the key does not match",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_key_of_own_choice",
             |w| {
                 w.keys[2] = Scalar::from(99);
-                joint(w, |p, d, rng| p.verification_keys[1] = d.key(2, &Scalar::from(99), rng));
+                edit_joint_key(w, |p, d, rng| {
+                    p.verification_keys[1] = d.key(2, &Scalar::from(99), rng)
+                });
             },
             "trustee 3: the key does not match",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_key_signed_by_another",
             |w| {
-                joint(w, |p, d, rng| {
+                edit_joint_key(w, |p, d, rng| {
                     p.verification_keys[1].signature = d.key(1, &d.share(2), rng).signature
                 })
             },
             "trustee 3: the key is not signed",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_key_not_signed",
-            |w| joint(w, |p, _, _| p.verification_keys[1].signature = None),
+            |w| edit_joint_key(w, |p, _, _| p.verification_keys[1].signature = None),
             "trustee 3: the key is not signed",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_key_pok_of_another",
-            |w| joint(w, |p, _, _| p.verification_keys[1].pok = p.verification_keys[0].pok),
+            |w| {
+                edit_joint_key(w, |p, _, _| p.verification_keys[1].pok = p.verification_keys[0].pok)
+            },
             "trustee 3: the proof of knowledge",
         ),
-        mixed(
+        mixed_trustees_case(
             "p_member_twice",
             |w| {
-                joint(w, |p, _, _| {
+                edit_joint_key(w, |p, _, _| {
                     p.certs.push(p.certs[2].clone());
                     p.coefexps.push(p.coefexps[2].clone());
                     p.signatures.push(p.signatures[2]);
@@ -373,7 +388,7 @@ fn rejects_joint_keys_that_violate_the_protocol() {
 #[test]
 fn invalid_polynomial_is_blamed_only_on_its_sender() {
     let mut world = World::plan(Kind::Mixed);
-    joint(&mut world, |p, _, _| p.coefexps[1].signature.response = Scalar::ONE);
+    edit_joint_key(&mut world, |p, _, _| p.coefexps[1].signature.response = Scalar::ONE);
     let (_, faults) = yepiao::election::trustees::Trustees::parse(
         &yepiao::election::json::to_canonical(&world.items).unwrap(),
     );

@@ -4,13 +4,13 @@ use serde_json::{Value, json};
 
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
-use crate::voting::notices::{begun, filled, froze};
+use crate::voting::notices::{begun, filled, request_freeze};
 use crate::voting::polls::ROLL;
 
 pub(crate) const HOLIDAYS: &str = "/api/v1/system/holidays";
 
 /// Returns fictional holidays for `year`.
-pub(crate) fn invent_year(year: i64) -> Value {
+pub(crate) fn fictional_holidays(year: i64) -> Value {
     let days = |name: &str, month: u8, last: u8| {
         json!({
             "name": name,
@@ -112,10 +112,10 @@ fn entered_holidays_apply_to_all_unpublished_polls(server: &Server) {
     let mut body = filled(&text, &json!(["1号楼公告栏"]));
     body["window"]["until"] = json!(format!("{year}-01-10"));
     chair.put(&notice, "\"1\"", &body).ok(200);
-    froze(&chair, &notice, "\"2\"").ok(200);
+    request_freeze(&chair, &notice, "\"2\"").ok(200);
 
     let off_until = |last_day: &str| {
-        let mut days = invent_year(year);
+        let mut days = fictional_holidays(year);
         days["holidays"][0]["to"] = json!(format!("{year}-01-{last_day}"));
         // The first day after a holiday is a working day, whichever day of the week it is.
         let next: jiff::civil::Date = days["holidays"][0]["to"].as_str().unwrap().parse().unwrap();

@@ -87,7 +87,7 @@ pub(crate) fn admin(server: &Server, arguments: &[&str], input: &str) -> (i32, S
     )
 }
 
-fn own_code(server: &Server, person: &Person<'_>) -> String {
+fn request_staff_code(server: &Server, person: &Person<'_>) -> String {
     server.wait(60);
     person.post("/api/v1/me/codes", &json!({})).ok(201);
     last_code(server, PHONE)
@@ -103,8 +103,11 @@ fn set_up_second_factor(server: &Server) -> (Person<'_>, String, Person<'_>) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
-    set_second_factor(&operator, &json!({ "is_on": true, "code": own_code(server, &operator) }))
-        .ok(200);
+    set_second_factor(
+        &operator,
+        &json!({ "is_on": true, "code": request_staff_code(server, &operator) }),
+    )
+    .ok(200);
     (operator, community, chair)
 }
 
@@ -260,7 +263,7 @@ fn changing_a_phone_number_requires_codes_from_the_old_and_new_numbers(server: &
     };
 
     save(with(&new, &new)).problem(410, "code_worthless");
-    let old = own_code(server, &chair);
+    let old = request_staff_code(server, &chair);
     save(with(&old, wrong_code(&new))).problem(422, "code_wrong");
     assert_eq!(save(with(&old, &new)).ok(200), json!({ "name": "王大明", "phone": NEW_PHONE }));
 }
@@ -277,7 +280,7 @@ fn an_api_client_can_sign_in_with_a_token_until_it_is_revoked(server: &Server) {
         )
     };
     make(PASSWORD, None).problem(403, "sign_in_code_required");
-    let code = own_code(server, &chair);
+    let code = request_staff_code(server, &chair);
     make("wrong password", Some(code.clone())).problem(401, "sign_in_failed");
 
     let made = make(PASSWORD, Some(code)).ok(201);
@@ -289,7 +292,7 @@ fn an_api_client_can_sign_in_with_a_token_until_it_is_revoked(server: &Server) {
     server.try_sign_in(&operator.login, token).problem(401, "sign_in_failed");
     let program = server.sign_in(&chair.login, token);
     program.get(&format!("/api/v1/communities/{community}")).ok(200);
-    make(token, Some(own_code(server, &chair))).problem(401, "sign_in_failed");
+    make(token, Some(request_staff_code(server, &chair))).problem(401, "sign_in_failed");
     let listed = operator.get("/api/v1/system/tokens").ok(200)["items"][0].clone();
     assert_eq!((&listed["login"], listed["used_at"].is_string()), (&json!(chair.login), true));
 
@@ -307,7 +310,7 @@ fn enabling_the_second_factor_cannot_lock_the_operator_out(server: &Server) {
     let operator = server.operator();
     assert_eq!(operator.get(SWITCH).ok(200)["is_on"], false);
     set_second_factor(&operator, &json!({ "is_on": true })).problem(403, "sign_in_code_required");
-    let code = own_code(server, &operator);
+    let code = request_staff_code(server, &operator);
     set_second_factor(&operator, &json!({ "is_on": true, "code": wrong_code(&code) }))
         .problem(422, "code_wrong");
 
@@ -327,8 +330,11 @@ fn enabling_the_second_factor_cannot_lock_the_operator_out(server: &Server) {
         true
     );
     set_second_factor(&operator, &json!({ "is_on": false })).problem(403, "sign_in_code_required");
-    set_second_factor(&operator, &json!({ "is_on": false, "code": own_code(server, &operator) }))
-        .ok(200);
+    set_second_factor(
+        &operator,
+        &json!({ "is_on": false, "code": request_staff_code(server, &operator) }),
+    )
+    .ok(200);
     server.sign_in(&operator.login, PASSWORD);
 }
 
@@ -395,8 +401,11 @@ fn community_staff_cannot_exhaust_the_code_quota_of_supervisors_and_operators() 
     let [chair, supervisor] =
         ["chair", "supervisor"].map(|role| operator.add_staff(&community, role));
     let members: Vec<Person<'_>> = (0..20).map(|_| chair.add_staff(&community, "member")).collect();
-    set_second_factor(&operator, &json!({ "is_on": true, "code": own_code(&server, &operator) }))
-        .ok(200);
+    set_second_factor(
+        &operator,
+        &json!({ "is_on": true, "code": request_staff_code(&server, &operator) }),
+    )
+    .ok(200);
 
     for _ in 0..5 {
         server.wait(60);

@@ -32,7 +32,7 @@ fn copy_objection(server: &Server, last: u32) {
     execute(server, &statements);
 }
 
-fn large_paper() -> Vec<u8> {
+fn large_document() -> Vec<u8> {
     let mut paper = PAPER.as_bytes().to_vec();
     paper.resize(10 << 20, b'\n');
     paper
@@ -218,7 +218,7 @@ fn large_uploads_are_queued_until_the_ip_address_reaches_its_quota() {
     let claims: Vec<_> = (0..4)
         .map(|_| submit(&server, &community, &of("3-2-501", "王小明", "13904310001")))
         .collect();
-    let paper = large_paper();
+    let paper = large_document();
 
     // Only Linux reports a peak that can be reset.
     let take_peak = || cfg!(target_os = "linux").then(|| server.memory());

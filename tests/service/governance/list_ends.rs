@@ -587,7 +587,7 @@ fn a_later_phone_change_does_not_hide_one_made_before_publication(server: &Serve
 }
 
 /// Simulates an older release, which never closed lists automatically.
-fn keep_lists_open(server: &Server) {
+fn disable_automatic_closing(server: &Server) {
     alter(server, "UPDATE named_lists SET entry_ends_at = NULL");
 }
 
@@ -599,7 +599,7 @@ fn upgrade(server: &Server) {
 fn an_upgrade_starts_the_data_entry_period_of_an_overdue_consultation(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..7], FAVOUR);
-    keep_lists_open(server);
+    disable_automatic_closing(server);
     vote.estate.wait_days(100);
     vote.correct(101, &json!({ "owners": [{ "name": "买家甲" }] }));
 
@@ -612,9 +612,11 @@ fn an_upgrade_starts_the_data_entry_period_of_an_overdue_consultation(server: &S
     assert_eq!(vote.read_public()["totals"]["verdict"], "carried");
 }
 
-fn a_consultation_whose_responses_were_erased_before_the_upgrade_ends_without_totals(server: &Server) {
+fn a_consultation_whose_responses_were_erased_before_the_upgrade_ends_without_totals(
+    server: &Server,
+) {
     let mut vote = Vote::with_twelve_flats(server);
-    keep_lists_open(server);
+    disable_automatic_closing(server);
     vote.estate.wait_days(3 * 365);
 
     let is_announced = |estate: &Estate<'_>| {

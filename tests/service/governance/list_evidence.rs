@@ -77,7 +77,7 @@ fn read_hash(receipt: &Value, position: usize) -> String {
     hex::encode(STANDARD.decode(text(&receipt["note"]).lines().nth(position).unwrap()).unwrap())
 }
 
-fn ask_status(server: &Server, community: &str, note: &str) -> Answer {
+fn fetch_receipt_status(server: &Server, community: &str, note: &str) -> Answer {
     let request =
         server.request("GET", &format!("/api/v1/public/communities/{community}/receipt-status"));
     request.header("Yepiao-Secret", &URL_SAFE_NO_PAD.encode(note)).send()
@@ -85,7 +85,7 @@ fn ask_status(server: &Server, community: &str, note: &str) -> Answer {
 
 /// Returns whether both hashes on a receipt match the service's current data.
 fn is_intact(server: &Server, community: &str, receipt: &Value) -> bool {
-    let status = ask_status(server, community, text(&receipt["note"])).ok(200);
+    let status = fetch_receipt_status(server, community, text(&receipt["note"])).ok(200);
     status["opening"] == read_hash(receipt, 2) && status["line"] == read_hash(receipt, 4)
 }
 
@@ -185,7 +185,8 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
 
     let community = estate.community.clone();
     let is_replaced = |receipt: &Value| {
-        ask_status(server, &community, text(&receipt["note"])).ok(200)["is_replaced"].as_bool()
+        fetch_receipt_status(server, &community, text(&receipt["note"])).ok(200)["is_replaced"]
+            .as_bool()
     };
     assert_eq!(is_replaced(&first), Some(false));
 
@@ -276,7 +277,7 @@ fn a_saved_receipt_reveals_a_tampered_response(server: &Server) {
         || receipts.each_ref().map(|receipt| is_intact(server, &estate.community, receipt));
     assert_eq!(check_all(), [true; 7]);
     let forged = text(&receipts[0]["note"]).replace("\n1\n", "\n2\n");
-    ask_status(server, &estate.community, &forged).problem(422, "receipt_unknown");
+    fetch_receipt_status(server, &estate.community, &forged).problem(422, "receipt_unknown");
 
     // Backdate one response, delete one, swap two, and delete the last so that its number is
     // reused.
@@ -501,7 +502,7 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
 
     let later = chair.post(&format!("{path}/lines"), &next_line).ok(200)["receipt"].take();
     assert_eq!(
-        ask_status(&server, &community, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"],
+        fetch_receipt_status(&server, &community, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"],
         2
     );
 
@@ -520,7 +521,7 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
     }
 
     // The other list was still a draft when the backup was taken.
-    ask_status(&server, &community, text(&lost[2]["note"])).problem(404, "not_found");
+    fetch_receipt_status(&server, &community, text(&lost[2]["note"])).problem(404, "not_found");
     let path = path.replace(&list, &draft);
     for step in ["publish", "close"] {
         chair.request("POST", &format!("{path}/{step}")).send().ok(200);

@@ -11,7 +11,7 @@ use crate::support::server::{Answer, Person, Server};
 use crate::upkeep::tasks::{list_kinds, read_list};
 use crate::voting::annexes::attach;
 use crate::voting::casting::world::{Open, roll};
-use crate::voting::notices::{begun, filled, froze};
+use crate::voting::notices::{begun, filled, request_freeze};
 use crate::voting::opening::{Announced, later};
 
 /// Every phrase that the service or the web app has ever looked for in a title or a name.
@@ -89,7 +89,7 @@ fn repair(title: &str, annex: &Value, basis: &str) -> Value {
 }
 
 /// Drafts a notice and returns the text of one part.
-fn draft_part(chair: &Person<'_>, poll: &str, kind: &str, part: &str) -> String {
+fn draft_notice_part(chair: &Person<'_>, poll: &str, kind: &str, part: &str) -> String {
     let (_, draft) = begun(chair, poll, &json!({ "kind": kind }));
     let found = draft["parts"].as_array().unwrap().iter().find(|entry| entry["part"] == part);
     found.unwrap()["text"].as_str().unwrap().to_owned()
@@ -99,7 +99,7 @@ fn the_result_notice_reports_a_passed_item_regardless_of_its_title(server: &Serv
     let items = json!([matter("rules_of_procedure", "对照新条例修订议事规则")]);
     let poll = Community::new(server, "jilin-changchun").hold_poll(server, &items, 3);
 
-    let text = draft_part(&poll.chair, &poll.path, "result", "matter");
+    let text = draft_notice_part(&poll.chair, &poll.path, "result", "matter");
     assert!(text.contains("表决有效。\n1. 对照新条例修订议事规则：同意 3 人"), "{text}");
     assert!(text.ends_with("都过半数，通过。"), "{text}");
 }
@@ -128,11 +128,11 @@ fn keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares(server: &S
     assert_eq!(shares["costs"].as_array().unwrap().len(), 1);
     assert_eq!(shares["costs"][0]["name"], TRIGGERS);
 
-    let meeting = draft_part(chair, &poll.path, "meeting", "matter");
+    let meeting = draft_notice_part(chair, &poll.path, "meeting", "matter");
     assert!(meeting.contains("第 1 项的金额：9,000.00 元。按专有部分面积分摊"), "{meeting}");
     assert!(meeting.contains("第 2 项的金额：9,000.00 元。各户按约定分摊"), "{meeting}");
 
-    let result = draft_part(chair, &poll.path, "result", "matter");
+    let result = draft_notice_part(chair, &poll.path, "result", "matter");
     let lines: Vec<&str> = result.lines().collect();
     let winner = chair.get(&poll.path).ok(200)["items"][3]["offers"][0]["name"].take();
     let winner = winner.as_str().unwrap();
@@ -235,7 +235,7 @@ fn only_a_first_meeting_cites_the_articles_on_first_meetings(server: &Server) {
         let meeting = json!({ "opens": later(0, 40), "closes": later(0, 50), "override_reason": "业主都已核对名册" });
         step(&community.chair, &poll, "announce", &meeting).ok(200);
 
-        let law = draft_part(&community.chair, &poll, "meeting", "legal_basis");
+        let law = draft_notice_part(&community.chair, &poll, "meeting", "legal_basis");
         assert_eq!(law.contains("《上海市住宅物业管理规定》第十九条"), is_first, "{law}");
     }
 }
@@ -303,7 +303,7 @@ fn a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded(se
         let mut body = filled(&draft, &json!(["东门"]));
         body["parts"][3] = json!({ "part": "matter", "text": text });
         chair.put(&notice, "\"1\"", &body).ok(200);
-        froze(chair, &notice, "\"2\"").ok(200);
+        request_freeze(chair, &notice, "\"2\"").ok(200);
         let opening = json!({ "override_reason": "业主都已核对名册" });
         step(chair, &poll, "open-nomination", &opening).ok(200);
 

@@ -15,7 +15,7 @@ use crate::support::wait::wait_for;
 use crate::upkeep::rehearsal::tables;
 use crate::upkeep::retention::wait_days;
 use crate::voting::annexes::attach;
-use crate::voting::casting::remote::came;
+use crate::voting::casting::remote::received_messages;
 
 const SIGNATURE: &str = "M20 150L580 160";
 
@@ -126,7 +126,7 @@ impl<'s> Estate<'s> {
     fn list_codes(&self, phone: &str) -> Vec<String> {
         ["code", "code_estate", "otp_estate"]
             .iter()
-            .flat_map(|template| came(self.server, phone, template))
+            .flat_map(|template| received_messages(self.server, phone, template))
             .collect()
     }
 
@@ -788,7 +788,9 @@ fn a_comments_author_is_notified_only_of_the_first_reply() {
             .count(),
         1
     );
-    wait_for("the message", || came(&server, &phone_of(101), "issue_answered").len() == 1);
+    wait_for("the message", || {
+        received_messages(&server, &phone_of(101), "issue_answered").len() == 1
+    });
 }
 
 #[test]
@@ -809,7 +811,8 @@ fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it(
         );
         assert_eq!(estate.own(&list, &estate.pass("3", 101, 101)).ok(200)["line"]["way"], "door");
         wait_for("the message", || {
-            came(&server, &phone_of(101), "line_entered").len() == usize::from(is_notified)
+            received_messages(&server, &phone_of(101), "line_entered").len()
+                == usize::from(is_notified)
         });
         let hold = "'line_entered', 'line_entered', 'template', '', 0, 9000000000000";
         crate::voting::casting::world::alter(

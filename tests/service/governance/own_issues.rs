@@ -9,7 +9,7 @@ use crate::support::election::{Election, OWNERS, unit};
 use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server};
 use crate::support::wait::wait_for;
-use crate::voting::casting::remote::came;
+use crate::voting::casting::remote::received_messages;
 
 /// A signed-in owner from [`OWNERS`].
 struct Owner<'e, 's> {
@@ -56,7 +56,7 @@ impl<'e, 's> Owner<'e, 's> {
         let number = self.post(&public(self.election, "issues"), body).ok(201)["number"].clone();
         let rest = format!("issues/{number}");
         Raised {
-            path: staff(self.election, &rest),
+            path: staff_path(self.election, &rest),
             public: public(self.election, &rest),
             secret: String::new(),
         }
@@ -67,19 +67,19 @@ fn public(election: &Election<'_>, rest: &str) -> String {
     format!("/api/v1/public/communities/{}/{rest}", election.community)
 }
 
-fn staff(election: &Election<'_>, rest: &str) -> String {
+fn staff_path(election: &Election<'_>, rest: &str) -> String {
     format!("/api/v1/communities/{}/{rest}", election.community)
 }
 
 /// Changes the first owner's phone number as the chair.
 fn change_number(election: &Election<'_>, phone: &str) {
-    let units = election.chair.get(&staff(election, "roll/units")).ok(200);
+    let units = election.chair.get(&staff_path(election, "roll/units")).ok(200);
     let id = units["items"].as_array().unwrap().iter().find(|unit| unit["room"] == "101").unwrap()
         ["id"]
         .as_str()
         .unwrap();
     let body = json!({ "reason": "业主来电", "owners": [{ "name": OWNERS[0].1, "phone": phone }] });
-    election.chair.post(&staff(election, &format!("roll/units/{id}/correct")), &body).ok(200);
+    election.chair.post(&staff_path(election, &format!("roll/units/{id}/correct")), &body).ok(200);
 }
 
 fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
@@ -197,9 +197,11 @@ fn an_owner_withdraws_objections_with_an_sms_code(server: &Server) {
 
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
     let draft = json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions });
-    let list =
-        chair.post(&staff(&election, "lists"), &draft).ok(201)["id"].as_str().unwrap().to_owned();
-    chair.request("POST", &staff(&election, &format!("lists/{list}/publish"))).send().ok(200);
+    let list = chair.post(&staff_path(&election, "lists"), &draft).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    chair.request("POST", &staff_path(&election, &format!("lists/{list}/publish"))).send().ok(200);
 
     let to_list = owner.raise(&json!({ "list": list, "text": "挡了我家的光" }));
     assign(chair, &to_list, "owners_committee").ok(200);
@@ -220,7 +222,10 @@ fn an_owner_withdraws_objections_with_an_sms_code(server: &Server) {
     assert_eq!(count_waiting(), 1);
 }
 
-stories!(an_owner_reads_and_adds_to_their_own_issues, an_owner_withdraws_objections_with_an_sms_code);
+stories!(
+    an_owner_reads_and_adds_to_their_own_issues,
+    an_owner_withdraws_objections_with_an_sms_code
+);
 
 #[test]
 fn replies_trigger_an_sms_if_the_templates_support_it() {
@@ -247,7 +252,7 @@ fn replies_trigger_an_sms_if_the_templates_support_it() {
                 .ok(200);
         }
 
-        let listed = election.chair.get(&staff(&election, "messages")).ok(200);
+        let listed = election.chair.get(&staff_path(&election, "messages")).ok(200);
         let queued = listed["items"]
             .as_array()
             .unwrap()
@@ -256,9 +261,9 @@ fn replies_trigger_an_sms_if_the_templates_support_it() {
         assert_eq!(queued.count(), notices, "three a day at most");
         if notices > 0 {
             wait_for("the notice to the new number", || {
-                !came(&server, "13900008888", "issue_answered").is_empty()
+                !received_messages(&server, "13900008888", "issue_answered").is_empty()
             });
-            assert!(came(&server, OWNERS[0].2, "issue_answered").is_empty());
+            assert!(received_messages(&server, OWNERS[0].2, "issue_answered").is_empty());
         }
     }
 }

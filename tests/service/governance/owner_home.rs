@@ -28,13 +28,19 @@ fn write_roll(first_owner: u32) -> String {
     format!("楼栋,单元,房号,用途,专有面积,份额,权利人姓名,证件号码,手机号\n{}", rows.concat())
 }
 
-fn ask(server: &Server, method: &str, community: &str, rest: &str, pass: &str) -> Answer {
+fn request_as_owner(
+    server: &Server,
+    method: &str,
+    community: &str,
+    rest: &str,
+    pass: &str,
+) -> Answer {
     let path = format!("/api/v1/public/communities/{community}/owner/{rest}");
     server.request(method, &path).header("Yepiao-Secret", pass).send()
 }
 
 fn get_home(estate: &Estate<'_>, pass: &str) -> Answer {
-    ask(estate.server, "GET", &estate.community, "home", pass)
+    request_as_owner(estate.server, "GET", &estate.community, "home", pass)
 }
 
 /// Signs in with a code sent to `phone` and returns the owner token.
@@ -75,7 +81,9 @@ fn pick(rows: &Value, pointer: &str) -> Value {
         .collect()
 }
 
-fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choices(server: &Server) {
+fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choices(
+    server: &Server,
+) {
     let mut estate = Estate::with_roll(server, &write_roll(101));
     let lift = publish(
         &estate,
@@ -149,7 +157,7 @@ fn removing_ones_own_phone_number_requires_a_fresh_code(server: &Server) {
     let estate = Estate::with_roll(server, &write_roll(101));
     let browser = Browser::new(server, &estate.community);
     let pass = browser.sign_in(&to_unit(101), &name_of(101), &phone_of(101));
-    let remove = |pass: &str| ask(server, "DELETE", &estate.community, "phone", pass);
+    let remove = |pass: &str| request_as_owner(server, "DELETE", &estate.community, "phone", pass);
     let remembered = browser.resume();
     get_home(&estate, &remembered).ok(200);
     remove(&remembered).problem(403, "owner_code_needed");
@@ -209,7 +217,7 @@ fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server
         ["issues", "claims"].map(|part| home[part].as_array().unwrap().len())
     };
     assert_eq!(count_own(&pass), [1, 1]);
-    ask(server, "DELETE", &estate.community, "phone", &pass).ok(204);
+    request_as_owner(server, "DELETE", &estate.community, "phone", &pass).ok(204);
     assert_eq!(count_own(&estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))), [0, 0]);
 }
 
@@ -219,7 +227,9 @@ fn the_my_home_page_is_unchanged_after_opening_and_signing_petitions(server: &Se
     let passes = [101, 102]
         .map(|room| sign_in(server, &estate.community, &petitions::owner(room), &phone_of(room)));
     let read_homes = || {
-        passes.each_ref().map(|pass| ask(server, "GET", &estate.community, "home", pass).ok(200))
+        passes
+            .each_ref()
+            .map(|pass| request_as_owner(server, "GET", &estate.community, "home", pass).ok(200))
     };
     let before = read_homes();
 
@@ -255,14 +265,14 @@ fn the_my_home_page_is_unchanged_after_casting_a_secret_ballot(server: &Server) 
     let voter = &open.voters[0];
     let request = json!({ "session": open.page(voter).session, "wants": "paper" });
     server.post(&open.path("cast-sessions/request"), &request).ok(204);
-    let before = ask(server, "GET", community, "home", &pass).ok(200);
+    let before = request_as_owner(server, "GET", community, "home", &pass).ok(200);
     assert_eq!(
         (&before["polls"], pick(&before["requests"], "/poll")),
         (&json!([open.poll.poll]), json!([open.poll.poll]))
     );
 
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
-    assert_eq!(ask(server, "GET", community, "home", &pass).ok(200), before);
+    assert_eq!(request_as_owner(server, "GET", community, "home", &pass).ok(200), before);
 }
 
 fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
@@ -282,7 +292,7 @@ fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
             .send();
         [
             followed.ok(200)["state"].take(),
-            ask(server, "GET", community, "home", &pass).ok(200)["requests"][0]["state"].take(),
+            request_as_owner(server, "GET", community, "home", &pass).ok(200)["requests"][0]["state"].take(),
         ]
     };
 

@@ -250,7 +250,9 @@ fn an_initiator_can_try_only_a_limited_number_of_names(server: &Server) {
     estate.enter(&petition, &owner(102)).ok(200);
 }
 
-fn a_signature_withdrawn_from_a_changed_phone_number_can_be_reentered_and_is_flagged(server: &Server) {
+fn a_signature_withdrawn_from_a_changed_phone_number_can_be_reentered_and_is_flagged(
+    server: &Server,
+) {
     let mut estate = Estate::new(server);
     import(&estate, &roll("3", phone_of));
     // The owner of 103 changed numbers long ago. The chair then puts his own number on flat 102.

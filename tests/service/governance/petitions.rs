@@ -56,7 +56,7 @@ pub(super) fn roll(building: &str, phone: impl Fn(u32) -> String) -> String {
     )
 }
 
-fn list_texts(server: &Server, phone: &str) -> Vec<String> {
+fn list_sms_messages(server: &Server, phone: &str) -> Vec<String> {
     let outbox = server.get("/api/test-outbox").ok(200);
     outbox
         .as_array()
@@ -77,7 +77,7 @@ pub(crate) fn with_code(
     body: Value,
 ) -> Value {
     let list_codes = || {
-        list_texts(server, phone)
+        list_sms_messages(server, phone)
             .into_iter()
             .filter(|text| text.contains("验证码"))
             .collect::<Vec<_>>()
@@ -595,5 +595,5 @@ fn an_owner_is_notified_of_a_paper_signature_and_can_withdraw_it() {
     assert_eq!(estate.signature("GET", &petition, &pass).ok(200)["line"]["way"], "paper");
     assert_eq!(estate.signature("DELETE", &petition, &pass).ok(200)["signed"], false);
     assert_eq!(estate.chair.get(&estate.path("messages")).ok(200)["items"], json!([]));
-    assert_eq!(list_texts(&server, CHAIRS_PHONE), [""; 0]);
+    assert_eq!(list_sms_messages(&server, CHAIRS_PHONE), [""; 0]);
 }

@@ -9,7 +9,7 @@ use crate::governance::second_party::Working;
 use crate::governance::terms::day;
 use crate::stories;
 use crate::support::server::{Person, Server};
-use crate::voting::notices::{begun, filled, froze};
+use crate::voting::notices::{begun, filled, request_freeze};
 use crate::voting::polls::{Stage, matter};
 
 fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
@@ -115,7 +115,7 @@ fn a_poll_notice_signed_as_an_authority_is_marked_as_relayed(server: &Server) {
         let mut parts = texts["parts"].as_array_mut().unwrap().iter_mut();
         parts.find(|part| part["part"] == "signature").unwrap()["text"] = json!(signature);
         stage.chair.put(&notice, "\"1\"", &texts).ok(200);
-        let frozen = froze(&stage.chair, &notice, "\"2\"").ok(200);
+        let frozen = request_freeze(&stage.chair, &notice, "\"2\"").ok(200);
         let public = format!("/api/v1/public/notices/{}", frozen["digest"].as_str().unwrap());
         assert!(!server.get(&format!("{public}/frozen")).text.contains("代录"));
         let is_printed = server.get(&format!("{public}/print")).text.contains("代录");
@@ -174,7 +174,7 @@ fn a_poll_signed_on_behalf_of_another_group_shows_the_authors_role(server: &Serv
         member.put(&notice, "\"1\"", &texts).ok(200);
         format!(
             "/api/v1/public/notices/{}",
-            froze(director, &notice, "\"2\"").ok(200)["digest"].as_str().unwrap()
+            request_freeze(director, &notice, "\"2\"").ok(200)["digest"].as_str().unwrap()
         )
     };
 

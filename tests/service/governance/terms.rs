@@ -492,7 +492,9 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     assert!(!estate.has_access(&open.poll.chair));
 }
 
-fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term_ends(server: &Server) {
+fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term_ends(
+    server: &Server,
+) {
     let operator = server.operator();
     let community = operator.create_community_with_rules("湖光小区", "shanghai");
     let chair = operator.add_staff(&community, "chair");

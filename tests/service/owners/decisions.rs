@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::owners::claims::{of, submit};
 use crate::support::election::{Election, form};
 use crate::support::server::Server;
-use crate::voting::casting::remote::came;
+use crate::voting::casting::remote::received_messages;
 use crate::voting::casting::world::is_told_of;
 
 /// Decides two nominations, two registrations and three objections. Returns the templates of all
@@ -92,10 +92,10 @@ fn template_set_3_sends_one_notice_for_each_decision() {
         is_told_of(&server, phone, template);
     }
     assert_eq!(
-        came(&server, "13904310003", "objection_answered"),
+        received_messages(&server, "13904310003", "objection_answered"),
         ["【湖光社区】您提出的第 1 号异议已有答复，请到业主大会的公开页查看。"]
     );
-    assert!(came(&server, "13900000001", "otp_owner")[0].contains("用于候选人报名"));
+    assert!(received_messages(&server, "13900000001", "otp_owner")[0].contains("用于候选人报名"));
 }
 
 #[test]

@@ -38,7 +38,7 @@ fn send(chair: &Person<'_>, community: &str, rows: &Value) -> Answer {
     chair.post(&path, &json!({ "rows": rows }))
 }
 
-fn take(chair: &Person<'_>, import: &Answer) -> Answer {
+fn apply_import(chair: &Person<'_>, import: &Answer) -> Answer {
     import.ok(201);
     let path = format!("{}/take", import.header("location").unwrap());
     chair.request("POST", &path).header("If-Match", &import.etag()).json(&json!({})).send()
@@ -53,7 +53,7 @@ fn json_rows_give_the_same_roll_as_a_spreadsheet(server: &Server) {
     let mapping = json!({ "columns": { "手机号": "ignored", "面积依据": "ignored" } });
     chair.put(&format!("{upload}/columns"), "\"1\"", &mapping).ok(204);
 
-    let result = take(&chair, &send(&chair, &community, &rows())).ok(200);
+    let result = apply_import(&chair, &send(&chair, &community, &rows())).ok(200);
 
     assert_eq!(result["changed"], false);
     assert_eq!(
@@ -69,7 +69,7 @@ fn json_row_with_a_mistyped_id_number_needs_review(server: &Server) {
 
     let import = send(&chair, &community, &rows);
 
-    take(&chair, &import).problem(409, "rows_wait");
+    apply_import(&chair, &import).problem(409, "rows_wait");
     let path = format!("{}/rows?state=waiting", import.header("location").unwrap());
     let waiting = chair.get(&path).ok(200);
     assert_eq!(waiting["items"][0]["line"], 4);

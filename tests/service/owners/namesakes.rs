@@ -45,7 +45,11 @@ pub(crate) fn list_questions(person: &Person<'_>, community: &str) -> Value {
 }
 
 /// Answers the first question of the community at this path.
-pub(crate) fn answer_first(person: &Person<'_>, community: &str, mut answer: Value) -> Answer {
+pub(crate) fn answer_first_question(
+    person: &Person<'_>,
+    community: &str,
+    mut answer: Value,
+) -> Answer {
     let questions = list_questions(person, community);
     answer["question"] = questions["items"][0]["id"].clone();
     let body = json!({ "base": questions["base"], "answers": [answer] });
@@ -79,12 +83,12 @@ impl<'s> Fixture<'s> {
     }
 
     fn answer(&self, verdict: &str) -> Answer {
-        answer_first(&self.0.chair, &self.0.community, json!({ "verdict": verdict }))
+        answer_first_question(&self.0.chair, &self.0.community, json!({ "verdict": verdict }))
     }
 
     fn merge(&self, groups: &Value) -> Answer {
         let answer = json!({ "verdict": "partly", "groups": groups });
-        answer_first(&self.0.chair, &self.0.community, answer)
+        answer_first_question(&self.0.chair, &self.0.community, answer)
     }
 
     fn version(&self) -> Value {
@@ -108,7 +112,9 @@ impl<'s> Fixture<'s> {
     }
 }
 
-fn unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_published(server: &Server) {
+fn unresolved_namesakes_only_cause_a_warning_and_decisions_are_logged_and_published(
+    server: &Server,
+) {
     let rows = [
         "101,李秀英,,13900000001",
         "102,李秀英,,13900000002",
@@ -267,7 +273,7 @@ fn finding_namesakes_in_ten_times_the_flats_costs_at_most_twelve_times_as_much()
 
         let rounds = (0..5).filter_map(|_| {
             // A merge creates a version, so the search cannot come from the cache.
-            answer_first(&chair, &community, json!({ "verdict": "same" })).ok(200);
+            answer_first_question(&chair, &community, json!({ "verdict": "same" })).ok(200);
             let before = server.cpu_time();
             let questions = list_questions(&chair, &community);
             let after = server.cpu_time();

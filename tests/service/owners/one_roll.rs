@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::election::{Election, Nominee, form, id_number, next_code, roll};
 use crate::support::server::{Answer, PASSWORD, Server};
-use crate::voting::notices::{begun, encoded, filled, froze, seen};
+use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
 use crate::voting::polls::matter;
 
 /// Builds a roll from rows of building, stairwell, room and name. Phone numbers start at
@@ -301,7 +301,7 @@ fn invisible_characters_are_stripped_from_pasted_text(server: &Server) {
     draft["parts"][0]["text"] = json!("湖光小区\u{b}筹备组成立公告");
     election.chair.put(&notice, "\"1\"", &filled(&draft, &json!([place]))).ok(200);
     assert_eq!(
-        froze(&election.chair, &notice, "\"2\"").ok(200)["parts"][0]["text"],
+        request_freeze(&election.chair, &notice, "\"2\"").ok(200)["parts"][0]["text"],
         "湖光小区 筹备组成立公告"
     );
     assert_eq!(

@@ -14,14 +14,15 @@ use crate::support::server::Server;
 
 const NEW_PHONE: &str = "13904312468";
 
-fn public(election: &Election<'_>, rest: &str) -> String {
+fn public_path(election: &Election<'_>, rest: &str) -> String {
     format!("/api/v1/public/communities/{}/{rest}", election.community)
 }
 
-fn prove_phone(server: &Server, election: &Election<'_>, phone: &str) -> Value {
+fn verify_phone_number(server: &Server, election: &Election<'_>, phone: &str) -> Value {
     let body = json!({ "phone": phone });
-    let proof = with_code(server, &public(election, "claims/code"), &body, phone, body.clone());
-    server.post(&public(election, "claims/pass"), &proof).ok(201)
+    let proof =
+        with_code(server, &public_path(election, "claims/code"), &body, phone, body.clone());
+    server.post(&public_path(election, "claims/pass"), &proof).ok(201)
 }
 
 pub(crate) fn sign_in(
@@ -33,15 +34,16 @@ pub(crate) fn sign_in(
 ) -> String {
     server.wait(61);
     let owner = json!({ "unit": unit(room), "name": name });
-    let proof = with_code(server, &public(election, "owner/code"), &owner, phone, owner.clone());
-    server.post(&public(election, "owner/pass"), &proof).ok(201)["secret"]
+    let proof =
+        with_code(server, &public_path(election, "owner/code"), &owner, phone, owner.clone());
+    server.post(&public_path(election, "owner/pass"), &proof).ok(201)["secret"]
         .as_str()
         .unwrap()
         .to_owned()
 }
 
 /// Confirms the newest claim as a change of number, and returns what the staff saw.
-pub(crate) fn confirm_number(election: &Election<'_>) -> Value {
+pub(crate) fn confirm_phone_change(election: &Election<'_>) -> Value {
     let claims = format!("/api/v1/communities/{}/claims", election.community);
     let listed = election.chair.get(&claims).ok(200);
     let path = format!(
@@ -93,7 +95,7 @@ fn a_phone_change_has_a_due_date_and_allows_sign_in_once_confirmed(server: &Serv
         (&Value::Null, &Value::Null)
     );
 
-    let pass = prove_phone(server, &election, NEW_PHONE);
+    let pass = verify_phone_number(server, &election, NEW_PHONE);
     assert_eq!(pass["claims"], json!([]));
     let change = json!({ "is_phone_change": true, "phone_pass": pass["secret"] });
     let held =
@@ -106,7 +108,7 @@ fn a_phone_change_has_a_due_date_and_allows_sign_in_once_confirmed(server: &Serv
         (&json!(due.to_string()), &json!(due.to_string()))
     );
 
-    let seen = confirm_number(&election);
+    let seen = confirm_phone_change(&election);
     assert_eq!(
         (&seen["claim"]["is_phone_change"], &seen["is_phone_proven"]),
         (&json!(true), &json!(true))
@@ -122,7 +124,7 @@ fn a_phone_change_has_a_due_date_and_allows_sign_in_once_confirmed(server: &Serv
 
     // A token issued for one phone number does not verify another.
     submit(server, &election.community, &merge(of("1-1-101", "张三", "13904310003"), &change));
-    assert_eq!(confirm_number(&election)["is_phone_proven"], false);
+    assert_eq!(confirm_phone_change(&election)["is_phone_proven"], false);
 }
 
 fn an_sms_code_gives_access_only_to_claims_with_that_phone_number(server: &Server) {
@@ -131,10 +133,16 @@ fn an_sms_code_gives_access_only_to_claims_with_that_phone_number(server: &Serve
         .map(|phone| submit(server, &election.community, &of("1-1-999", "吴新来", phone)));
 
     let request = json!({ "phone": NEW_PHONE });
-    let proof =
-        with_code(server, &public(&election, "claims/code"), &request, NEW_PHONE, request.clone());
-    let enter =
-        |more: &Value| server.post(&public(&election, "claims/pass"), &merge(proof.clone(), more));
+    let proof = with_code(
+        server,
+        &public_path(&election, "claims/code"),
+        &request,
+        NEW_PHONE,
+        request.clone(),
+    );
+    let enter = |more: &Value| {
+        server.post(&public_path(&election, "claims/pass"), &merge(proof.clone(), more))
+    };
     enter(&json!({ "phone": "13904310002" })).problem(410, "code_worthless");
     enter(&json!({ "code": "x" })).problem(422, "code_wrong");
     let pass = enter(&json!({})).ok(201);
@@ -166,8 +174,9 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
     let election = Election::nominating(server);
     let pass = sign_in(server, &election, "101", "张三", "13900000001");
     let file = |name: &str, phone: &str, secret: &str| {
-        let request =
-            server.request("POST", &public(&election, "claims")).header("Yepiao-Secret", secret);
+        let request = server
+            .request("POST", &public_path(&election, "claims"))
+            .header("Yepiao-Secret", secret);
         let made = request.json(&of("1-1-101", name, phone)).send().ok(201);
         Held { number: made["number"].as_str().unwrap().to_owned(), secret: pass.clone() }
     };
@@ -190,7 +199,7 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
     withdraw(&pass).problem(403, "owner_code_needed");
 
     let home = server
-        .request("GET", &public(&election, "owner/home"))
+        .request("GET", &public_path(&election, "owner/home"))
         .header("Yepiao-Secret", &pass)
         .send()
         .ok(200)
@@ -199,7 +208,7 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
         claims.each_ref().map(|claim| home.contains(&claim.number.replace('-', ""))),
         [true, true, false, false]
     );
-    withdraw(prove_phone(server, &election, NEW_PHONE)["secret"].as_str().unwrap()).ok(204);
+    withdraw(verify_phone_number(server, &election, NEW_PHONE)["secret"].as_str().unwrap()).ok(204);
 }
 
 fn a_claim_from_before_the_upgrade_can_still_be_read_and_decided(server: &Server) {
@@ -211,12 +220,12 @@ fn a_claim_from_before_the_upgrade_can_still_be_read_and_decided(server: &Server
     assert_eq!(held.asks(server).ok(200)["state"], "open");
     held.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
     assert_eq!(
-        prove_phone(server, &election, NEW_PHONE)["claims"][0]["number"],
+        verify_phone_number(server, &election, NEW_PHONE)["claims"][0]["number"],
         held.number.replace('-', "")
     );
-    assert_eq!(prove_phone(server, &election, "13904310002")["claims"], json!([]));
+    assert_eq!(verify_phone_number(server, &election, "13904310002")["claims"], json!([]));
 
-    confirm_number(&election);
+    confirm_phone_change(&election);
     let decided = held.asks(server).ok(200);
     assert_eq!(
         (&decided["state"], &decided["answer"]),

@@ -10,7 +10,7 @@ use crate::stories;
 use crate::support::election::{self, Election, form, with_check_digit};
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
-use crate::voting::casting::remote::came;
+use crate::voting::casting::remote::received_messages;
 use crate::voting::casting::world::is_told_of;
 use crate::voting::opening::Announced;
 
@@ -495,9 +495,11 @@ fn the_old_phone_number_is_notified_once_a_day_and_only_with_template_set_4() {
         );
         assert_eq!((fixture.list_logged().len(), fixture.count_notices()), (7, notices));
         if notices > 0 {
-            wait_for("the notice", || came(&server, &phone_of(101), "phone_changed").len() == 1);
+            wait_for("the notice", || {
+                received_messages(&server, &phone_of(101), "phone_changed").len() == 1
+            });
             assert!(
-                came(&server, &phone_of(101), "phone_changed")[0]
+                received_messages(&server, &phone_of(101), "phone_changed")[0]
                     .contains("手机号已被工作人员更改或删除")
             );
             is_told_of(&server, &phone_of(102), "phone_changed");

@@ -45,7 +45,7 @@ fn build_roll(flats: u32, extra_area: u32) -> String {
     text
 }
 
-fn take(person: &Person<'_>, import: &str) -> Option<Answer> {
+fn apply_import(person: &Person<'_>, import: &str) -> Option<Answer> {
     person
         .request("POST", &format!("{import}/take"))
         .header("If-Match", "\"1\"")
@@ -78,7 +78,7 @@ fn a_power_cut_during_an_import_leaves_the_roll_intact(postgres: Option<Database
         let chair = server.sign_in(&login, PASSWORD);
         let import = chair.upload_roll(&community, build_roll(900, round).as_bytes());
         let answer = std::thread::scope(|scope| {
-            let taking = scope.spawn(|| take(&chair, &import));
+            let taking = scope.spawn(|| apply_import(&chair, &import));
             std::thread::sleep(Duration::from_millis(millis));
             server.kill();
             // A dropped connection does not count as a response.
@@ -217,7 +217,7 @@ fn six_thousand_rows_within_five_seconds(server: &Server) {
     let preview = chair.get(&import).ok(200)["preview"].clone();
     assert_eq!((&preview["waiting"], &preview["units"]["residential"]), (&json!(0), &json!(6000)));
     let previewed = begun.elapsed();
-    let taken = take(&chair, &import).unwrap().ok(201);
+    let taken = apply_import(&chair, &import).unwrap().ok(201);
     let took = begun.elapsed();
 
     println!("6,000 rows: uploaded {uploaded:?}, previewed {previewed:?}, taken {took:?}");

@@ -14,8 +14,8 @@ use crate::support::server::{CommandOutput, PASSWORD, Person, Server, program};
 use crate::support::sms_mock::{SmsMock, add_keys};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, wait_for, wait_for_round, wait_for_some};
-use crate::voting::casting::organiser::of_room;
-use crate::voting::casting::remote::{asks, by_day, sends};
+use crate::voting::casting::organiser::find_voter_by_room;
+use crate::voting::casting::remote::{advance_to_noon, asks, send_sms_slip};
 use crate::voting::casting::world::{Open, alter};
 use crate::voting::opening::{Announced, DAY, later};
 
@@ -583,8 +583,9 @@ fn an_empty_account_holds_all_messages_until_it_is_topped_up(fixture: &Fixture) 
 /// Alibaba takes variables by name and Tencent by position. Only the right serial gets a code.
 fn the_serial_in_a_voting_slip_sms_can_be_used_to_request_a_code(fixture: &Fixture) {
     let open = Open::new(&fixture.server, 4);
-    let number = of_room(&open, "1-1-101").number;
-    sends(&by_day(&fixture.server, &open.poll.chair), &open.poll.path, number).ok(202);
+    let number = find_voter_by_room(&open, "1-1-101").number;
+    send_sms_slip(&advance_to_noon(&fixture.server, &open.poll.chair), &open.poll.path, number)
+        .ok(202);
     let sent_with = |template: &str| {
         wait_for_some(template, || {
             fixture.mock.messages().into_iter().find(|sent| sent["template"] == template)

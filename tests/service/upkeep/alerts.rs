@@ -18,7 +18,7 @@ pub(super) fn read_metric(server: &Server, name: &str) -> Option<i64> {
     text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
 }
 
-fn next_text(webhook: &Gateway) -> String {
+fn next_webhook_message(webhook: &Gateway) -> String {
     let body = webhook.next().json();
     assert_eq!(body["msgtype"], "text");
     body["text"]["content"].as_str().unwrap().to_owned()
@@ -54,7 +54,7 @@ fn an_alert_is_sent_once_a_day(postgres: Option<Database>) {
     server.operator();
 
     server.wait(61);
-    let text = next_text(&webhook);
+    let text = next_webhook_message(&webhook);
     assert!(
         text.starts_with("【业票】")
             && text.contains("还没有备份")
@@ -69,13 +69,13 @@ fn an_alert_is_sent_once_a_day(postgres: Option<Database>) {
     fs::write(&backup, "old").unwrap();
     fs::write(folder.path().join("database-id.txt"), "another").unwrap();
     second.wait(61);
-    assert!(next_text(&webhook).contains("另一个数据库"));
+    assert!(next_webhook_message(&webhook).contains("另一个数据库"));
 
     drop(second);
     fs::remove_file(backup).unwrap();
     webhook.assert_no_requests();
     server.wait(86_500);
-    assert!(next_text(&webhook).contains("还没有备份"));
+    assert!(next_webhook_message(&webhook).contains("还没有备份"));
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn a_failed_webhook_is_reported_and_retried_without_repeating_the_sms() {
 
     webhook.answers([Reply::Status(500)]);
     server.wait(61);
-    next_text(&webhook);
+    next_webhook_message(&webhook);
     wait_for("the SMS", || count_alerts(&server) == 1);
 
     let report = operator.get("/api/v1/system/checks?fresh=true").ok(200);
@@ -117,7 +117,7 @@ fn a_failed_webhook_is_reported_and_retried_without_repeating_the_sms() {
     );
 
     server.wait(16 * 60);
-    assert!(next_text(&webhook).contains("还没有备份"));
+    assert!(next_webhook_message(&webhook).contains("还没有备份"));
     assert_eq!(count_alerts(&server), 1);
 }
 
@@ -201,7 +201,7 @@ fn an_empty_database_with_existing_backups_fails_readiness_and_alerts() {
     let server = server.restarted_on(&empty);
     server.get("/health/ready").problem(503, "database_empty");
     server.wait(61);
-    while !next_text(&webhook).contains("另一个数据库") {}
+    while !next_webhook_message(&webhook).contains("另一个数据库") {}
     let log = server.stop_and_read_log();
     assert!(log.contains("the database is empty") && log.contains("/health/ready"), "{log}");
 }

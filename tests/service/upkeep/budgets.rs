@@ -92,7 +92,7 @@ fn request_code_by_name(
 }
 
 /// Asks for a voting code with each slip, and returns the replies for the voters who have a phone.
-fn ask_voting_codes(open: &Open<'_>) -> Vec<Answer> {
+fn request_voting_codes(open: &Open<'_>) -> Vec<Answer> {
     let ask = |voter| {
         open.server
             .post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }))
@@ -220,9 +220,7 @@ fn a_community_can_send_five_test_messages_an_hour(server: &Server) {
     send_trial(&server.sign_in(&chair.login, PASSWORD), &community).ok(202);
 }
 
-fn sms_quota_is_reserved_for_voting_and_exhaustion_does_not_reveal_the_roll(
-    server: &Server,
-) {
+fn sms_quota_is_reserved_for_voting_and_exhaustion_does_not_reveal_the_roll(server: &Server) {
     let (open, operator) = open_poll(server, 8);
     let chair = &open.poll.chair;
     let community = open.poll.community.as_str();
@@ -250,7 +248,7 @@ fn sms_quota_is_reserved_for_voting_and_exhaustion_does_not_reveal_the_roll(
     assert_eq!(find_failed_check(&operator, "budget of voting codes"), None);
 
     server.wait(70);
-    let replies = ask_voting_codes(&open);
+    let replies = request_voting_codes(&open);
     assert_eq!(replies.iter().map(|reply| reply.status).collect::<Vec<_>>(), [201, 201, 201, 429]);
     replies[3].problem(429, "sms_budget_spent");
     wait_for_total(&operator, 8);
@@ -260,7 +258,7 @@ fn sms_quota_is_reserved_for_voting_and_exhaustion_does_not_reveal_the_roll(
     set_limit(&operator, "sms_per_estate", Some(community), None);
     wait_for("the waiting notices", || count_sent_to(server, STAFF_PHONE) == 5);
     server.wait(70);
-    assert!(ask_voting_codes(&open).iter().all(|reply| reply.status == 201));
+    assert!(request_voting_codes(&open).iter().all(|reply| reply.status == 201));
     assert_eq!(find_failed_check(&operator, "budget of voting codes"), None);
 }
 
@@ -279,7 +277,7 @@ fn requesting_codes_by_name_cannot_exhaust_a_voters_daily_limit(server: &Server)
         }
     }
 
-    assert_eq!(ask_voting_codes(&open)[0].status, 201);
+    assert_eq!(request_voting_codes(&open)[0].status, 201);
     next_code(server, "13804310000", 9);
     assert_eq!(codes(server, "13804310000").len(), 10, "all that carriers pass on in a day");
 }

@@ -38,7 +38,7 @@ impl Drop for StopGuard<'_> {
 
 /// Runs `work` while three threads create invitations. Returns the IDs acknowledged before it
 /// started.
-fn during_writes(chair: &Person<'_>, community: &str, work: impl FnOnce()) -> Vec<String> {
+fn run_during_writes(chair: &Person<'_>, community: &str, work: impl FnOnce()) -> Vec<String> {
     let stop = &AtomicBool::new(false);
     let (sender, receiver) = channel();
     std::thread::scope(|scope| {
@@ -63,7 +63,7 @@ fn assert_only_restore_mark(server: &Server, database: &str) {
 }
 
 /// All ids of a list.
-fn all(chair: &Person<'_>, path: &str) -> Vec<String> {
+fn fetch_all(chair: &Person<'_>, path: &str) -> Vec<String> {
     let mut ids = Vec::new();
     let mut cursor = String::new();
     loop {
@@ -110,7 +110,7 @@ fn acknowledged_writes_survive_a_crash(postgres: Option<Database>) {
     let server = server.restarted();
     let chair = server.sign_in(&login, PASSWORD);
     let path = format!("/api/v1/communities/{community}/invitations");
-    let kept = all(&chair, &path);
+    let kept = fetch_all(&chair, &path);
     let lost: Vec<String> = acknowledged.into_iter().filter(|id| !kept.contains(id)).collect();
     assert!(lost.is_empty(), "acknowledged and lost: {lost:?}");
 
@@ -149,7 +149,7 @@ fn a_live_backup_is_complete_and_is_marked_when_restored() {
     let chair = operator.add_staff(&community, "chair");
 
     let file = server.folder().join("copy.db");
-    let before = during_writes(&chair, &community, || {
+    let before = run_during_writes(&chair, &community, || {
         let printed =
             program(&["backup", "--database", server.database(), file.to_str().unwrap()]).ok();
         assert!(
@@ -170,7 +170,7 @@ fn a_live_backup_is_complete_and_is_marked_when_restored() {
     let login = chair.login.clone();
     let restored = server.restarted_on(&elsewhere);
     let chair = restored.sign_in(&login, PASSWORD);
-    let kept = all(&chair, &format!("/api/v1/communities/{community}/invitations"));
+    let kept = fetch_all(&chair, &format!("/api/v1/communities/{community}/invitations"));
     assert!(
         before.iter().all(|id| kept.contains(id)),
         "what was acknowledged before the copy began is in it"
@@ -191,7 +191,7 @@ fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
 
     let file = server.folder().join("yepiao.dump");
     let file = file.to_str().unwrap();
-    let before = during_writes(&chair, &community, || {
+    let before = run_during_writes(&chair, &community, || {
         run_postgres_tool(
             "pg_dump",
             &["--format=custom", "--file", file, "--dbname", server.database()],
@@ -231,7 +231,7 @@ fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
     let login = chair.login.clone();
     let restored = server.restarted_on(elsewhere.url());
     let chair = restored.sign_in(&login, PASSWORD);
-    let kept = all(&chair, &format!("/api/v1/communities/{community}/invitations"));
+    let kept = fetch_all(&chair, &format!("/api/v1/communities/{community}/invitations"));
     assert!(
         before.iter().all(|id| kept.contains(id)),
         "what was acknowledged before the dump began is in it"
@@ -270,7 +270,7 @@ fn a_damaged_copy_is_not_restored() {
     torn.truncate(whole.len() / 2);
     let text = String::from_utf8_lossy(&whole).into_owned();
     assert!(text.contains("community.founded"));
-    let changed = replaced(&whole, b"community.founded", b"community.fOunded");
+    let changed = replace_bytes(&whole, b"community.founded", b"community.fOunded");
 
     for (name, bytes) in [
         ("torn", torn),
@@ -284,7 +284,7 @@ fn a_damaged_copy_is_not_restored() {
     }
 }
 
-fn replaced(bytes: &[u8], from: &[u8], to: &[u8]) -> Vec<u8> {
+fn replace_bytes(bytes: &[u8], from: &[u8], to: &[u8]) -> Vec<u8> {
     let at = bytes.windows(from.len()).position(|window| window == from).unwrap();
     let mut changed = bytes.to_vec();
     changed[at..at + to.len()].copy_from_slice(to);

@@ -10,7 +10,7 @@ use crate::support::wait::wait_for;
 use crate::upkeep::alerts::read_metric;
 
 /// Raises an issue and posts a notice. Returns their numbers.
-fn take_numbers(server: &Server, community: &str, chair: &str) -> [u64; 2] {
+fn create_issue_and_notice(server: &Server, community: &str, chair: &str) -> [u64; 2] {
     // The same text again would count as the same issue.
     let body = merge(leak(), &json!({ "text": format!("屋顶漏水，{}", server.now()) }));
     let issue =
@@ -46,13 +46,13 @@ fn a_restore_reports_possible_losses_and_never_reuses_numbers() {
         ["chair", "supervisor"].map(|role| operator.add_staff(&community, role).login);
     let operator = operator.login;
     let public = format!("/api/v1/public/communities/{community}");
-    assert_eq!(take_numbers(&server, &community, &chair), [1, 1]);
+    assert_eq!(create_issue_and_notice(&server, &community, &chair), [1, 1]);
     assert!(server.get(&public).ok(200).get("lost_periods").is_none());
 
     let backup = server.folder().join("backup.db");
     program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();
     let backed_up_at = server.now();
-    assert_eq!(take_numbers(&server, &community, &chair), [2, 2]);
+    assert_eq!(create_issue_and_notice(&server, &community, &chair), [2, 2]);
 
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     let output = program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
@@ -67,9 +67,12 @@ fn a_restore_reports_possible_losses_and_never_reuses_numbers() {
     }
 
     let server = server.restarted_on(&restored);
-    let numbers = take_numbers(&server, &community, &chair);
+    let numbers = create_issue_and_notice(&server, &community, &chair);
     assert!(numbers.iter().all(|number| *number > 1000), "{numbers:?}");
-    assert_eq!(take_numbers(&server, &community, &chair), numbers.map(|number| number + 1));
+    assert_eq!(
+        create_issue_and_notice(&server, &community, &chair),
+        numbers.map(|number| number + 1)
+    );
 
     let period = &server.get(&public).ok(200)["lost_periods"][0];
     let [from, until] = ["from", "until"]
@@ -97,10 +100,12 @@ fn numbering_skips_ahead_after_each_postgres_restore() {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair").login;
-    assert_eq!(take_numbers(&server, &community, &chair), [1, 1]);
+    assert_eq!(create_issue_and_notice(&server, &community, &chair), [1, 1]);
 
     for _ in 0..2 {
         program(&["restore", "--database", server.database()]).ok();
     }
-    assert!(take_numbers(&server, &community, &chair).iter().all(|number| *number > 2000));
+    assert!(
+        create_issue_and_notice(&server, &community, &chair).iter().all(|number| *number > 2000)
+    );
 }

@@ -51,7 +51,7 @@ fn wait_for_timer<'s>(server: &'s Server, chair: &mut Person<'s>, community: &st
 }
 
 /// A poll in which one of four has voted, cancelled just now.
-fn cancelled(server: &Server) -> Open<'_> {
+fn cancelled_poll(server: &Server) -> Open<'_> {
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let voter = &open.voters[0];
@@ -80,7 +80,7 @@ fn write_released_token(poll: &str, unit: &str, until: i64) -> String {
 fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
     let operator = server.operator();
     let stranger = operator.add_staff(&operator.create_community("南湖小区"), "chair");
-    let mut open = cancelled(server);
+    let mut open = cancelled_poll(server);
     let record = server.get(&open.path("record")).bytes;
     let credential = open.voters[0].credential.to_string();
 
@@ -190,7 +190,7 @@ fn the_record_is_restricted_to_staff_and_owners_after_30_days(server: &Server) {
 }
 
 fn erasure_is_announced_first_and_skips_data_on_hold_or_in_use(server: &Server) {
-    let open = cancelled(server);
+    let open = cancelled_poll(server);
     let community = open.poll.community.clone();
     let record = open.path("record");
     let mut chair = server.sign_in(&open.poll.chair.login, PASSWORD);

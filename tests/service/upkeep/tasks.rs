@@ -14,7 +14,7 @@ use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::wait::wait_for;
 use crate::upkeep::retention::wait_days;
 use crate::voting::casting::world::{Open, alter};
-use crate::voting::notices::{begun, encoded, filled, froze, seen};
+use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
 use crate::voting::opening::{Announced, BOARDS, DAY, make_key};
 use crate::voting::paper::Desk;
 use crate::voting::polls::{ROLL, Stage, election, matter, time};
@@ -61,7 +61,7 @@ pub(crate) fn count_undelivered(person: &Person<'_>, community: &str) -> Value {
 pub(crate) fn freeze_notice(chair: &Person<'_>, poll: &str, kind: &str) -> String {
     let (notice, draft) = begun(chair, poll, &json!({ "kind": kind }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
-    froze(chair, &notice, "\"2\"").ok(200);
+    request_freeze(chair, &notice, "\"2\"").ok(200);
     notice
 }
 
@@ -449,7 +449,7 @@ fn a_second_vacancy_is_flagged_on_the_by_election_and_its_call_for_candidates(se
         &json!({ "kind": "correction", "corrects": chair.get(&call).ok(200)["digest"] }),
     );
     chair.put(&correction, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
-    froze(chair, &correction, "\"2\"").ok(200);
+    request_freeze(chair, &correction, "\"2\"").ok(200);
     let needs_posting = || read_list(chair, community).to_string().contains("张贴《更正公告》");
     assert_eq!((read_marks(), needs_posting()), ([false, false], true));
     record_posting(chair, &correction);
@@ -720,7 +720,9 @@ fn a_partial_poll_lists_the_publish_task_only_when_its_roll_is_ready(server: &Se
     assert_eq!(read_titles()[1], "重新选表决范围");
 }
 
-fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_closing(server: &Server) {
+fn a_consultation_has_a_task_during_the_data_entry_period_and_for_a_week_after_closing(
+    server: &Server,
+) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let mut chair = operator.add_staff(&community, "chair");

@@ -11,7 +11,7 @@ use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for;
 use crate::upkeep::retention::wait_days;
-use crate::voting::notices::{begun, encoded, filled, froze};
+use crate::voting::notices::{begun, encoded, filled, request_freeze};
 use crate::voting::polls::{ROLL, Stage, matter};
 
 /// Uploads a file to the community at the given path. The content type is always PDF, as it would
@@ -224,8 +224,10 @@ fn the_announcement_freezes_and_publishes_attachments(server: &Server) {
 
     let (notice, draft) = begun(&stage.chair, &stage.poll, &json!({ "kind": "meeting" }));
     stage.chair.put(&notice, "\"1\"", &filled(&draft, &json!(["北门"]))).ok(200);
-    let digest =
-        froze(&stage.chair, &notice, "\"2\"").ok(200)["digest"].as_str().unwrap().to_owned();
+    let digest = request_freeze(&stage.chair, &notice, "\"2\"").ok(200)["digest"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let printed = server.get(&format!("/api/v1/public/notices/{digest}/print")).text;
 
     let lines = [

@@ -32,7 +32,7 @@ fn verify_with_belenios(archive: &std::path::Path) {
 }
 
 /// Replaces one decryption factor with another, so that the share is well-formed but invalid.
-pub(crate) fn falsified(share: &str) -> String {
+pub(crate) fn falsify_share(share: &str) -> String {
     let parsed: Value = serde_json::from_str(share).unwrap();
     let factor = |at: usize| parsed["people"]["decryption_factors"][0][at].as_str().unwrap();
     share.replacen(factor(0), factor(1), 1)
@@ -437,7 +437,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     let what = open.to_decrypt(RecordStage::Signed);
     let closing = what.closing.clone().unwrap();
     let share = open.trustees[0].compute_share(&what, &closing);
-    let wrong = falsified(&share);
+    let wrong = falsify_share(&share);
     let refused = open.trustees[0].gives(server, &wrong).problem(422, "field_invalid");
     assert!(refused["errors"][0]["detail"].as_str().unwrap().contains(TRUSTEES[0]), "{refused}");
     assert_eq!(refused["errors"][0]["code"], "share");

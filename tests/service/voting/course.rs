@@ -9,7 +9,7 @@ use crate::support::election::{Election, form};
 use crate::support::server::{Answer, Server};
 use crate::support::wait::{Job, wait_for_round};
 use crate::upkeep::tasks::{find_task, list_kinds, read_list};
-use crate::voting::notices::{begun, encoded, filled, froze, seen};
+use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
 use crate::voting::opening::{Announced, BOARDS, DAY, later, make_key};
 use crate::voting::polls::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339, time};
 
@@ -372,7 +372,7 @@ fn a_corrected_roll_must_be_posted_before_nominations_open(server: &Server) {
     let freeze = |stage: &Stage<'_>| {
         let (notice, draft) = begun(&stage.chair, &stage.poll, &json!({ "kind": "roll" }));
         stage.chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
-        froze(&stage.chair, &notice, "\"2\"").ok(200);
+        request_freeze(&stage.chair, &notice, "\"2\"").ok(200);
         notice
     };
     let post_on = |stage: &Stage<'_>, notice: &str, boards: &[&str]| {

@@ -87,7 +87,7 @@ fn read_card(poll: &Announced<'_>, flat: &str) -> Value {
     poll.chair.get(&format!("/api/v1/communities/{}/roll/card?unit={flat}", poll.community)).ok(200)
 }
 
-fn correct(poll: &Announced<'_>, flat: &str, mut change: Value) {
+fn correct_flat(poll: &Announced<'_>, flat: &str, mut change: Value) {
     let unit = read_card(poll, flat)["unit"]["id"].as_str().unwrap().to_owned();
     change["reason"] = json!("房产证");
     let corrected = poll.chair.post(
@@ -119,7 +119,7 @@ fn assert_contains_all(text: &str, parts: &[&str]) {
 fn freeze_notice(poll: &Announced<'_>, kind: &Value) -> Value {
     let (notice, draft) = notices::begun(&poll.chair, &poll.path, kind);
     poll.chair.put(&notice, "\"1\"", &notices::filled(&draft, &json!(["北门"]))).ok(200);
-    notices::froze(&poll.chair, &notice, "\"2\"").ok(200)["digest"].take()
+    notices::request_freeze(&poll.chair, &notice, "\"2\"").ok(200)["digest"].take()
 }
 
 fn assert_result_is_listed_as_a_decision(server: &Server, poll: &Announced<'_>) {
@@ -166,7 +166,7 @@ fn the_scope_is_validated_on_entry_and_locked_when_the_roll_is_published(server:
 
     // The stairwell's only flat is removed from the roll after the scope was set.
     update(&poll, &content(&json!([{ "building": "3", "stair": "2" }]), &roof())).ok(200);
-    correct(&poll, "3-2-201", json!({ "leave_out": true }));
+    correct_flat(&poll, "3-2-201", json!({ "leave_out": true }));
     assert_contains_all(&get(&poll, "road").text, &["extent_empty"]);
 
     update(&poll, &content(&building_3(), &roof())).ok(200);
@@ -235,11 +235,11 @@ fn a_scoped_roll_is_recomputed_after_corrections(server: &Server) {
         poll.chair.post(&notices, &json!({ "kind": "group_formed" })).ok(201)["places"].clone();
     assert_eq!(places, json!(["3栋公告栏", "5栋公告栏"]));
 
-    correct(&poll, "5-1-102", json!({ "area_centi_m2": 8_100 }));
+    correct_flat(&poll, "5-1-102", json!({ "area_centi_m2": 8_100 }));
     assert_ne!(get_public(server, &poll, "").ok(200)["roll_corrected"], true);
     assert_eq!(get_public(server, &poll, "roll").ok(200), published);
 
-    correct(&poll, "3-1-102", json!({ "area_centi_m2": 7_000 }));
+    correct_flat(&poll, "3-1-102", json!({ "area_centi_m2": 7_000 }));
     let corrections = get_public(server, &poll, "roll/corrections").ok(200);
     assert_eq!(column(&corrections["items"], "building"), json!(["3"]));
     assert_eq!(corrections["total"], json!({ "people": 3, "area_centi_m2": 21_850 }));
@@ -250,7 +250,7 @@ fn a_scoped_roll_is_recomputed_after_corrections(server: &Server) {
     assert_eq!(poll.chair.get(&poll.path).ok(200)["roll"]["masked_digest"], corrected_digest);
 
     // Corrections made after the announcement affect neither voters nor shares.
-    correct(&poll, "3-1-101", json!({ "area_centi_m2": 6_000 }));
+    correct_flat(&poll, "3-1-101", json!({ "area_centi_m2": 6_000 }));
     assert_eq!(get_public(server, &poll, "shares").ok(200)["area_centi_m2"], 21_850);
     let open = Open::with_plan(server, poll, &json!({}));
     assert_eq!(server.get(&open.path("turnout")).ok(200)["turnout"]["entitled"], weight(3, 21_850));

@@ -21,7 +21,7 @@ fn submit_objection(open: &Open<'_>, about: &str, room: &str, flat: &Value) -> i
     open.server.post(&open.path("objections"), &body).ok(201)["number"].as_i64().unwrap()
 }
 
-fn look_at_ballots(open: &Open<'_>, person: &Person<'_>, objection: i64) -> Answer {
+fn view_disputed_ballots(open: &Open<'_>, person: &Person<'_>, objection: i64) -> Answer {
     person
         .request("POST", &format!("{}/objections/{objection}/ballots/look", open.poll.path))
         .send()
@@ -89,7 +89,7 @@ fn a_proof_of_participation_shows_only_that_a_ballot_was_counted(server: &Server
     let supervisor =
         server.sign_in(&operator.login, PASSWORD).add_staff(&open.poll.community, "supervisor");
     assert_eq!(
-        look_at_ballots(&open, &supervisor, objection).ok(200)["voters"][0]["extract"],
+        view_disputed_ballots(&open, &supervisor, objection).ok(200)["voters"][0]["extract"],
         extract
     );
 }
@@ -109,8 +109,9 @@ fn only_a_supervisor_can_see_the_voting_method_of_a_disputed_flat(server: &Serve
     open.votes(&desk.tellers[0], 0, 1, 2);
     desk.votes(1);
 
-    let look =
-        |objection: i64| look_at_ballots(open, &supervisor, objection).ok(200)["voters"].clone();
+    let look = |objection: i64| {
+        view_disputed_ballots(open, &supervisor, objection).ok(200)["voters"].clone()
+    };
     let summarize = |voters: &Value| -> Vec<Value> {
         let to_row = |ballot: &Value| {
             assert!(
@@ -129,7 +130,7 @@ fn only_a_supervisor_can_see_the_voting_method_of_a_disputed_flat(server: &Serve
     };
 
     let own = submit_objection(open, "ballot", "1号楼1单元101室", &Value::Null);
-    look_at_ballots(open, chair, own).problem(403, "forbidden");
+    view_disputed_ballots(open, chair, own).problem(403, "forbidden");
     assert_eq!(
         summarize(&look(own)),
         [json!(["electronic", "witness", 1, false]), json!(["electronic", "witness", 1, true])]
@@ -152,8 +153,12 @@ fn only_a_supervisor_can_see_the_voting_method_of_a_disputed_flat(server: &Serve
         json!([])
     );
     assert_eq!(look(submit_objection(open, "ballot", "9-9-999", &Value::Null)), json!([]));
-    look_at_ballots(open, &supervisor, submit_objection(open, "notice", "1-1-101", &Value::Null))
-        .problem(404, "not_found");
+    view_disputed_ballots(
+        open,
+        &supervisor,
+        submit_objection(open, "notice", "1-1-101", &Value::Null),
+    )
+    .problem(404, "not_found");
 
     let too_long = json!({
         "about": "ballot",

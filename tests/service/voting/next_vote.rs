@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::voting::casting::world::{Open, roll};
-use crate::voting::notices::{begun, filled, froze};
+use crate::voting::notices::{begun, filled, request_freeze};
 use crate::voting::opening::{Announced, DAY, TRUSTEES, later, make_key};
 use crate::voting::paper::Desk;
 
@@ -20,7 +20,7 @@ fn renewal(title: &str) -> Value {
     json!({ "title": title, "items": [item] })
 }
 
-fn roll_days(count: u32) -> Value {
+fn roll_display_rule(count: u32) -> Value {
     json!({
         "key": "roll_publish_days",
         "value": { "count": count, "unit": "days" },
@@ -37,7 +37,7 @@ fn path_of(poll: &Value) -> String {
     )
 }
 
-fn rule_of(chair: &Person<'_>, poll: &str, key: &str) -> Value {
+fn read_rule_value(chair: &Person<'_>, poll: &str, key: &str) -> Value {
     let rules = chair.get(&format!("{poll}/rules")).ok(200);
     rules["rules"].as_array().unwrap().iter().find(|rule| rule["key"] == key).unwrap()["value"]
         .clone()
@@ -71,7 +71,7 @@ fn the_convener_signs_notices_and_forms(server: &Server) {
     publish_roll(&chair, &poll, &version).ok(200);
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "roll" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门口"]))).ok(200);
-    let frozen = froze(&chair, &notice, "\"2\"").ok(200);
+    let frozen = request_freeze(&chair, &notice, "\"2\"").ok(200);
     assert!(frozen["parts"].to_string().contains("湖光小区业主大会筹备组"));
 
     for (convener, signature, name) in [
@@ -121,7 +121,7 @@ fn the_convener_signs_notices_and_forms(server: &Server) {
 }
 
 fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
-    let last = Announced::ruled(server, &roll(4), &renewal("")["items"], &[roll_days(10)]);
+    let last = Announced::ruled(server, &roll(4), &renewal("")["items"], &[roll_display_rule(10)]);
     let chair = &last.chair;
     let next = format!("{}/next", last.path);
     let contact = json!({
@@ -150,7 +150,7 @@ fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
     assert_eq!(handover["trustees"], json!({ "names": TRUSTEES, "needed": 2 }));
     assert_eq!(
         handover["rules"],
-        json!({ "saved": false, "changes": [roll_days(10)], "dropped": [] })
+        json!({ "saved": false, "changes": [roll_display_rule(10)], "dropped": [] })
     );
     assert_eq!(handover["staff"].as_array().unwrap().len(), 1, "{handover}");
 
@@ -162,7 +162,7 @@ fn a_new_poll_inherits_settings_from_the_previous_one(server: &Server) {
     );
     // No committee has been elected, so the convener stays the same.
     assert_eq!(made["convener"], "preparatory_group");
-    assert_eq!(rule_of(chair, &poll, "roll_publish_days")["count"], 10);
+    assert_eq!(read_rule_value(chair, &poll, "roll_publish_days")["count"], 10);
     let staff = chair.get(&format!("{poll}/staff")).ok(200)["items"].clone();
     assert_eq!(
         (staff.as_array().unwrap().len(), &staff[0]["account"]),
@@ -216,7 +216,7 @@ fn every_new_poll_starts_from_the_community_rules(server: &Server) {
     };
 
     let before = create();
-    let usual = rule_of(&chair, &before, "roll_publish_days");
+    let usual = read_rule_value(&chair, &before, "roll_publish_days");
     let too_short = json!({
         "key": "notice_days",
         "value": { "count": 3, "unit": "days" },
@@ -242,14 +242,14 @@ fn every_new_poll_starts_from_the_community_rules(server: &Server) {
             && rule["key"] != "roll_publish_days"
             && rule["key"] != "parking_as_area"
     });
-    changes.extend([roll_days(12), parking.clone()]);
+    changes.extend([roll_display_rule(12), parking.clone()]);
     assert_eq!(
         save(&json!(changes)).ok(200),
-        json!({ "saved": true, "changes": [roll_days(12), parking], "dropped": [] })
+        json!({ "saved": true, "changes": [roll_display_rule(12), parking], "dropped": [] })
     );
-    assert_eq!(rule_of(&chair, &before, "roll_publish_days"), usual);
+    assert_eq!(read_rule_value(&chair, &before, "roll_publish_days"), usual);
     let after = create();
-    assert_eq!(rule_of(&chair, &after, "roll_publish_days")["count"], 12);
+    assert_eq!(read_rule_value(&chair, &after, "roll_publish_days")["count"], 12);
 
     // An imported roll is counted under the community's rules.
     let version = chair.import_roll(community_path.rsplit('/').next().unwrap(), roll(5).as_bytes())
@@ -258,11 +258,11 @@ fn every_new_poll_starts_from_the_community_rules(server: &Server) {
     publish_roll(&chair, &after, &version).ok(200);
 
     // Rules chosen for a single poll do not replace the community's rules.
-    change(&chair, &before, "/rules", &json!({ "changes": [roll_days(10)] })).ok(200);
+    change(&chair, &before, "/rules", &json!({ "changes": [roll_display_rule(10)] })).ok(200);
     let next = path_of(&chair.post(&format!("{before}/next"), &renewal("续聘表决")).ok(201));
-    assert_eq!(rule_of(&chair, &next, "roll_publish_days")["count"], 12);
+    assert_eq!(read_rule_value(&chair, &next, "roll_publish_days")["count"], 12);
     save(&json!([])).ok(200);
-    assert_eq!(rule_of(&chair, &create(), "roll_publish_days"), usual);
+    assert_eq!(read_rule_value(&chair, &create(), "roll_publish_days"), usual);
 }
 
 fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
@@ -278,7 +278,7 @@ fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
     });
     chair
         .request("PUT", &format!("{community_path}/rules"))
-        .json(&json!({ "changes": [roll_days(3), parking] }))
+        .json(&json!({ "changes": [roll_display_rule(3), parking] }))
         .send()
         .ok(200);
 
@@ -292,10 +292,13 @@ fn rules_that_the_jurisdiction_forbids_are_dropped(server: &Server) {
     change(&chair, &community_path, "", &moved).ok(200);
 
     let rules = chair.get(&format!("{community_path}/rules")).ok(200);
-    assert_eq!((&rules["changes"], &rules["dropped"]), (&json!([parking]), &json!([roll_days(3)])));
+    assert_eq!(
+        (&rules["changes"], &rules["dropped"]),
+        (&json!([parking]), &json!([roll_display_rule(3)]))
+    );
     let poll =
         path_of(&chair.post(&format!("{community_path}/polls"), &renewal("业主大会")).ok(201));
-    assert_eq!(rule_of(&chair, &poll, "parking_as_area"), true);
+    assert_eq!(read_rule_value(&chair, &poll, "parking_as_area"), true);
 }
 
 fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
@@ -307,7 +310,7 @@ fn an_unfilled_template_placeholder_blocks_publication(server: &Server) {
     publish_roll(&chair, &poll, &version).problem(409, "gaps_unfilled");
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "draft_rules" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门口"]))).ok(200);
-    froze(&chair, &notice, "\"2\"").problem(409, "gaps_unfilled");
+    request_freeze(&chair, &notice, "\"2\"").problem(409, "gaps_unfilled");
 
     change(&chair, &poll, "", &renewal("续聘表决")).ok(200);
     publish_roll(&chair, &poll, &version).ok(200);

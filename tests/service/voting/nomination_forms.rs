@@ -11,12 +11,12 @@ use crate::support::pictures::photo;
 use crate::support::server::{Answer, Person, Server};
 use crate::voting::notices::begun;
 
-fn form_of(room: &str, name: &str) -> Value {
+fn nomination_body(room: &str, name: &str) -> Value {
     json!({ "unit": unit(room), "name": name, "form": form() })
 }
 
 fn try_send(election: &Election<'_>, room: &str, name: &str) -> Answer {
-    election.server.post(&election.public("nominations/forms"), &form_of(room, name))
+    election.server.post(&election.public("nominations/forms"), &nomination_body(room, name))
 }
 
 fn send(election: &Election<'_>, room: &str, name: &str) -> Nominee {
@@ -42,7 +42,7 @@ fn enter_paper_form(
     room: &str,
     name: &str,
 ) -> Nominee {
-    let mut body = form_of(room, name);
+    let mut body = nomination_body(room, name);
     body["origin"] = json!({ "type": "self_nominated" });
     Nominee::of(&staff.post(&format!("{}/nominations", election.path()), &body).ok(201))
 }
@@ -142,7 +142,8 @@ fn a_flood_of_nomination_forms_blocks_neither_owners_nor_reviewers(server: &Serv
 
     // Each instance limits addresses separately, so this simulates the owner's own connection.
     let elsewhere = server.peer();
-    let sent = elsewhere.post(&election.public("nominations/forms"), &form_of("107", "孙七"));
+    let sent =
+        elsewhere.post(&election.public("nominations/forms"), &nomination_body("107", "孙七"));
     let owner = Nominee::of(&sent.ok(201));
 
     // Only the flood's first ten forms come before the owner's, and the receipt finds it directly.

@@ -44,7 +44,7 @@ pub(crate) fn filled(draft: &Value, places: &Value) -> Value {
     body
 }
 
-pub(crate) fn froze(chair: &Person<'_>, notice: &str, etag: &str) -> Answer {
+pub(crate) fn request_freeze(chair: &Person<'_>, notice: &str, etag: &str) -> Answer {
     chair.request("POST", &format!("{notice}/freeze")).header("If-Match", etag).send()
 }
 
@@ -52,7 +52,7 @@ pub(crate) fn froze(chair: &Person<'_>, notice: &str, etag: &str) -> Answer {
 pub(crate) fn frozen(chair: &Person<'_>, poll: &str, places: &Value) -> (String, Value) {
     let (notice, draft) = begun(chair, poll, &json!({ "kind": "group_formed" }));
     chair.put(&notice, "\"1\"", &filled(&draft, places)).ok(200);
-    let frozen = froze(chair, &notice, "\"2\"").ok(200);
+    let frozen = request_freeze(chair, &notice, "\"2\"").ok(200);
     (notice, frozen)
 }
 
@@ -89,7 +89,7 @@ fn a_notice_becomes_public_and_immutable_when_frozen(server: &Server) {
         .map(|fault| fault["code"].as_str().unwrap())
         .collect();
     assert_eq!(missing, ["part_unfinished", "part_unfinished"], "{draft}");
-    let refused = froze(&chair, &notice, "\"1\"").problem(422, "field_invalid");
+    let refused = request_freeze(&chair, &notice, "\"1\"").problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/parts/3/text", "{refused}");
 
     // Try to inject markup into the notice.
@@ -103,8 +103,8 @@ fn a_notice_becomes_public_and_immutable_when_frozen(server: &Server) {
     );
 
     server.get(&format!("/api/v1/public/notices/{}", "0".repeat(64))).problem(404, "not_found");
-    froze(&chair, &notice, "\"1\"").problem(412, "stale");
-    let frozen = froze(&chair, &notice, "\"2\"").ok(200);
+    request_freeze(&chair, &notice, "\"1\"").problem(412, "stale");
+    let frozen = request_freeze(&chair, &notice, "\"2\"").ok(200);
     let digest = frozen["digest"].as_str().unwrap();
     let public = format!("/api/v1/public/notices/{digest}");
     let bytes = server.get(&format!("{public}/frozen"));
@@ -159,7 +159,7 @@ fn a_notice_becomes_public_and_immutable_when_frozen(server: &Server) {
 
     // A frozen notice cannot be changed or deleted.
     chair.put(&notice, "\"3\"", &body).problem(409, "notice_frozen");
-    froze(&chair, &notice, "\"3\"").problem(409, "notice_frozen");
+    request_freeze(&chair, &notice, "\"3\"").problem(409, "notice_frozen");
     chair
         .request("DELETE", &notice)
         .header("If-Match", "\"3\"")
@@ -196,7 +196,7 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
         let (notice, draft) = begun(chair, &poll, &json!({ "kind": kind }));
         assert!(chair.get(&format!("{notice}/sheet")).text.contains("不能张贴"));
         chair.put(&notice, "\"1\"", &filled(&draft, &json!(["东门"]))).ok(200);
-        let frozen = froze(chair, &notice, "\"2\"").ok(200);
+        let frozen = request_freeze(chair, &notice, "\"2\"").ok(200);
         (
             format!("{notice}/sheet"),
             format!("/api/v1/public/notices/{}/print", frozen["digest"].as_str().unwrap()),
@@ -289,12 +289,12 @@ fn an_identical_notice_cannot_be_frozen_twice(server: &Server) {
     frozen(&chair, &poll, &places);
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &places)).ok(200);
-    froze(&chair, &notice, "\"2\"").problem(409, "notice_twice");
+    request_freeze(&chair, &notice, "\"2\"").problem(409, "notice_twice");
 
     let mut other = filled(&draft, &places);
     other["parts"][0]["text"] = json!("湖光小区筹备组名单公告");
     chair.put(&notice, "\"2\"", &other).ok(200);
-    froze(&chair, &notice, "\"3\"").ok(200);
+    request_freeze(&chair, &notice, "\"3\"").ok(200);
 }
 
 fn a_correction_notice_refers_to_the_original(server: &Server) {
@@ -322,7 +322,7 @@ fn a_correction_notice_refers_to_the_original(server: &Server) {
     let public = format!("/api/v1/public/notices/{digest}");
     chair.put(&notice, "\"1\"", &filled(&draft, &draft["places"])).ok(200);
     assert_eq!(server.get(&public).ok(200)["corrected_by"], json!([]), "a draft corrects nothing");
-    let right = froze(&chair, &notice, "\"2\"").ok(200);
+    let right = request_freeze(&chair, &notice, "\"2\"").ok(200);
     assert_eq!(server.get(&public).ok(200)["corrected_by"], json!([right["digest"]]));
     assert!(server.get(&format!("{public}/print")).text.contains("已有更正"));
 }
@@ -346,7 +346,7 @@ fn a_notice_for_a_later_stage_is_refused(server: &Server) {
 
     let (notice, draft) = begun(&chair, &poll, &json!({ "kind": "candidate_method" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!([]))).ok(200);
-    let refused = froze(&chair, &notice, "\"2\"").problem(422, "field_invalid");
+    let refused = request_freeze(&chair, &notice, "\"2\"").problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/places");
     let hidden = json!({ "parts": draft["parts"], "places": ["1号楼\u{202e}"] });
     chair.put(&notice, "\"2\"", &hidden).problem(422, "field_invalid");

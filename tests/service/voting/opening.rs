@@ -23,7 +23,7 @@ use crate::support::election::id_number;
 use crate::support::server::{PASSWORD, Person, Server, unset_clock};
 use crate::support::wait::{Job, retry, wait_for_round, wait_for_some};
 use crate::voting::casting::world::{Open, Voter};
-use crate::voting::notices::{begun, encoded, filled, froze, seen};
+use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
 
 pub(crate) const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
     1,1,101,89.56,张三,990104194702218134\n1,1,102,70.10,李四,990104196705178472\n2,1,101,120.00,李四,990104196705178472\n";
@@ -211,7 +211,7 @@ impl<'s> Announced<'s> {
     pub(crate) fn notice(&self) -> (String, Value) {
         let (notice, draft) = begun(&self.chair, &self.path, &json!({ "kind": "meeting" }));
         self.chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
-        let frozen = froze(&self.chair, &notice, "\"2\"").ok(200);
+        let frozen = request_freeze(&self.chair, &notice, "\"2\"").ok(200);
         (notice, frozen)
     }
 

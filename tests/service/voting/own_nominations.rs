@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use crate::owners::claims::{of, submit};
-use crate::owners::own_claims::{confirm_number, sign_in};
+use crate::owners::own_claims::{confirm_phone_change, sign_in};
 use crate::stories;
 use crate::support::election::{Election, Nominee, form, unit};
 use crate::support::owner::Browser;
@@ -19,7 +19,12 @@ struct Owner {
 const ZHANG: Owner = Owner { room: "101", name: "张三", phone: "13900000001" };
 const WANG: Owner = Owner { room: "103", name: "王小明", phone: "13900000003" };
 
-fn stand(server: &Server, election: &Election<'_>, pass: &str, form: &Value) -> Answer {
+fn submit_own_nomination(
+    server: &Server,
+    election: &Election<'_>,
+    pass: &str,
+    form: &Value,
+) -> Answer {
     server
         .request("POST", &election.public("nominations/own"))
         .header("Yepiao-Secret", pass)
@@ -43,8 +48,9 @@ fn a_remembered_owner_needs_an_sms_code_to_submit_or_withdraw_a_nomination(serve
     let remembered = browser.resume();
 
     read_own(server, &election, &pass).problem(404, "nomination_unknown");
-    stand(server, &election, &remembered, &form()).problem(403, "owner_code_needed");
-    stand(
+    submit_own_nomination(server, &election, &remembered, &form())
+        .problem(403, "owner_code_needed");
+    submit_own_nomination(
         server,
         &election,
         &pass,
@@ -52,9 +58,9 @@ fn a_remembered_owner_needs_an_sms_code_to_submit_or_withdraw_a_nomination(serve
     )
     .problem(422, "field_invalid");
 
-    let own = stand(server, &election, &pass, &form()).ok(201);
+    let own = submit_own_nomination(server, &election, &pass, &form()).ok(201);
     assert_eq!((&own["standing"], &own["form"]["name"]), (&json!("in_review"), &json!("张三")));
-    stand(server, &election, &pass, &form()).problem(409, "nominated_already");
+    submit_own_nomination(server, &election, &pass, &form()).problem(409, "nominated_already");
     assert_eq!(read_own(server, &election, &remembered).ok(200), own);
 
     let neighbour = sign_in(server, &election, WANG.room, WANG.name, WANG.phone);
@@ -63,7 +69,7 @@ fn a_remembered_owner_needs_an_sms_code_to_submit_or_withdraw_a_nomination(serve
     withdraw(server, &own, &remembered).problem(403, "owner_code_needed");
     withdraw(server, &own, &pass).ok(204);
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "withdrawn");
-    let second = stand(server, &election, &pass, &form()).ok(201);
+    let second = submit_own_nomination(server, &election, &pass, &form()).ok(201);
     assert_eq!(read_own(server, &election, &pass).ok(200), second);
 }
 
@@ -83,7 +89,7 @@ fn a_recommended_owner_can_consent_without_the_link(server: &Server) {
     let pass = sign_in(server, &election, ZHANG.room, ZHANG.name, ZHANG.phone);
     assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "awaits_consent");
     assert_eq!(
-        stand(server, &election, &pass, &form()).ok(201)["number"],
+        submit_own_nomination(server, &election, &pass, &form()).ok(201)["number"],
         recommended.number.replace('-', "")
     );
     recommended.asks(server, "GET", "").send().problem(404, "nomination_unknown");
@@ -94,7 +100,7 @@ fn a_recommended_owner_can_consent_without_the_link(server: &Server) {
 fn a_phone_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(server: &Server) {
     let election = Election::nominating(server);
 
-    let own = stand(
+    let own = submit_own_nomination(
         server,
         &election,
         &sign_in(server, &election, ZHANG.room, ZHANG.name, ZHANG.phone),
@@ -103,7 +109,7 @@ fn a_phone_number_changed_by_staff_cannot_withdraw_a_nomination_for_a_week(serve
     .ok(201);
     let changed = Owner { phone: "13904319999", ..ZHANG };
     submit(server, &election.community, &of("1-1-101", changed.name, changed.phone));
-    confirm_number(&election);
+    confirm_phone_change(&election);
     withdraw(server, &own, &sign_in(server, &election, changed.room, changed.name, changed.phone))
         .problem(409, "nominee_number_new");
     server.wait(7 * 24 * 3600);
@@ -118,9 +124,9 @@ fn a_nomination_from_a_changed_phone_number_does_not_block_the_owners_form(serve
     let owner = Nominee::of(&server.post(&election.public("nominations/forms"), &body).ok(201));
 
     submit(server, &election.community, &of("1-1-101", changed.name, changed.phone));
-    confirm_number(&election);
+    confirm_phone_change(&election);
     let pass = sign_in(server, &election, changed.room, changed.name, changed.phone);
-    stand(server, &election, &pass, &form()).ok(201);
+    submit_own_nomination(server, &election, &pass, &form()).ok(201);
 
     let review = json!({ "verdict": "accept", "saw_document": true });
     for member in &election.members {

@@ -13,7 +13,7 @@ use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::voting::casting::world::{Open, is_told_of};
 
 /// Returns the rule that a paper ballot overrides an electronic one.
-fn paper_prevails() -> Vec<Value> {
+fn paper_override_rule() -> Vec<Value> {
     vec![json!({ "key": "conflict", "value": "paper", "basis": "S", "source": "议事规则" })]
 }
 
@@ -269,7 +269,7 @@ fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {
 }
 
 fn a_paper_ballot_overrides_an_electronic_one_if_the_rules_say_so(server: &Server) {
-    let desk = Desk::new(server, 3, &paper_prevails(), 3);
+    let desk = Desk::new(server, 3, &paper_override_rule(), 3);
     let open = &desk.open;
     let token = open.token(&desk.tellers[0], &open.voters[0]);
     open.cast(&token, &open.ballot(&open.voters[0], 0, 1), None).ok(201);
@@ -681,7 +681,7 @@ fn no_paper_ballot_data_leaks_into_logs_errors_or_metrics_postgres() {
 #[ignore = "needs PostgreSQL"]
 fn a_paper_ballot_replaces_a_concurrent_electronic_ballot() {
     let server = Server::on_postgres();
-    let desk = Desk::new(&server, 2, &paper_prevails(), 2);
+    let desk = Desk::new(&server, 2, &paper_override_rule(), 2);
     let serial = desk.gives(0);
     let voter = &desk.open.voters[0];
     let poll = &desk.open.poll.poll;

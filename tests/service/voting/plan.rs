@@ -6,7 +6,7 @@ use crate::stories;
 use crate::support::election::{Election, Nominee, form, id_number, next_code, roll};
 use crate::support::server::{Person, Server};
 use crate::upkeep::tasks::{find_task, read_list};
-use crate::voting::notices::{begun, encoded, filled, froze, seen};
+use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
 use crate::voting::opening::{Announced, BOARDS, TRUSTEES};
 use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339, time};
 
@@ -35,7 +35,7 @@ fn find_stage(answer: &Value, state: &str) -> Value {
 fn freeze(chair: &Person<'_>, poll: &str, kind: &str) -> String {
     let (notice, draft) = begun(chair, poll, &json!({ "kind": kind }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
-    froze(chair, &notice, "\"2\"").ok(200);
+    request_freeze(chair, &notice, "\"2\"").ok(200);
     notice
 }
 
@@ -222,7 +222,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     // ending.
     draft["window"]["until"] = json!(rfc3339(proposed + 3 * DAY)[..10]);
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(BOARDS))).ok(200);
-    froze(chair, &notice, "\"2\"").ok(200);
+    request_freeze(chair, &notice, "\"2\"").ok(200);
     post(chair, &notice, &BOARDS);
     assert_eq!(ends(), proposed + 3 * DAY);
 

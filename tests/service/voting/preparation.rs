@@ -7,7 +7,7 @@ use crate::stories;
 use crate::support::election::Election;
 use crate::support::server::Server;
 use crate::voting::casting::world::alter;
-use crate::voting::notices::{begun, filled, froze, frozen};
+use crate::voting::notices::{begun, filled, frozen, request_freeze};
 use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339};
 
 const HINT: &str = "【本文按范本起草，不是法律意见。请按本小区情况和本地规定修改，交律师或街道办事处审阅后，删去这一行。】";
@@ -46,7 +46,7 @@ fn template_hints_are_stripped_from_items_and_notices(server: &Server) {
     body["parts"][3]["text"] = json!(format!("{HINT}\n筹备组已于【请填写：哪天】成立。"));
     let saved = stage.chair.put(&notice, "\"1\"", &body).ok(200);
     assert_eq!(saved["parts"][3]["text"], "筹备组已于【请填写：哪天】成立。");
-    let refused = froze(&stage.chair, &notice, "\"2\"").problem(422, "field_invalid");
+    let refused = request_freeze(&stage.chair, &notice, "\"2\"").problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["pointer"], "/parts/3/text");
 }
 
@@ -76,7 +76,9 @@ fn a_template_hint_in_a_stored_draft_is_removed_at_the_announcement(server: &Ser
     }
 }
 
-fn changing_the_seat_count_causes_a_warning_until_the_call_for_candidates_is_corrected(server: &Server) {
+fn changing_the_seat_count_causes_a_warning_until_the_call_for_candidates_is_corrected(
+    server: &Server,
+) {
     let poll = Election::nominating(server);
     let chair = &poll.chair;
     let path = poll.path();
@@ -95,7 +97,7 @@ fn changing_the_seat_count_causes_a_warning_until_the_call_for_candidates_is_cor
     let publish = |kind: &Value| {
         let (notice, draft) = begun(chair, &path, kind);
         chair.put(&notice, "\"1\"", &filled(&draft, &json!(["东门"]))).ok(200);
-        froze(chair, &notice, "\"2\"").ok(200)
+        request_freeze(chair, &notice, "\"2\"").ok(200)
     };
     let find_warning = || {
         let road = chair.get(&format!("{path}/road")).ok(200);

@@ -17,7 +17,7 @@ fn colleague(person: &Person<'_>) -> Value {
     json!({ "account": person.id, "side": "owners" })
 }
 
-fn name_team(chair: &Person<'_>, poll: &str, colleagues: &[Value], key_holders: &str) -> Answer {
+fn appoint_team(chair: &Person<'_>, poll: &str, colleagues: &[Value], key_holders: &str) -> Answer {
     let body =
         json!({ "chair_side": "office", "colleagues": colleagues, "key_holders": key_holders });
     chair.post(&format!("{poll}/team"), &body)
@@ -25,7 +25,7 @@ fn name_team(chair: &Person<'_>, poll: &str, colleagues: &[Value], key_holders: 
 
 /// Returns the secrets of both invitations.
 fn invite_team(chair: &Person<'_>, poll: &str) -> [String; 2] {
-    let named = name_team(chair, poll, &[newcomer("刘敏"), newcomer("陈志远")], "team").ok(201);
+    let named = appoint_team(chair, poll, &[newcomer("刘敏"), newcomer("陈志远")], "team").ok(201);
     [0, 1].map(|index| secret(named["invitations"][index]["link"].as_str().unwrap()))
 }
 
@@ -61,7 +61,7 @@ fn one_invitation_grants_the_reviewer_teller_and_trustee_roles(server: &Server) 
 
 fn one_account_cannot_fill_two_team_positions(server: &Server) {
     let Stage { chair, poll, .. } = Stage::new(server, &[election()]);
-    name_team(&chair, &poll, &[colleague(&chair), newcomer("刘敏")], "team")
+    appoint_team(&chair, &poll, &[colleague(&chair), newcomer("刘敏")], "team")
         .problem(409, "team_member_twice");
 
     let [first, second] = invite_team(&chair, &poll);
@@ -84,7 +84,7 @@ fn property_staff_and_auditors_cannot_be_put_on_the_team(server: &Server) {
     company.post("/api/v1/invitations/join", &body).problem(422, "conflict_of_interest");
 
     let auditor = chair.add_staff(id, "auditor");
-    name_team(&chair, &poll, &[colleague(&auditor), newcomer("刘敏")], "team")
+    appoint_team(&chair, &poll, &[colleague(&auditor), newcomer("刘敏")], "team")
         .problem(404, "not_found");
 }
 
@@ -93,7 +93,7 @@ fn replaced_members_lose_their_invitation_appointment_and_key(server: &Server) {
     let [first, second] = invite_team(&chair, &poll);
     let member = server.accept_invitation(&first);
 
-    name_team(&chair, &poll, &[newcomer("赵青"), newcomer("孙红")], "team").ok(201);
+    appoint_team(&chair, &poll, &[newcomer("赵青"), newcomer("孙红")], "team").ok(201);
 
     assert_eq!(read_link_state(server, &second), "withdrawn");
     assert_eq!(chair.get(&format!("{poll}/staff")).ok(200)["items"], json!([]));
@@ -105,7 +105,7 @@ fn an_invitation_lasts_until_it_is_renewed(server: &Server) {
     let [first, second] = invite_team(&chair, &poll);
     let member = server.accept_invitation(&first);
 
-    name_team(&chair, &poll, &[colleague(&member), newcomer("陈志远")], "others").ok(201);
+    appoint_team(&chair, &poll, &[colleague(&member), newcomer("陈志远")], "others").ok(201);
     assert_eq!(read_link_state(server, &second), "good");
 
     let renewed = chair.request("POST", &format!("{poll}/team/3/invitation")).send().ok(201);
@@ -125,7 +125,7 @@ fn a_single_key_is_enough_only_for_a_paper_only_poll(server: &Server) {
         let poll = format!("{polls}/{}", chair.post(&polls, &body).ok(201)["id"].as_str().unwrap());
         let members = ["刘敏", "陈志远"].map(newcomer);
 
-        let named = name_team(&chair, &poll, &members, "chair").ok(201);
+        let named = appoint_team(&chair, &poll, &members, "chair").ok(201);
         for invitation in named["invitations"].as_array().unwrap() {
             let member = server.accept_invitation(&secret(invitation["link"].as_str().unwrap()));
             request_own_link(&member, &poll).problem(404, "not_found");
@@ -145,7 +145,7 @@ fn the_team_cannot_take_over_the_keys_of_outside_trustees(server: &Server) {
     make_key(server, &poll);
 
     request_own_link(&member, &poll.path).problem(404, "not_found");
-    name_team(&poll.chair, &poll.path, &[colleague(&member), newcomer("陈志远")], "team")
+    appoint_team(&poll.chair, &poll.path, &[colleague(&member), newcomer("陈志远")], "team")
         .problem(409, "trustees_began");
 }
 
@@ -173,11 +173,11 @@ fn an_overseer_with_a_staff_role_joins_only_by_invitation(server: &Server) {
     let colleagues = [colleague(&auditor), newcomer("陈志远")];
 
     join(&chair.invite(id, "canvasser"));
-    name_team(&chair, &poll, &colleagues, "team").problem(404, "not_found");
+    appoint_team(&chair, &poll, &colleagues, "team").problem(404, "not_found");
 
     let [link, _] = invite_team(&chair, &poll);
     join(&link);
-    name_team(&chair, &poll, &colleagues, "team").ok(201);
+    appoint_team(&chair, &poll, &colleagues, "team").ok(201);
 }
 
 stories!(

@@ -38,7 +38,9 @@ it('the front page links to the staff console', async () => {
   await close();
 });
 
-it('a new installation says where to find the setup link, until the first account exists', async ({ onTestFinished }) => {
+it('a new installation says where to find the setup link, until the first account exists', async ({
+  onTestFinished,
+}) => {
   const service = await Program.start();
   onTestFinished(() => service.stop());
   const { page, close } = await open(browser, service, '/');

@@ -14,7 +14,7 @@ fn none(_: &super::World<'_>) -> Value {
     Value::Null
 }
 
-fn the_paper(_: &super::World<'_>) -> Value {
+fn paper_serial_body(_: &super::World<'_>) -> Value {
     json!({ "serial": "K7P4-92XD" })
 }
 
@@ -51,7 +51,7 @@ pub(super) const TABLE: &[RouteCase] = &[
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/hand-over",
         who: Roles(&["teller", "canvasser"]),
-        body: the_paper,
+        body: paper_serial_body,
         status: 403,
     },
     RouteCase {

@@ -188,7 +188,7 @@ pub(super) const TABLE: &[RouteCase] = &[
         method: "POST",
         path: "/api/v1/system/holidays",
         who: Roles(&["operator"]),
-        body: |_| crate::accounts::holiday_years::invent_year(2028),
+        body: |_| crate::accounts::holiday_years::fictional_holidays(2028),
         status: 204,
     },
     RouteCase {

@@ -10,7 +10,7 @@ use crate::support::server::{Person, Server};
 pub(super) struct Polls(Vec<String>);
 
 /// Returns the index of the poll on which a route is tested.
-fn place(template: &str) -> usize {
+fn poll_index_for_route(template: &str) -> usize {
     // A teller who was dismissed from the last one could use none of its routes.
     if template.ends_with("/roles/{role}") {
         return 0;
@@ -75,12 +75,12 @@ impl Polls {
     }
 
     pub(super) fn of(&self, template: &str) -> &str {
-        &self.0[place(template)]
+        &self.0[poll_index_for_route(template)]
     }
 
     /// The ETag of the resource that a route changes.
     pub(super) fn etag(template: &str) -> &'static str {
-        if template.contains("{poll}") && (PUBLISHED..9).contains(&place(template)) {
+        if template.contains("{poll}") && (PUBLISHED..9).contains(&poll_index_for_route(template)) {
             "\"2\""
         } else {
             "\"1\""

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use crate::accounts::holiday_years::{HOLIDAYS, invent_year, wait_until};
+use crate::accounts::holiday_years::{HOLIDAYS, fictional_holidays, wait_until};
 use crate::accounts::offices::{Office, supervise};
 use crate::governance::meetings::plan;
 use crate::governance::terms::{current, day, member, names};
@@ -199,7 +199,7 @@ impl<'s> Simulation<'s> {
             let years = operator.get(HOLIDAYS).ok(200);
             if years["is_due"] == true {
                 operator
-                    .post(HOLIDAYS, &invent_year(years["missing_year"].as_i64().unwrap()))
+                    .post(HOLIDAYS, &fictional_holidays(years["missing_year"].as_i64().unwrap()))
                     .ok(204);
             }
         }

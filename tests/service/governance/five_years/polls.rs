@@ -10,7 +10,7 @@ use super::{OWNERS, Simulation, items, text};
 use crate::governance::terms::day;
 use crate::support::election::{codes, form, next_code, unit};
 use crate::voting::casting::world::{Open, rng};
-use crate::voting::notices::{begun, encoded, filled, froze, seen};
+use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
 use crate::voting::opening::{Announced, make_key};
 
 const BOARD: &str = "1号楼公告栏";
@@ -40,7 +40,7 @@ impl<'s> Simulation<'s> {
             "write_notice" => {
                 let (notice, draft) = begun(chair, path, &json!({ "kind": task["subject"] }));
                 chair.put(&notice, "\"1\"", &filled(&draft, &json!([BOARD]))).ok(200);
-                froze(chair, &notice, "\"2\"").ok(200);
+                request_freeze(chair, &notice, "\"2\"").ok(200);
                 self.notices.insert(notice_key, notice);
             }
             "post_notice" => {

@@ -5,8 +5,8 @@ use serde_json::json;
 use crate::support::gateway::Gateway;
 use crate::support::server::Server;
 use crate::support::sms_mock::add_keys;
-use crate::voting::casting::organiser::of_room;
-use crate::voting::casting::remote::sends;
+use crate::voting::casting::organiser::find_voter_by_room;
+use crate::voting::casting::remote::send_sms_slip;
 use crate::voting::casting::world::Open;
 
 #[test]
@@ -30,10 +30,10 @@ fn other_messages_are_refused_when_the_provider_only_sends_codes() {
 
     let open = Open::new(&server, 4);
     let chair = &open.poll.chair;
-    let voter = of_room(&open, "1-1-101");
+    let voter = find_voter_by_room(&open, "1-1-101");
     let messages = format!("/api/v1/communities/{}/messages", open.poll.community);
     for refused in [
-        sends(chair, &open.poll.path, voter.number),
+        send_sms_slip(chair, &open.poll.path, voter.number),
         chair.post(
             &format!("{}/reminders", open.poll.path),
             &json!({ "building": "1", "stair": "1" }),

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::of_room;
+use super::organiser::find_voter_by_room;
 use super::world::{Open, Voter};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
@@ -180,8 +180,8 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let canvasser = open.poll.appoints("canvasser");
-    let own = of_room(&open, "1-1-101");
-    let other = of_room(&open, "2-1-101");
+    let own = find_voter_by_room(&open, "1-1-101");
+    let other = find_voter_by_room(&open, "2-1-101");
 
     record_delivery(&open, &canvasser, own, "in_person").problem(403, "other_building");
     assign_buildings(&open, &canvasser, &json!(["１号楼"]));
@@ -206,7 +206,7 @@ fn delivered_and_pending_slips_are_counted_by_stairwell(server: &Server) {
     retract_delivery(&open, &canvasser, &second).ok(204);
     assert_eq!(stairs(&canvasser), json!([stair("1", 0, 1, 1, 0)]));
 
-    let gone = of_room(&open, "2-1-102");
+    let gone = find_voter_by_room(&open, "2-1-102");
     chair
         .post(
             &format!("{}/voters/{}/slip/void", open.poll.path, gone.number),

@@ -270,7 +270,7 @@ fn the_delivery_register_lists_recipients_attempts_and_the_public_notice(server:
     assert!(text["parts"][3]["text"].as_str().unwrap().ends_with("\n2-1-101"), "{text}");
     chair.put(&notice, "\"2\"", &notices::filled(&text, &json!(["A"]))).ok(200);
     assert_eq!(doors(&open)["unreachable"], 1);
-    notices::froze(chair, &notice, "\"3\"").ok(200);
+    notices::request_freeze(chair, &notice, "\"3\"").ok(200);
     assert_eq!(doors(&open)["unreachable"], 0);
 
     assert!(!read_register(&open).contains("公告送达"), "it does not hang yet");

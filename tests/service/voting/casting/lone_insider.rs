@@ -23,10 +23,10 @@ struct Plan {
     disguised: Act,
 }
 
-fn list_orders(acts: &[Act]) -> Vec<Vec<Act>> {
+fn permutations(acts: &[Act]) -> Vec<Vec<Act>> {
     let Some((first, rest)) = acts.split_first() else { return vec![Vec::new()] };
     let mut orders = Vec::new();
-    for shorter in list_orders(rest) {
+    for shorter in permutations(rest) {
         for position in 0..=shorter.len() {
             let mut order = shorter.clone();
             order.insert(position, *first);
@@ -107,10 +107,10 @@ fn try_plan(
 #[test]
 fn one_person_cannot_both_handle_a_slip_and_verify_its_owner_in_any_order() {
     let mut plans = Vec::new();
-    for order in list_orders(&[Act::Print, Act::Deliver, Act::Reissue, Act::Check, Act::Reset]) {
+    for order in permutations(&[Act::Print, Act::Deliver, Act::Reissue, Act::Check, Act::Reset]) {
         plans.push(Plan { order, disguised: Act::Check });
     }
-    for order in list_orders(&[Act::Deliver, Act::Check, Act::Reset]) {
+    for order in permutations(&[Act::Deliver, Act::Check, Act::Reset]) {
         plans.push(Plan { order, disguised: Act::Deliver });
     }
     assert_eq!(plans.len(), 126);

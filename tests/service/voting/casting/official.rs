@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::of_room;
+use super::organiser::find_voter_by_room;
 use super::world::{Open, Page, Voter, last_four, name};
 use crate::base::privacy::assert_not_leaked;
 use crate::stories;
@@ -35,7 +35,7 @@ fn report_identity(open: &Open<'_>, reference: &str, name: &str, last_four: &str
     report(open.server, &GatewayKey::demo_identity(), &body)
 }
 
-fn levels(open: &Open<'_>, voter: &Voter) -> Value {
+fn id_methods(open: &Open<'_>, voter: &Voter) -> Value {
     open.begin(voter).ok(201)["levels"].clone()
 }
 
@@ -73,8 +73,8 @@ fn announce_with_irregular_roll(server: &Server) -> Announced<'_> {
 
 fn an_owner_verified_by_a_real_name_service_can_vote(server: &Server) {
     let open = Open::new(server, 4);
-    let voter = of_room(&open, "1-1-101");
-    assert_eq!(levels(&open, voter), json!(["sms", "witness", "official"]));
+    let voter = find_voter_by_room(&open, "1-1-101");
+    assert_eq!(id_methods(&open, voter), json!(["sms", "witness", "official"]));
     let page = open.page(voter);
     let first = reference(&open, &page);
     open.renew(voter, &page).problem(403, "not_recognised");
@@ -127,7 +127,7 @@ fn an_owner_verified_by_a_real_name_service_can_vote(server: &Server) {
 
 fn only_the_real_name_service_can_report_a_verification(server: &Server) {
     let open = Open::new(server, 2);
-    let voter = of_room(&open, "1-1-101");
+    let voter = find_voter_by_room(&open, "1-1-101");
     let page = open.page(voter);
     let given = reference(&open, &page);
     let body = json!({
@@ -197,7 +197,7 @@ fn real_name_verification_is_not_offered_unless_configured(server: &Server) {
     without.wait(open.poll.waited);
     open.server = &without;
     let voter = &open.voters[0];
-    assert_eq!(levels(&open, voter), json!(["sms", "witness"]));
+    assert_eq!(id_methods(&open, voter), json!(["sms", "witness"]));
     request_referral(&open, &open.page(voter)).problem(409, "level_not_allowed");
 }
 
@@ -212,19 +212,19 @@ fn real_name_verification_is_not_offered_if_the_rules_exclude_it(server: &Server
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::ruled(server, 2, &items, &changes);
     let voter = &open.voters[0];
-    assert_eq!(levels(&open, voter), json!(["witness"]));
+    assert_eq!(id_methods(&open, voter), json!(["witness"]));
     request_referral(&open, &open.page(voter)).problem(409, "level_not_allowed");
 }
 
 fn verification_references_are_limited_to_twenty_a_day_and_expire_with_their_slip(server: &Server) {
     let open = Open::new(server, 2);
-    let voter = of_room(&open, "1-1-101");
+    let voter = find_voter_by_room(&open, "1-1-101");
     let page = open.page(voter);
     let given: Vec<String> = (0..20).map(|_| reference(&open, &page)).collect();
     request_referral(&open, &open.page(voter)).problem(429, "locked");
 
     // The limit applies to each voter separately.
-    let other = of_room(&open, "2-1-101");
+    let other = find_voter_by_room(&open, "2-1-101");
     reference(&open, &open.page(other));
 
     open.poll
@@ -268,8 +268,8 @@ fn companies_need_a_witness_and_either_joint_owner_can_be_verified(server: &Serv
     let teller = open.poll.appoints("teller");
 
     for room in ["1-1-101", "1-1-102"] {
-        let voter = of_room(&open, room);
-        assert_eq!(levels(&open, voter), json!(["witness"]), "{room}");
+        let voter = find_voter_by_room(&open, room);
+        assert_eq!(id_methods(&open, voter), json!(["witness"]), "{room}");
         let page = open.page(voter);
         request_referral(&open, &page).problem(409, "witness_only");
         server
@@ -284,7 +284,7 @@ fn companies_need_a_witness_and_either_joint_owner_can_be_verified(server: &Serv
         assert_eq!(open.renew(voter, &page).ok(200)["level"], "witness", "{room}");
     }
 
-    let couple = of_room(&open, "1-1-103");
+    let couple = find_voter_by_room(&open, "1-1-103");
     for (owner_name, number) in [("王小明", 1), ("李四", 2)] {
         let page = open.page(couple);
         let four = id_number(number).split_off(14);
@@ -293,7 +293,7 @@ fn companies_need_a_witness_and_either_joint_owner_can_be_verified(server: &Serv
     }
 
     // An owner of two flats is a single voter, and punctuation in names may vary.
-    let two = of_room(&open, "2-1-101");
+    let two = find_voter_by_room(&open, "2-1-101");
     let four = id_number(3).split_off(14);
     let page = open.page(two);
     report_identity(&open, &reference(&open, &page), "买买提．艾力", &four).ok(204);
@@ -305,12 +305,12 @@ fn real_name_verification_is_not_offered_to_companies_or_owners_without_an_id_nu
 ) {
     let open = Open::of(server, announce_with_irregular_roll(server));
     // A company is not treated as a person just because its representative's ID is on the roll.
-    let company = of_room(&open, "1-1-101");
-    assert_eq!(levels(&open, company), json!(["witness"]));
+    let company = find_voter_by_room(&open, "1-1-101");
+    assert_eq!(id_methods(&open, company), json!(["witness"]));
     request_referral(&open, &open.page(company)).problem(409, "witness_only");
 
-    let unknown = of_room(&open, "1-1-102");
-    assert_eq!(levels(&open, unknown), json!(["sms", "witness"]));
+    let unknown = find_voter_by_room(&open, "1-1-102");
+    assert_eq!(id_methods(&open, unknown), json!(["sms", "witness"]));
     request_referral(&open, &open.page(unknown)).problem(409, "witness_only");
 }
 
@@ -328,7 +328,7 @@ stories!(
 fn no_identity_data_leaks_into_logs_metrics_urls_or_the_database() {
     let server = Server::spawn_with(None, &["--identity-url", REAL_NAMES]);
     let open = Open::new(&server, 2);
-    let voter = of_room(&open, "1-1-101");
+    let voter = find_voter_by_room(&open, "1-1-101");
     let key = GatewayKey::identity_from_file(&server.folder().join("secrets.toml"));
     let page = open.page(voter);
     let owner_name = format!("业主{}", name(0));

@@ -13,7 +13,7 @@ use crate::voting::opening::Announced;
 const STAFF_PHONE: &str = "13900009999";
 
 /// Returns the voter who owns the given flat.
-pub(crate) fn of_room<'o>(open: &'o Open<'_>, room: &str) -> &'o Voter {
+pub(crate) fn find_voter_by_room<'o>(open: &'o Open<'_>, room: &str) -> &'o Voter {
     let printed =
         open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({})).ok(200);
     let slips = printed["slips"].as_array().unwrap();
@@ -43,8 +43,8 @@ pub(super) fn register_staff_phone(open: &Open<'_>, room: &str, name: &str) {
 fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
     let open = Open::new(server, 4);
     // One voter has a phone number on the roll and the other does not.
-    let with_phone = of_room(&open, "1-1-101");
-    let without_phone = of_room(&open, "2-1-101");
+    let with_phone = find_voter_by_room(&open, "1-1-101");
+    let without_phone = find_voter_by_room(&open, "2-1-101");
     register_staff_phone(&open, "1栋1单元101", "业主甲");
     register_staff_phone(&open, "2栋1单元101", "业主乙");
 
@@ -73,7 +73,7 @@ fn a_phone_number_corrected_during_voting_gets_no_voting_code(server: &Server) {
 
 fn voters_are_notified_when_their_ballot_is_voided(server: &Server) {
     let open = Open::new(server, 2);
-    let voter = of_room(&open, "1-1-101");
+    let voter = find_voter_by_room(&open, "1-1-101");
     let teller = open.poll.appoints("teller");
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
 
@@ -150,8 +150,8 @@ fn a_canvassers_buildings_match_in_any_spelling(server: &Server) {
     };
 
     assert_eq!(turnout()["stairs"], json!([]), "nothing before a building is assigned");
-    let own = of_room(&open, "1-1-101");
-    let other = of_room(&open, "2-1-101");
+    let own = find_voter_by_room(&open, "1-1-101");
+    let other = find_voter_by_room(&open, "2-1-101");
     let page = open.page(own);
     open.attest(&canvasser, own, &page.pairing).problem(403, "other_building");
 

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::of_room;
-use super::remote::{PHONE, by_day, came, count_rows, next_message};
+use super::organiser::find_voter_by_room;
+use super::remote::{PHONE, advance_to_noon, count_rows, next_message, received_messages};
 use super::world::{Open, Voter, alter, is_told_of, roll};
 use crate::stories;
 use crate::support::election::{codes, next_code};
@@ -21,7 +21,7 @@ fn with_phones<'s>(server: &'s Server, phones: &[(&str, &str)]) -> Open<'s> {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let mut open = Open::of(server, Announced::ruled(server, &file, &items, &[]));
-    open.poll.chair = by_day(server, &open.poll.chair);
+    open.poll.chair = advance_to_noon(server, &open.poll.chair);
     open
 }
 
@@ -44,9 +44,9 @@ fn a_landline_does_not_block_notifications_to_mobile_numbers(server: &Server) {
         server,
         &[("13804310000", "0431-88123456"), ("13804310002", "0431-88123457/13804310002")],
     );
-    let landline = of_room(&open, "1-1-101");
-    let both = of_room(&open, "1-1-102");
-    let mobile = of_room(&open, "1-1-103");
+    let landline = find_voter_by_room(&open, "1-1-101");
+    let both = find_voter_by_room(&open, "1-1-102");
+    let mobile = find_voter_by_room(&open, "1-1-103");
 
     // The code goes to the first mobile number. A voter without one needs help from staff.
     assert_eq!(request_code(&open, both).ok(201)["phone"], "138****0002");
@@ -83,8 +83,8 @@ fn a_corrupted_phone_number_does_not_affect_other_voters(server: &Server) {
         server,
         "UPDATE poll_voters SET phone = 'demo.AAAA' WHERE room = '101' AND building = '1'",
     );
-    let corrupted = of_room(&open, "1-1-101");
-    let intact = of_room(&open, "1-1-102");
+    let corrupted = find_voter_by_room(&open, "1-1-101");
+    let intact = find_voter_by_room(&open, "1-1-102");
 
     let teller = open.poll.appoints("teller");
     for voter in [corrupted, intact] {
@@ -101,8 +101,8 @@ fn a_corrupted_phone_number_does_not_affect_other_voters(server: &Server) {
 fn codes_for_a_shared_phone_are_spaced_apart(server: &Server) {
     let open = with_phones(server, &[("13804310002", "13804310000")]);
     let phone = "13804310000";
-    let wife = of_room(&open, "1-1-101");
-    let husband = of_room(&open, "1-1-102");
+    let wife = find_voter_by_room(&open, "1-1-101");
+    let husband = find_voter_by_room(&open, "1-1-102");
     let first = request_code(&open, wife).ok(201);
     assert_eq!(first["wait_seconds"], 0);
     next_code(server, phone, 0);
@@ -138,7 +138,7 @@ fn codes_for_a_shared_phone_are_spaced_apart(server: &Server) {
     let seconds: i64 = refused.header("retry-after").unwrap().parse().unwrap();
     assert!((3000..3600).contains(&seconds), "{seconds}");
     assert!(body["detail"].as_str().unwrap().contains("分钟"), "{body}");
-    assert_eq!(came(server, phone, "code").len(), 5);
+    assert_eq!(received_messages(server, phone, "code").len(), 5);
 }
 
 fn a_shared_phone_gets_one_reminder_and_identical_messages_a_minute_apart(server: &Server) {
@@ -163,7 +163,7 @@ fn a_shared_phone_gets_one_reminder_and_identical_messages_a_minute_apart(server
     assert_eq!(queued("vote_reminder").len(), 2, "three voters have two phones");
 
     let teller = open.poll.appoints("teller");
-    for voter in [of_room(&open, "1-1-101"), of_room(&open, "1-1-102")] {
+    for voter in [find_voter_by_room(&open, "1-1-101"), find_voter_by_room(&open, "1-1-102")] {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     }
 
@@ -174,7 +174,7 @@ fn a_shared_phone_gets_one_reminder_and_identical_messages_a_minute_apart(server
     };
     next_message(server, "ballot_received", 0);
     wait_for("the second message is sent or put off", || {
-        came(server, PHONE, "ballot_received").len() == 2
+        received_messages(server, PHONE, "ballot_received").len() == 2
             || queued("ballot_received").iter().any(is_deferred)
     });
     server.wait(63);
@@ -200,7 +200,7 @@ fn staff_cannot_tell_from_messages_whether_a_flat_asked_for_a_code(server: &Serv
     };
     let before = staff_view();
 
-    request_code(&open, of_room(&open, "1-1-101")).ok(201);
+    request_code(&open, find_voter_by_room(&open, "1-1-101")).ok(201);
     next_code(server, PHONE, 0);
     server.wait(63);
     let name = roll(6).lines().nth(1).unwrap().split(',').nth(4).unwrap().to_owned();

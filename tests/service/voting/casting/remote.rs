@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
-use super::organiser::{of_room, register_staff_phone};
+use super::organiser::{find_voter_by_room, register_staff_phone};
 use super::world::{ORIGIN, Open, Page, Voter, last_four, roll};
 use crate::base::privacy::{assert_not_leaked, has_code};
 use crate::owners::claims::{of, submit};
@@ -19,17 +19,17 @@ use crate::voting::opening::Announced;
 pub(super) const PHONE: &str = "13804310000";
 
 /// Advances to noon, because slips are not sent at night, and signs the chair in again.
-pub(crate) fn by_day<'s>(server: &'s Server, chair: &Person<'s>) -> Person<'s> {
+pub(crate) fn advance_to_noon<'s>(server: &'s Server, chair: &Person<'s>) -> Person<'s> {
     server.wait_until(12);
     server.sign_in(&chair.login, PASSWORD)
 }
 
-pub(crate) fn sends(chair: &Person<'_>, poll: &str, number: i64) -> Answer {
+pub(crate) fn send_sms_slip(chair: &Person<'_>, poll: &str, number: i64) -> Answer {
     chair.request("POST", &format!("{poll}/voters/{number}/slip/send")).send()
 }
 
 /// Returns the texts sent to a phone with the given template, oldest first.
-pub(crate) fn came(server: &Server, phone: &str, template: &str) -> Vec<String> {
+pub(crate) fn received_messages(server: &Server, phone: &str, template: &str) -> Vec<String> {
     let outbox = server.get("/api/test-outbox").ok(200);
     let to = outbox
         .as_array()
@@ -42,18 +42,18 @@ pub(crate) fn came(server: &Server, phone: &str, template: &str) -> Vec<String> 
 /// Waits for the next message to [`PHONE`], skipping the first `before`.
 #[track_caller]
 pub(super) fn next_message(server: &Server, template: &str, before: usize) -> String {
-    wait_for_some(template, || came(server, PHONE, template).get(before).cloned())
+    wait_for_some(template, || received_messages(server, PHONE, template).get(before).cloned())
 }
 
 /// Returns the serial of the next SMS slip, skipping the first `before`.
 #[track_caller]
 pub(super) fn next_serial(server: &Server, before: usize) -> String {
-    serial_in(&next_message(server, "slip_sent", before))
+    extract_serial(&next_message(server, "slip_sent", before))
 }
 
 /// Extracts the serial from an SMS slip, asserting that its URL contains no secret.
 #[track_caller]
-pub(crate) fn serial_in(text: &str) -> String {
+pub(crate) fn extract_serial(text: &str) -> String {
     assert!(text.contains(" vote.example.cn/r ") && !text.contains('#'), "{text}");
     text.split_once("编号是 ").unwrap().1.split_once('。').unwrap().0.to_owned()
 }
@@ -173,10 +173,10 @@ fn roll_without_numbers(server: &Server) -> (Person<'_>, String, String) {
 
 fn a_remote_owner_can_vote_with_an_sms_slip(server: &Server) {
     let open = Open::new(server, 4);
-    let voter = of_room(&open, "1-1-101");
-    let chair = by_day(server, &open.poll.chair);
+    let voter = find_voter_by_room(&open, "1-1-101");
+    let chair = advance_to_noon(server, &open.poll.chair);
 
-    let sent = sends(&chair, &open.poll.path, voter.number);
+    let sent = send_sms_slip(&chair, &open.poll.path, voter.number);
     let queued = sent.ok(202);
     assert_eq!((&queued["template"], &queued["recipient"]), (&json!("slip_sent"), &Value::Null));
     let serial = next_serial(server, 0);
@@ -250,7 +250,7 @@ fn a_remote_owner_can_vote_with_an_sms_slip(server: &Server) {
 
 fn a_printed_slips_serial_gets_the_same_response_as_an_unknown_one(server: &Server) {
     let open = Open::new(server, 4);
-    let voter = of_room(&open, "1-1-101");
+    let voter = find_voter_by_room(&open, "1-1-101");
     let unknown_response = normalized_error(&asks(server, "0000-0000"));
     assert_eq!((unknown_response.0, &unknown_response.2["code"]), (403, &json!("slip_not_sent")));
     for serial in [voter.serial.as_str(), "0000-0001", ""] {
@@ -263,14 +263,14 @@ fn a_printed_slips_serial_gets_the_same_response_as_an_unknown_one(server: &Serv
     }
 
     // The response stays the same after the voter is sent an SMS slip.
-    let chair = by_day(server, &open.poll.chair);
-    sends(&chair, &open.poll.path, voter.number).ok(202);
+    let chair = advance_to_noon(server, &open.poll.chair);
+    send_sms_slip(&chair, &open.poll.path, voter.number).ok(202);
     let first = next_serial(server, 0);
     assert_eq!(normalized_error(&asks(server, &voter.serial)), unknown_response);
     assert!(codes(server, PHONE).is_empty());
 
     // An SMS slip is reported as void once it is replaced, whether by SMS or in print.
-    sends(&chair, &open.poll.path, voter.number).ok(202);
+    send_sms_slip(&chair, &open.poll.path, voter.number).ok(202);
     let second = next_serial(server, 1);
     asks(server, &first).problem(410, "slip_void");
     chair
@@ -292,17 +292,17 @@ fn a_printed_slips_serial_gets_the_same_response_as_an_unknown_one(server: &Serv
 
 fn an_sms_slip_goes_only_to_the_number_on_the_frozen_roll(server: &Server) {
     let open = Open::new(server, 4);
-    let with = of_room(&open, "1-1-101");
-    let without = of_room(&open, "2-1-101");
+    let with = find_voter_by_room(&open, "1-1-101");
+    let without = find_voter_by_room(&open, "2-1-101");
     register_staff_phone(&open, "1栋1单元101", "业主甲");
     register_staff_phone(&open, "2栋1单元101", "业主乙");
-    let chair = by_day(server, &open.poll.chair);
+    let chair = advance_to_noon(server, &open.poll.chair);
 
-    sends(&chair, &open.poll.path, without.number).problem(409, "slip_needs_phone");
+    send_sms_slip(&chair, &open.poll.path, without.number).problem(409, "slip_needs_phone");
     // The rejected request did not void the printed slip.
     open.begin(without).ok(201);
 
-    sends(&chair, &open.poll.path, with.number).ok(202);
+    send_sms_slip(&chair, &open.poll.path, with.number).ok(202);
     let serial = next_serial(server, 0);
     obtain_code(server, &serial);
     let outbox = server.get("/api/test-outbox").ok(200);
@@ -310,7 +310,7 @@ fn an_sms_slip_goes_only_to_the_number_on_the_frozen_roll(server: &Server) {
         outbox.as_array().unwrap().iter().all(|message| message["phone"] != "13900009999"),
         "{outbox}"
     );
-    sends(&chair, &open.poll.path, 99).problem(404, "not_found");
+    send_sms_slip(&chair, &open.poll.path, 99).problem(404, "not_found");
 }
 
 fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &Server) {
@@ -318,15 +318,17 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let open = Open::of(server, Announced::of(server, chair, community, &version, 0, &items, &[]));
-    let with = of_room(&open, "1-1-101");
-    let without =
-        [(of_room(&open, "2-1-201"), "13804310008"), (of_room(&open, "2-1-301"), "13804310009")];
-    let chair = by_day(server, &open.poll.chair);
+    let with = find_voter_by_room(&open, "1-1-101");
+    let without = [
+        (find_voter_by_room(&open, "2-1-201"), "13804310008"),
+        (find_voter_by_room(&open, "2-1-301"), "13804310009"),
+    ];
+    let chair = advance_to_noon(server, &open.poll.chair);
     let teller = chair.add_staff(&open.poll.community, "teller");
 
     for (voter, phone) in without {
-        let refused =
-            sends(&chair, &open.poll.path, voter.number).problem(409, "slip_needs_id_number");
+        let refused = send_sms_slip(&chair, &open.poll.path, voter.number)
+            .problem(409, "slip_needs_id_number");
         let title = refused["title"].as_str().unwrap();
         assert!(
             title.contains("没有这位业主的证件号码")
@@ -334,7 +336,7 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
                 && title.contains("纸质选票"),
             "{title}"
         );
-        assert!(came(server, phone, "slip_sent").is_empty());
+        assert!(received_messages(server, phone, "slip_sent").is_empty());
 
         // After the rejected request, the printed slip still works and can be replaced.
         open.begin(voter).ok(201);
@@ -361,15 +363,15 @@ fn an_owner_whose_id_number_is_not_on_the_roll_gets_the_slip_on_paper(server: &S
     assert!(!audit.contains("\"slips.sent\""), "{audit}");
 
     // An owner on the same roll who has an ID number can get an SMS slip.
-    sends(&chair, &open.poll.path, with.number).ok(202);
+    send_sms_slip(&chair, &open.poll.path, with.number).ok(202);
     next_serial(server, 0);
 }
 
 fn guesses_at_the_code_and_id_digits_are_limited(server: &Server) {
     let open = Open::new(server, 4);
-    let voter = of_room(&open, "1-1-101");
-    let chair = by_day(server, &open.poll.chair);
-    sends(&chair, &open.poll.path, voter.number).ok(202);
+    let voter = find_voter_by_room(&open, "1-1-101");
+    let chair = advance_to_noon(server, &open.poll.chair);
+    send_sms_slip(&chair, &open.poll.path, voter.number).ok(202);
     let serial = next_serial(server, 0);
     let four = last_four(0);
     let (challenge, first) = obtain_code(server, &serial);
@@ -404,14 +406,17 @@ fn guesses_at_the_code_and_id_digits_are_limited(server: &Server) {
     release_credential(server, &serial, &challenge, &code, &four).ok(200);
 }
 
-fn a_credential_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced(server: &Server) {
+fn a_credential_release_token_expires_after_ten_minutes_or_when_its_slip_is_replaced(
+    server: &Server,
+) {
     let open = Open::new(server, 4);
-    let voter = of_room(&open, "1-1-101");
-    let chair = by_day(server, &open.poll.chair);
+    let voter = find_voter_by_room(&open, "1-1-101");
+    let chair = advance_to_noon(server, &open.poll.chair);
     let released = |before: usize| {
         // The phone gets one code a minute.
         server.wait(63);
-        sends(&server.sign_in(&chair.login, PASSWORD), &open.poll.path, voter.number).ok(202);
+        send_sms_slip(&server.sign_in(&chair.login, PASSWORD), &open.poll.path, voter.number)
+            .ok(202);
         let serial = next_serial(server, before);
         let (challenge, code) = obtain_code(server, &serial);
         let body = release_credential(
@@ -443,12 +448,12 @@ fn credentials_are_not_released_before_opening_or_after_cancellation(server: &Se
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let mut poll = Announced::asking(server, &roll(2), &items);
-    sends(&poll.chair, &poll.path, 1).problem(409, "voters_not_frozen");
+    send_sms_slip(&poll.chair, &poll.path, 1).problem(409, "voters_not_frozen");
 
     let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });
     poll.chair.post(&format!("{}/voters", poll.path), &made).ok(201);
-    poll.chair = by_day(server, &poll.chair);
-    sends(&poll.chair, &poll.path, 1).ok(202);
+    poll.chair = advance_to_noon(server, &poll.chair);
+    send_sms_slip(&poll.chair, &poll.path, 1).ok(202);
     let serial = next_serial(server, 0);
     asks(server, &serial).problem(409, "not_open_yet");
     assert_eq!(count_stored_secrets(server), 2);
@@ -458,15 +463,15 @@ fn credentials_are_not_released_before_opening_or_after_cancellation(server: &Se
     asks(server, &serial).problem(409, "poll_cancelled");
     release_credential(server, &serial, "x", "123456", &last_four(0))
         .problem(409, "poll_cancelled");
-    sends(&poll.chair, &poll.path, 1).problem(409, "wrong_state");
+    send_sms_slip(&poll.chair, &poll.path, 1).problem(409, "wrong_state");
     assert!(codes(server, PHONE).is_empty());
 }
 
 fn an_sms_slip_is_rejected_after_voting_ends(server: &Server) {
     let mut open = Open::new(server, 4);
-    let number = of_room(&open, "1-1-101").number;
-    let chair = by_day(server, &open.poll.chair);
-    sends(&chair, &open.poll.path, number).ok(202);
+    let number = find_voter_by_room(&open, "1-1-101").number;
+    let chair = advance_to_noon(server, &open.poll.chair);
+    send_sms_slip(&chair, &open.poll.path, number).ok(202);
     let serial = next_serial(server, 0);
     let (challenge, code) = obtain_code(server, &serial);
 
@@ -475,7 +480,7 @@ fn an_sms_slip_is_rejected_after_voting_ends(server: &Server) {
     asks(server, &serial).problem(409, "voting_ended");
     release_credential(server, &serial, &challenge, &code, &last_four(0))
         .problem(409, "voting_ended");
-    sends(&open.poll.chair, &open.poll.path, number).problem(409, "wrong_state");
+    send_sms_slip(&open.poll.chair, &open.poll.path, number).problem(409, "wrong_state");
 }
 
 fn sms_slips_are_unavailable_with_an_external_credential_authority(server: &Server) {
@@ -483,7 +488,7 @@ fn sms_slips_are_unavailable_with_an_external_credential_authority(server: &Serv
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::asking(server, &roll(2), &items);
     poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "authority" })).ok(201);
-    let refused = sends(&poll.chair, &poll.path, 1).problem(409, "sent_by_authority");
+    let refused = send_sms_slip(&poll.chair, &poll.path, 1).problem(409, "sent_by_authority");
     assert!(refused["title"].as_str().unwrap().contains("资格码制作方"), "{refused}");
 }
 
@@ -518,9 +523,9 @@ fn guessing_serials_is_rate_limited_by_ip_address() {
 fn no_sms_slip_data_leaks_into_logs_metrics_urls_or_the_database() {
     let server = Server::spawn(None);
     let open = Open::new(&server, 2);
-    let voter = of_room(&open, "1-1-101");
-    let chair = by_day(&server, &open.poll.chair);
-    sends(&chair, &open.poll.path, voter.number).ok(202);
+    let voter = find_voter_by_room(&open, "1-1-101");
+    let chair = advance_to_noon(&server, &open.poll.chair);
+    send_sms_slip(&chair, &open.poll.path, voter.number).ok(202);
     let serial = next_serial(&server, 0);
     let (challenge, code) = obtain_code(&server, &serial);
 

@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::of_room;
+use super::organiser::find_voter_by_room;
 use super::remote::{
-    PHONE, asks, by_day, came, count_rows, count_stored_secrets, next_message, next_serial,
-    obtain_code, release_credential, sends, start_released_session,
+    PHONE, advance_to_noon, asks, count_rows, count_stored_secrets, next_message, next_serial,
+    obtain_code, received_messages, release_credential, send_sms_slip, start_released_session,
 };
 use super::world::{Open, Voter, last_four, roll};
 use crate::owners::messages::reports;
@@ -61,18 +61,18 @@ fn count_sensitive_rows(server: &Server) -> [i64; 4] {
 
 fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
     let open = Open::new(server, 4);
-    let remote_voter = of_room(&open, "1-1-101").number;
-    let local_voter = of_room(&open, "1-1-102").number;
-    let chair = by_day(server, &open.poll.chair);
+    let remote_voter = find_voter_by_room(&open, "1-1-101").number;
+    let local_voter = find_voter_by_room(&open, "1-1-102").number;
+    let chair = advance_to_noon(server, &open.poll.chair);
 
     // No cancellation is sent when a printed slip is replaced, or when a new SMS slip follows.
     replace_with_printed_slip(&open, &chair, local_voter);
     replace_with_printed_slip(&open, &chair, remote_voter);
-    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
     next_serial(server, 0);
-    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
     let second = next_serial(server, 1);
-    assert!(came(server, PHONE, "slip_voided").is_empty());
+    assert!(received_messages(server, PHONE, "slip_voided").is_empty());
 
     // Replacing an SMS slip with a printed one notifies the owner.
     replace_with_printed_slip(&open, &chair, remote_voter);
@@ -88,7 +88,7 @@ fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
     asks(server, &second).problem(410, "slip_void");
 
     // Voiding an SMS slip without a replacement also notifies the owner.
-    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
     let third = next_serial(server, 2);
     void_slip(&open, &chair, remote_voter);
     assert!(next_message(server, "slip_voided", 1).contains(&third));
@@ -96,7 +96,7 @@ fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
     // The notification about the second slip is not repeated.
     assert_eq!(
         (
-            came(server, PHONE, "slip_voided").len(),
+            received_messages(server, PHONE, "slip_voided").len(),
             list_messages(&open, &chair, "slip_voided").len()
         ),
         (2, 2)
@@ -108,14 +108,14 @@ fn the_recipient_of_an_sms_slip_is_notified_when_it_is_voided(server: &Server) {
 
 fn voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip(server: &Server) {
     let open = Open::new(server, 4);
-    let remote_voter = of_room(&open, "1-1-101").number;
+    let remote_voter = find_voter_by_room(&open, "1-1-101").number;
 
     // A slip that is queued and voided in the same night never reaches the owner.
     let chair = sign_in_at_hour(server, &open.poll.chair, 22);
-    assert_eq!(sends(&chair, &open.poll.path, remote_voter).ok(202)["state"], "waiting");
+    assert_eq!(send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202)["state"], "waiting");
     replace_with_printed_slip(&open, &chair, remote_voter);
-    let chair = by_day(server, &chair);
-    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    let chair = advance_to_noon(server, &chair);
+    send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
     let first = next_serial(server, 0);
     assert_eq!(asks(server, &first).status, 201, "the one that came is the one that is good");
     assert_eq!(list_messages(&open, &chair, "slip_sent")[0]["because"], "expired");
@@ -123,7 +123,7 @@ fn voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip
     // At night, a second slip is queued and then replaced in print. The cancellation must name the
     // slip that the owner actually received.
     let chair = sign_in_at_hour(server, &chair, 23);
-    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
     replace_with_printed_slip(&open, &chair, remote_voter);
     let waiting = list_messages(&open, &chair, "slip_voided");
     assert_eq!((waiting.len(), &waiting[0]["state"]), (1, &json!("waiting")));
@@ -133,18 +133,21 @@ fn voiding_a_slip_at_night_sends_nothing_until_morning_and_drops_the_queued_slip
         waiting[0]
     );
 
-    by_day(server, &chair);
+    advance_to_noon(server, &chair);
     assert!(next_message(server, "slip_voided", 0).contains(&first));
     assert_eq!(
-        (came(server, PHONE, "slip_sent").len(), came(server, PHONE, "slip_voided").len()),
+        (
+            received_messages(server, PHONE, "slip_sent").len(),
+            received_messages(server, PHONE, "slip_voided").len()
+        ),
         (1, 1)
     );
 }
 
 fn a_slip_whose_message_failed_is_marked_as_not_sent(server: &Server) {
     let open = Open::new(server, 4);
-    let remote_voter = of_room(&open, "1-1-101").number;
-    let chair = by_day(server, &open.poll.chair);
+    let remote_voter = find_voter_by_room(&open, "1-1-101").number;
+    let chair = advance_to_noon(server, &open.poll.chair);
     let deliveries =
         |rest: &str| chair.get(&format!("{}/slips/deliveries{rest}", open.poll.path)).ok(200);
     let state = || {
@@ -158,12 +161,14 @@ fn a_slip_whose_message_failed_is_marked_as_not_sent(server: &Server) {
         [&stairs[0]["sent"], &stairs[0]["not_sent"]].map(|count| count.as_u64().unwrap())
     };
 
-    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
     let first = next_serial(server, 0);
     assert_eq!((state(), stair()), (json!("sent"), [1, 0]));
 
-    let second =
-        sends(&chair, &open.poll.path, remote_voter).ok(202)["id"].as_str().unwrap().to_owned();
+    let second = send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     next_serial(server, 1);
     // The carrier accepts the message and then reports that delivery failed.
     wait_for("the report is accepted", || {
@@ -187,11 +192,11 @@ fn an_sms_slip_that_would_arrive_too_late_is_refused_and_the_old_slip_stays_vali
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
     let poll = Announced::by(server, &server.operator(), waited, &roll(2), &items, &[]);
     let mut open = Open::of(server, poll);
-    let voter = of_room(&open, "1-1-101").number;
+    let voter = find_voter_by_room(&open, "1-1-101").number;
 
     open.poll.wait(server, 9 * DAY);
     let chair = sign_in_at_hour(server, &open.poll.chair, 22);
-    let refused = sends(&chair, &open.poll.path, voter).problem(409, "slip_too_late");
+    let refused = send_sms_slip(&chair, &open.poll.path, voter).problem(409, "slip_too_late");
     assert!(refused["title"].as_str().unwrap().contains("已经截止"), "{refused}");
     let voter = open.voters.iter().find(|own| own.number == voter).unwrap();
     open.begin(voter).ok(201);
@@ -199,27 +204,27 @@ fn an_sms_slip_that_would_arrive_too_late_is_refused_and_the_old_slip_stays_vali
 
 fn cancelling_a_poll_drops_its_queued_sms_slips(server: &Server) {
     let open = Open::new(server, 4);
-    let remote_voter = of_room(&open, "1-1-101").number;
+    let remote_voter = find_voter_by_room(&open, "1-1-101").number;
     let chair = sign_in_at_hour(server, &open.poll.chair, 22);
-    sends(&chair, &open.poll.path, remote_voter).ok(202);
+    send_sms_slip(&chair, &open.poll.path, remote_voter).ok(202);
 
     let etag = chair.get(&open.poll.path).etag();
     let cancel =
         chair.request("POST", &format!("{}/cancel", open.poll.path)).header("If-Match", &etag);
     cancel.json(&json!({ "reason": "名册有误" })).send().ok(200);
 
-    let chair = by_day(server, &chair);
+    let chair = advance_to_noon(server, &chair);
     wait_for_round(&[server], &[Job::Sms]);
-    assert!(came(server, PHONE, "slip_sent").is_empty());
+    assert!(received_messages(server, PHONE, "slip_sent").is_empty());
     assert_eq!(list_messages(&open, &chair, "slip_sent")[0]["because"], "expired");
     assert_eq!((count_stored_secrets(server), count_sensitive_rows(server)), (0, [0; 4]));
 }
 
 fn voting_secrets_are_erased_once_the_poll_is_final(server: &Server) {
     let mut open = Open::new(server, 4);
-    let number = of_room(&open, "1-1-101").number;
-    let chair = by_day(server, &open.poll.chair);
-    sends(&chair, &open.poll.path, number).ok(202);
+    let number = find_voter_by_room(&open, "1-1-101").number;
+    let chair = advance_to_noon(server, &open.poll.chair);
+    send_sms_slip(&chair, &open.poll.path, number).ok(202);
     let serial = next_serial(server, 0);
     let (challenge, typed) = obtain_code(server, &serial);
     let released = release_credential(server, &serial, &challenge, &typed, &last_four(0)).ok(200);
@@ -265,7 +270,7 @@ fn voting_secrets_are_erased_once_the_poll_is_final(server: &Server) {
     release_credential(server, &serial, &challenge, &typed, &last_four(0))
         .problem(409, "voting_ended");
     asks(server, "0000-0000").problem(403, "slip_not_sent");
-    sends(&open.poll.chair, &open.poll.path, number).problem(409, "wrong_state");
+    send_sms_slip(&open.poll.chair, &open.poll.path, number).problem(409, "wrong_state");
     assert_printing_refused(&open, number);
     open.step("file").ok(200);
     asks(server, &serial).problem(409, "voting_ended");

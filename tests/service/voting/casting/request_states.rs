@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::deliveries::assign_buildings;
-use super::organiser::of_room;
-use super::remote::{PHONE, by_day, sends};
+use super::organiser::find_voter_by_room;
+use super::remote::{PHONE, advance_to_noon, send_sms_slip};
 use super::world::{Open, is_told_of, roll};
 use crate::stories;
 use crate::support::owner::Browser;
@@ -32,7 +32,7 @@ fn read_by_ticket(open: &Open<'_>, created: &Value) -> Value {
     request.header("Yepiao-Secret", created["ticket"].as_str().unwrap()).send().ok(200)
 }
 
-fn list_own(open: &Open<'_>, unit: &Value, name: &str, phone: &str) -> Value {
+fn list_own_requests(open: &Open<'_>, unit: &Value, name: &str, phone: &str) -> Value {
     let browser = Browser::new(open.server, &open.poll.community);
     let pass = browser.sign_in(unit, name, phone);
     browser.request("GET", "home").header("Yepiao-Secret", &pass).send().ok(200)["requests"].take()
@@ -64,7 +64,7 @@ fn visit(open: &Open<'_>, staff: &Person<'_>, id: u8, outcome: &str) {
     open.server.wait(1);
 }
 
-fn take_back(open: &Open<'_>, staff: &Person<'_>, id: u8) {
+fn take_back_visit(open: &Open<'_>, staff: &Person<'_>, id: u8) {
     staff.request("POST", &format!("{}/visits/{id:032x}/take-back", open.poll.path)).send().ok(200);
 }
 
@@ -72,7 +72,7 @@ fn list_pending(open: &Open<'_>) -> Value {
     open.poll.chair.get(&format!("{}/voter-requests", open.poll.path)).ok(200)["items"].take()
 }
 
-fn act_on(open: &Open<'_>, request: &Value, act: &str) -> Answer {
+fn act_on_request(open: &Open<'_>, request: &Value, act: &str) -> Answer {
     open.poll
         .chair
         .request(
@@ -83,13 +83,14 @@ fn act_on(open: &Open<'_>, request: &Value, act: &str) -> Answer {
 }
 
 fn replace_slip(open: &Open<'_>) {
-    let path = format!("{}/voters/{}/slip", open.poll.path, of_room(open, "1-1-101").number);
+    let path =
+        format!("{}/voters/{}/slip", open.poll.path, find_voter_by_room(open, "1-1-101").number);
     open.poll.chair.post(&path, &json!({ "because": "lost" })).ok(204);
 }
 
 fn a_replacement_slip_can_be_tracked_from_request_to_delivery(server: &Server) {
     let mut open = Open::new(server, 4);
-    open.poll.chair = by_day(server, &open.poll.chair);
+    open.poll.chair = advance_to_noon(server, &open.poll.chair);
     let canvasser = open.poll.appoints("canvasser");
     let neighbour = open.poll.appoints("canvasser");
     assign_buildings(&open, &neighbour, &json!(["2"]));
@@ -142,9 +143,9 @@ fn a_replacement_slip_can_be_tracked_from_request_to_delivery(server: &Server) {
     assert_eq!(find_door(&open, &canvasser)["requests"], Value::Null);
 
     // The request appears in the owner's My Home on any device, but not in a neighbour's.
-    assert_eq!(list_own(&open, &flat(), "业主甲", PHONE), json!([delivered]));
+    assert_eq!(list_own_requests(&open, &flat(), "业主甲", PHONE), json!([delivered]));
     assert_eq!(
-        list_own(
+        list_own_requests(
             &open,
             &json!({ "building": "1", "stair": "1", "room": "102" }),
             "业主丙",
@@ -170,8 +171,8 @@ fn a_visit_fulfils_a_request_and_retracting_it_reopens_the_request(server: &Serv
         ([json!("delivered"), json!("closed")], json!([]))
     );
 
-    take_back(&open, &open.poll.chair, 1);
-    take_back(&open, &open.poll.chair, 2);
+    take_back_visit(&open, &open.poll.chair, 1);
+    take_back_visit(&open, &open.poll.chair, 2);
     assert_eq!(states(&open), ["waiting", "waiting"]);
 
     open.poll.wait(server, 30 * DAY);
@@ -179,9 +180,7 @@ fn a_visit_fulfils_a_request_and_retracting_it_reopens_the_request(server: &Serv
     assert_eq!(states(&open), ["expired", "expired"]);
 }
 
-fn a_last_minute_paper_request_is_due_at_closing_and_its_issue_time_is_private(
-    server: &Server,
-) {
+fn a_last_minute_paper_request_is_due_at_closing_and_its_issue_time_is_private(server: &Server) {
     let mut open = Open::new(server, 2);
     let parse = |time: &Value| time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap();
     let end = parse(
@@ -203,11 +202,10 @@ fn a_last_minute_paper_request_is_due_at_closing_and_its_issue_time_is_private(
     let teller = open.poll.appoints("teller");
     teller.post(&format!("{}/papers", open.poll.path), &json!({ "count": 1 })).ok(201);
     server.wait(60);
-    let papers =
-        json!({ "voters": [{ "number": of_room(&open, "1-1-101").number }], "handed": true });
+    let papers = json!({ "voters": [{ "number": find_voter_by_room(&open, "1-1-101").number }], "handed": true });
     teller.post(&format!("{}/papers/issue", open.poll.path), &papers).ok(200);
 
-    let mut own = list_own(&open, &flat(), "业主甲", PHONE)[0].take();
+    let mut own = list_own_requests(&open, &flat(), "业主甲", PHONE)[0].take();
     assert_eq!((&own["state"], &own["voting_over"]), (&json!("delivered"), &json!(false)));
     assert!(parse(&own["issued_at"]) > parse(&own["since"]));
     let by_ticket = read_by_ticket(&open, &created);
@@ -216,12 +214,12 @@ fn a_last_minute_paper_request_is_due_at_closing_and_its_issue_time_is_private(
     open.poll.wait(server, DAY);
     open.poll.comes_to("closed");
     own["voting_over"] = json!(true);
-    assert_eq!(list_own(&open, &flat(), "业主甲", PHONE), json!([own]));
+    assert_eq!(list_own_requests(&open, &flat(), "业主甲", PHONE), json!([own]));
 }
 
 fn voting_changes_neither_a_request_nor_the_door_list(server: &Server) {
     let open = Open::new(server, 2);
-    let voter = of_room(&open, "1-1-101");
+    let voter = find_voter_by_room(&open, "1-1-101");
     let witness = open.poll.appoints("teller");
     let created = server
         .post(
@@ -242,7 +240,7 @@ fn voting_changes_neither_a_request_nor_the_door_list(server: &Server) {
 
 fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Server) {
     let mut open = Open::new(server, 2);
-    open.poll.chair = by_day(server, &open.poll.chair);
+    open.poll.chair = advance_to_noon(server, &open.poll.chair);
     for (way, phone) in [
         ("post", None),
         ("post", Some("139")),
@@ -264,7 +262,7 @@ fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Ser
     assert_eq!(pending["ways"], json!(["post", "proxy"]));
     let callbacks =
         json!([{ "way": "post", "phone": NEW_PHONE }, { "way": "proxy", "phone": "+14155550100" }]);
-    assert_eq!(act_on(&open, &pending, "look").ok(200)["callbacks"], callbacks);
+    assert_eq!(act_on_request(&open, &pending, "look").ok(200)["callbacks"], callbacks);
 
     let log = open
         .poll
@@ -281,12 +279,13 @@ fn an_absent_owners_callback_number_is_retained_until_the_poll_ends(server: &Ser
     assert_eq!(find_door(&open, &open.poll.chair)["requests"][0]["away"], true);
 
     let by_sms = ask(&open, "sms", Some(PHONE)).ok(201);
-    sends(&open.poll.chair, &open.poll.path, of_room(&open, "1-1-101").number).ok(202);
+    send_sms_slip(&open.poll.chair, &open.poll.path, find_voter_by_room(&open, "1-1-101").number)
+        .ok(202);
     assert_eq!(read_by_ticket(&open, &by_sms)["state"], "sent");
     assert!(!server.raw_database().unwrap_or_default().contains(NEW_PHONE));
 
     open.poll.step("cancel", &json!({ "reason": "改期" }));
-    assert_eq!(act_on(&open, &pending, "look").ok(200)["callbacks"], json!([]));
+    assert_eq!(act_on_request(&open, &pending, "look").ok(200)["callbacks"], json!([]));
 }
 
 fn only_request_methods_that_the_poll_allows_are_offered(server: &Server) {
@@ -321,14 +320,14 @@ stories!(
 fn the_owner_is_notified_by_sms_when_a_request_is_handled() {
     let server = Server::spawn_with(None, &["--sms-templates", "4"]);
     let mut open = Open::new(&server, 2);
-    open.poll.chair = by_day(&server, &open.poll.chair);
+    open.poll.chair = advance_to_noon(&server, &open.poll.chair);
     assert_eq!(
         server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["slip_by_sms"],
         true
     );
 
     ask(&open, "post", Some(NEW_PHONE)).ok(201);
-    act_on(&open, &list_pending(&open)[0], "done").ok(204);
+    act_on_request(&open, &list_pending(&open)[0], "done").ok(204);
     is_told_of(&server, NEW_PHONE, "request_answered");
 
     ask(&open, "slip", None).ok(201);

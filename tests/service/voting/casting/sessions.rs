@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::organiser::of_room;
+use super::organiser::find_voter_by_room;
 use super::remote::PHONE;
 use super::world::{ORIGIN, Open, Page, Voter};
 use crate::governance::petitions::with_code;
@@ -10,7 +10,7 @@ use crate::stories;
 use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server, secret};
 
-fn begin_with(
+fn begin_session_with(
     open: &Open<'_>,
     voter: &Voter,
     nonce: &str,
@@ -35,20 +35,24 @@ fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
 
     // The proof is rejected for a wrong origin or credential, or an unknown or reused nonce.
     let nonce = open.nonce();
-    begin_with(&open, voter, &nonce, "https://evil.example.cn", &voter.serial)
+    begin_session_with(&open, voter, &nonce, "https://evil.example.cn", &voter.serial)
         .problem(403, "not_proven");
-    begin_with(&open, voter, &"0".repeat(64), ORIGIN, &voter.serial)
+    begin_session_with(&open, voter, &"0".repeat(64), ORIGIN, &voter.serial)
         .problem(410, "challenge_worthless");
-    begin_with(&open, voter, "x", ORIGIN, &voter.serial).problem(410, "challenge_worthless");
-    begin_with(&open, voter, &nonce, ORIGIN, &voter.serial).ok(201);
-    begin_with(&open, voter, &nonce, ORIGIN, &voter.serial).problem(410, "challenge_worthless");
+    begin_session_with(&open, voter, "x", ORIGIN, &voter.serial)
+        .problem(410, "challenge_worthless");
+    begin_session_with(&open, voter, &nonce, ORIGIN, &voter.serial).ok(201);
+    begin_session_with(&open, voter, &nonce, ORIGIN, &voter.serial)
+        .problem(410, "challenge_worthless");
     let forged = json!({ "credential": other.credential.to_string(), "serial": other.serial, "nonce": open.nonce(),
             "proof": open.proof(voter, &open.nonce(), ORIGIN) });
     server.post(&open.path("cast-sessions"), &forged).problem(403, "not_proven");
 
     // Another slip's serial and an unknown serial are both rejected.
-    begin_with(&open, voter, &open.nonce(), ORIGIN, &other.serial).problem(403, "slip_unknown");
-    begin_with(&open, voter, &open.nonce(), ORIGIN, "ABCDEFGH").problem(403, "slip_unknown");
+    begin_session_with(&open, voter, &open.nonce(), ORIGIN, &other.serial)
+        .problem(403, "slip_unknown");
+    begin_session_with(&open, voter, &open.nonce(), ORIGIN, "ABCDEFGH")
+        .problem(403, "slip_unknown");
 
     // A token requires the second factor, in which a witness enters the voter's pairing code.
     let page = open.page(voter);
@@ -216,11 +220,17 @@ fn a_replaced_slip_is_reported_as_replaced(server: &Server) {
         .chair
         .post(&format!("{}/slips/print", open.poll.path), &json!({ "number": voter.number }))
         .ok(200);
-    begin_with(&open, voter, &open.nonce(), ORIGIN, again["slips"][0]["serial"].as_str().unwrap())
-        .ok(201);
+    begin_session_with(
+        &open,
+        voter,
+        &open.nonce(),
+        ORIGIN,
+        again["slips"][0]["serial"].as_str().unwrap(),
+    )
+    .ok(201);
 
     // The old serial reveals nothing without the matching credential.
-    begin_with(&open, &open.voters[1], &open.nonce(), ORIGIN, &voter.serial)
+    begin_session_with(&open, &open.voters[1], &open.nonce(), ORIGIN, &voter.serial)
         .problem(403, "slip_unknown");
 }
 
@@ -252,8 +262,14 @@ fn a_voided_slip_blocks_voting_until_it_is_replaced(server: &Server) {
 
     open.poll.chair.post(&slip_path(""), &json!({ "because": "other" })).ok(204);
     let again = print(&json!({ "number": voter.number })).ok(200);
-    begin_with(&open, voter, &open.nonce(), ORIGIN, again["slips"][0]["serial"].as_str().unwrap())
-        .ok(201);
+    begin_session_with(
+        &open,
+        voter,
+        &open.nonce(),
+        ORIGIN,
+        again["slips"][0]["serial"].as_str().unwrap(),
+    )
+    .ok(201);
 
     let audit = open
         .poll
@@ -264,14 +280,14 @@ fn a_voided_slip_blocks_voting_until_it_is_replaced(server: &Server) {
 }
 
 /// The owner who has [`PHONE`].
-fn name_owner() -> Value {
+fn owner_identity() -> Value {
     json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "业主甲" })
 }
 
 fn an_owner_token_is_neither_a_voting_session_nor_a_second_factor(server: &Server) {
     let open = Open::new(server, 2);
-    let voter = of_room(&open, "1-1-101");
-    let owner = name_owner();
+    let voter = find_voter_by_room(&open, "1-1-101");
+    let owner = owner_identity();
     let browser = Browser::new(server, &open.poll.community);
     let page = open.page(voter);
     let confirm = |pass: &str, challenge: &Value, typed: &Value| {
@@ -308,8 +324,11 @@ fn an_owner_token_is_neither_a_voting_session_nor_a_second_factor(server: &Serve
 
 fn an_objection_to_a_ballot_can_be_supplemented_but_not_withdrawn(server: &Server) {
     let open = Open::new(server, 2);
-    let pass =
-        Browser::new(server, &open.poll.community).sign_in(&name_owner()["unit"], "业主甲", PHONE);
+    let pass = Browser::new(server, &open.poll.community).sign_in(
+        &owner_identity()["unit"],
+        "业主甲",
+        PHONE,
+    );
     let post = |rest: &str, body: &Value| {
         server.request("POST", &open.path(rest)).header("Yepiao-Secret", &pass).json(body).send()
     };

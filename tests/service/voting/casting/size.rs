@@ -206,7 +206,7 @@ fn slowest_response(person: &Person<'_>, path: &str) -> Duration {
 
 #[test]
 #[ignore = "measures; by hand"]
-fn public_requests_by_size_of_the_estate() {
+fn measures_public_requests_by_community_size() {
     let mut costs = Costs::default();
     for flats in env_numbers("FLATS", &[600, 6_000, 60_000]) {
         costs.sizes.push(flats);
@@ -218,7 +218,7 @@ fn public_requests_by_size_of_the_estate() {
 /// Measures the staff console's lists during voting, and the overview of several communities.
 #[test]
 #[ignore = "measures; by hand"]
-fn lists_of_the_desk() {
+fn staff_console_lists_load_quickly() {
     let server = Server::spawn_with(None, &["--log", "warn"]);
     let flats = env_numbers("FLATS", &[6_000])[0];
     let operator = server.operator();
@@ -295,7 +295,7 @@ fn lists_of_the_desk() {
 /// Measures the latency of other writes while a large roll is imported.
 #[test]
 #[ignore = "measures; by hand"]
-fn others_wait_while_a_roll_is_taken() {
+fn measures_write_latency_during_a_roll_import() {
     for (engine, database) in
         [("SQLite", None), ("PostgreSQL", Some(crate::support::cluster::Database::durable()))]
     {

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use yepiao::election::log::note::Note;
 use yepiao::election::log::receipt::Receipt;
 
-use super::organiser::of_room;
+use super::organiser::find_voter_by_room;
 use super::world::{Open, Voter, last_four, name};
 use crate::support::gateway::GatewayKey;
 use crate::support::server::Server;
@@ -196,7 +196,7 @@ fn the_command_line_refers_a_voter_without_a_phone_to_the_staff() {
     let server = Server::on_sqlite();
     let open = Open::new(&server, 2);
     let teller = open.poll.appoints("teller");
-    let voter = of_room(&open, "2-1-101");
+    let voter = find_voter_by_room(&open, "2-1-101");
 
     let (mut child, mut output) = start_vote(&server, voter, &[]);
     let pairing = read_after(&mut output, "show a staff member your ID and these digits: ");
@@ -209,7 +209,7 @@ fn the_command_line_refers_a_voter_without_a_phone_to_the_staff() {
 fn a_command_line_voter_can_be_verified_by_a_real_name_service() {
     let server = Server::on_sqlite();
     let open = Open::new(&server, 2);
-    let voter = of_room(&open, "1-1-101");
+    let voter = find_voter_by_room(&open, "1-1-101");
 
     let (mut child, mut output) = start_vote(&server, voter, &["--official"]);
     let reference = read_after(&mut output, "https://id.example.cn/yepiao?reference=");
@@ -328,7 +328,7 @@ fn the_receipt_is_recovered_after_a_dropped_connection_or_a_killed_process() {
     let server = Server::on_sqlite();
     let open = Open::new(&server, 2);
     let teller = open.poll.appoints("teller");
-    let voter = of_room(&open, "2-1-101");
+    let voter = find_voter_by_room(&open, "2-1-101");
     let at = |name: &str| server.folder().join(name);
     let run = |more: &[&str]| {
         let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));

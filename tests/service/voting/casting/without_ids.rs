@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::world::{Open, Voter};
 use crate::owners::claims;
-use crate::owners::namesakes::{answer_first, import_without_ids};
+use crate::owners::namesakes::{answer_first_question, import_without_ids};
 use crate::stories;
 use crate::support::owner::Browser;
 use crate::support::server::{Answer, Person, Server};
@@ -27,7 +27,7 @@ fn announce<'s>(server: &'s Server, verdict: Option<&str>) -> Announced<'s> {
     let version = import_without_ids(&chair, &community, ROLL);
     if let Some(verdict) = verdict {
         let path = format!("/api/v1/communities/{community}");
-        answer_first(&chair, &path, json!({ "verdict": verdict })).ok(200);
+        answer_first_question(&chair, &path, json!({ "verdict": verdict })).ok(200);
     }
     Announced::of(server, chair, community, &version, 0, &json!([matter("是否续聘物业")]), &[])
 }
@@ -181,7 +181,9 @@ fn a_tenant_can_neither_sign_in_nor_join_a_recorded_vote(server: &Server) {
     chair.post(&format!("{list}/lines"), &line).problem(409, "owner_unknown");
 }
 
-fn a_witness_sees_the_full_name_only_after_entering_the_voters_confirmation_digits(server: &Server) {
+fn a_witness_sees_the_full_name_only_after_entering_the_voters_confirmation_digits(
+    server: &Server,
+) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     let voter = &open.voters[0];

@@ -15,7 +15,7 @@ use crate::support::election::{Election, Nominee, form, id_number};
 use crate::support::server::Server;
 use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::casting::world::{Open, rng};
-use staff::list_texts;
+use staff::field_values;
 
 const ROLL: &str = include_str!("nominees.csv");
 const QIAN_ID: &str = "990104196102021011";
@@ -46,10 +46,10 @@ fn assert_mentions(value: &Value, name: &str) {
 fn assert_task_replaces_notice(election: &Election<'_>, kind: &str) {
     let tasks = read_list(&election.chair, &election.community);
     assert_eq!(find_task(&tasks, kind)["urgency"], "blocking", "{tasks}");
-    assert!(!asks_for_notice(&tasks), "{tasks}");
+    assert!(!has_candidates_notice_task(&tasks), "{tasks}");
 }
 
-fn asks_for_notice(list: &Value) -> bool {
+fn has_candidates_notice_task(list: &Value) -> bool {
     list["tasks"].as_array().unwrap().iter().any(|task| task["subject"] == "candidates")
 }
 
@@ -173,7 +173,7 @@ fn the_published_list_marks_a_death_and_a_withdrawal_immediately(server: &Server
     election.publish().ok(200);
     assert_eq!(election.names(), ["钱春兰"]);
     assert_eq!(election.candidates().ok(200)["dropped"], json!([]));
-    assert!(asks_for_notice(&read_list(&election.chair, &election.community)));
+    assert!(has_candidates_notice_task(&read_list(&election.chair, &election.community)));
 }
 
 fn the_nominee_or_a_reviewer_can_undo_a_false_report_of_death(server: &Server) {
@@ -204,7 +204,7 @@ fn a_candidate_who_was_struck_off_is_not_carried_into_a_new_poll(server: &Server
     let created =
         election.chair.request("POST", &format!("{}/begin-again", election.path())).send();
     let path = format!("{}/nominations?names=true", created.header("location").unwrap());
-    assert_eq!(list_texts(&election.chair.get(&path).ok(200)["items"], "name"), ["钱春兰"]);
+    assert_eq!(field_values(&election.chair.get(&path).ok(200)["items"], "name"), ["钱春兰"]);
 }
 
 /// Seven of the nine owners vote for all five candidates.

@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::assert_mentions;
 use super::model::{Model, NAMESAKES, Person, PersonId};
-use super::staff::list_texts;
+use super::staff::field_values;
 use crate::support::election::{Election, Nominee};
 use crate::support::server::{Answer, Server};
 
@@ -130,7 +130,7 @@ impl<'s> Run<'s> {
     /// Every nominee who has sold must be flagged. A current owner may be flagged only if they have
     /// no ID number, and the chair must then be able to match them to the roll.
     fn check_doubts(&self) {
-        let doubted = list_texts(&self.election.proposal()["doubts"], "nomination");
+        let doubted = field_values(&self.election.proposal()["doubts"], "nomination");
         for (&person, nominee) in &self.nominees {
             let Person { name, id_number } = &self.model.people[person];
             if !self.model.may_stand(person) {
@@ -234,7 +234,7 @@ fn check_result(election: Election<'_>, frozen: &Model, participants: &BTreeSet<
     let mut open = election.open_voting();
     let teller = open.poll.appoints("teller");
     let printed = open.poll.chair.post(&format!("{}/slips/print", open.poll.path), &json!({}));
-    let addresses = list_texts(&printed.ok(200)["slips"], "room");
+    let addresses = field_values(&printed.ok(200)["slips"], "room");
     for ((address, voter), seed) in addresses.iter().zip(&open.voters).zip(1..) {
         if participants.contains(&frozen.owner_of(address.strip_prefix("6-2-").unwrap())) {
             open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, seed), None).ok(201);

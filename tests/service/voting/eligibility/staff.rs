@@ -16,7 +16,7 @@ fn address(room: &str) -> Value {
 }
 
 /// Returns one text field of each object in an array.
-pub(super) fn list_texts(items: &Value, field: &str) -> Vec<String> {
+pub(super) fn field_values(items: &Value, field: &str) -> Vec<String> {
     items.as_array().unwrap().iter().map(|item| item[field].as_str().unwrap().to_owned()).collect()
 }
 
@@ -49,7 +49,7 @@ impl<'s> Election<'s> {
         claims::submit(self.server, &self.community, &claim);
 
         let path = self.community_path("claims");
-        let id = list_texts(&self.chair.get(&path).ok(200)["items"], "id").pop().unwrap();
+        let id = field_values(&self.chair.get(&path).ok(200)["items"], "id").pop().unwrap();
         let details = self.chair.request("POST", &format!("{path}/{id}/look")).send();
         let body = json!({
             "base": details.ok(200)["base"],
@@ -120,7 +120,7 @@ impl<'s> Election<'s> {
         let proposal = self.proposal();
         let groups = proposal["groups"].as_array().unwrap().iter();
         let order: Vec<String> =
-            groups.flat_map(|group| list_texts(&group["members"], "number")).collect();
+            groups.flat_map(|group| field_values(&group["members"], "number")).collect();
         let body = json!({ "rule": "strokes", "order": order, "reason": "笔画相同的，按报名先后" });
         self.step("publish-candidates", &body)
     }

@@ -133,7 +133,7 @@ fn announce_revote<'s>(
 }
 
 /// Runs the tie-break poll with the same voters, and checks that the winner takes the seat.
-pub(super) fn vote_again<'s>(
+pub(super) fn run_tie_break_poll<'s>(
     server: &'s Server,
     before: &Announced<'s>,
     version: &Value,

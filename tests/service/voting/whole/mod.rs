@@ -20,7 +20,7 @@ use crate::support::pictures::PAPER;
 use crate::support::server::Server;
 use crate::upkeep::rehearsal::assert_fully_erased;
 use crate::voting::casting::world::Open;
-use crate::voting::counting::falsified;
+use crate::voting::counting::falsify_share;
 use crate::voting::opening::{TRUSTEES, later};
 use estate::{Estate, LANDLORD, OWNERS, Owner, UNSOLD, area};
 use papers::Desk;
@@ -86,7 +86,8 @@ fn decrypt_with_faulty_trustee(open: &mut Open<'_>) {
     let what = open.to_decrypt(RecordStage::Signed);
     let closing = what.closing.clone().unwrap();
     let share = open.trustees[2].compute_share(&what, &closing);
-    let refused = open.trustees[2].gives(server, &falsified(&share)).problem(422, "field_invalid");
+    let refused =
+        open.trustees[2].gives(server, &falsify_share(&share)).problem(422, "field_invalid");
     assert!(refused["errors"][0]["detail"].as_str().unwrap().contains(TRUSTEES[2]), "{refused}");
     open.trustees[2].gives(server, &share).ok(200);
     assert_eq!(open.count()["stage"], "decrypting", "one is not enough");
@@ -300,7 +301,7 @@ fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
     }
 
     // The rules require a second vote between the tied candidates.
-    again::vote_again(server, &voting.open.poll, &version, &took_part);
+    again::run_tie_break_poll(server, &voting.open.poll, &version, &took_part);
 
     // The elected committee convenes future polls.
     let chair = server.sign_in(&voting.open.poll.chair.login, crate::support::server::PASSWORD);

@@ -26,7 +26,7 @@ const OWNERS: [Owner; 6] = [
 const IN_FAVOUR: Choice<'static> = Choice { elects: &[], favours: true };
 const DAY: i64 = 24 * 3600;
 
-fn people_in(turnout: &Value) -> [&Value; 2] {
+fn voter_counts(turnout: &Value) -> [&Value; 2] {
     ["took_part", "entitled"].map(|who| &turnout["turnout"][who]["people"])
 }
 
@@ -55,7 +55,7 @@ fn run_extended_poll(server: &Server, before: [usize; 2], device: usize, paper: 
     let end = i64::try_from(voting.open.opening.closing.at).unwrap() / 1000;
     advance_to(server, &mut voting, &mut desk, end - 3600);
     let turnout = server.get(&voting.open.path("turnout")).ok(200);
-    assert_eq!(people_in(&turnout), [&json!(2), &json!(6)], "{turnout}");
+    assert_eq!(voter_counts(&turnout), [&json!(2), &json!(6)], "{turnout}");
     let is_advised = |voting: &Voting<'_>| {
         list_kinds(&read_list(&voting.open.poll.chair, &voting.open.poll.community))
             .contains(&"extend_voting")

@@ -10,7 +10,8 @@ use crate::support::election::codes;
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for_some;
 use crate::voting::casting::remote::{
-    asks, came, release_credential, sends, serial_in, start_released_session,
+    asks, extract_serial, received_messages, release_credential, send_sms_slip,
+    start_released_session,
 };
 use crate::voting::casting::world::{Open, Voter, rng};
 
@@ -175,10 +176,11 @@ impl<'s> Voting<'s> {
     ) -> String {
         let server = self.open.server;
         let phone = owner.phone;
-        let slips = |instance: &Server| came(instance, phone, "slip_sent");
+        let slips = |instance: &Server| received_messages(instance, phone, "slip_sent");
         let before = [server, beside].map(|instance| slips(instance).len());
-        sends(&self.open.poll.chair, &self.open.poll.path, self.voter(owner).number).ok(202);
-        let serial = serial_in(&wait_for_message([server, beside], before, slips));
+        send_sms_slip(&self.open.poll.chair, &self.open.poll.path, self.voter(owner).number)
+            .ok(202);
+        let serial = extract_serial(&wait_for_message([server, beside], before, slips));
 
         let before = [server, beside].map(|instance| codes(instance, phone).len());
         let sent = asks(beside, &serial).ok(201);
