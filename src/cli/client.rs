@@ -173,12 +173,12 @@ impl Client {
         if field("code").is_empty() {
             return Err(self.transport_error(status.as_str()));
         }
-        Err(Refused { code: field("code").to_owned(), text: explain(&problem, self.lang) })
+        Err(Refused { code: field("code").to_owned(), text: describe_problem(&problem, self.lang) })
     }
 }
 
 /// Joins a problem's title and details, because the title alone can be vague.
-fn explain(problem: &Value, lang: Language) -> String {
+fn describe_problem(problem: &Value, lang: Language) -> String {
     let fields = problem.get("errors").and_then(Value::as_array).into_iter().flatten();
     let causes = std::iter::once(problem).chain(fields).filter_map(|part| part.get("detail"));
     let messages: Vec<&str> = problem
@@ -204,7 +204,7 @@ mod tests {
             "errors": [{ "detail": "area: too large" }, { "pointer": "/a" }]
         });
         assert_eq!(
-            explain(&problem, Language::English),
+            describe_problem(&problem, Language::English),
             "Not every field is right; area: too large"
         );
     }

@@ -136,7 +136,7 @@ pub(crate) fn wrap_prose(text: &str) -> String {
 pub(crate) fn wrap(text: &str, columns: usize) -> Vec<String> {
     let mut lines = Vec::new();
     let mut line = String::new();
-    for (spaced, unit) in units(text) {
+    for (spaced, unit) in split_for_wrapping(text) {
         let gap = usize::from(spaced && !line.is_empty());
         if !line.is_empty()
             && width(&line).saturating_add(gap).saturating_add(width(&unit)) > columns
@@ -161,7 +161,7 @@ pub(crate) fn wrap(text: &str, columns: usize) -> Vec<String> {
 }
 
 /// Splits text into unbreakable units, each with a flag that says whether a space precedes it.
-fn units(text: &str) -> Vec<(bool, String)> {
+fn split_for_wrapping(text: &str) -> Vec<(bool, String)> {
     let mut units: Vec<(bool, String)> = Vec::new();
     let mut before = ' ';
     for character in text.chars() {

@@ -82,7 +82,7 @@ impl<'p> NewVault<'p> {
 pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result<(), Unusable> {
     ensure_absent(path, lang)?;
     let to_error = |error: io::Error| cannot_write(path, &error, lang);
-    let mut file = temporary(path).map_err(to_error)?;
+    let mut file = create_temp_file(path).map_err(to_error)?;
     file.write_all(bytes).and_then(|()| file.as_file().sync_all()).map_err(to_error)?;
     file.persist_noclobber(path)
         .map_err(|error| error.error)
@@ -91,8 +91,8 @@ pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result
 }
 
 /// Creates a temporary file next to `path`. `tempfile` restricts it to its owner by default.
-fn temporary(path: &Path) -> io::Result<NamedTempFile> {
-    tempfile::Builder::new().prefix(".yepiao-").tempfile_in(folder(path))
+fn create_temp_file(path: &Path) -> io::Result<NamedTempFile> {
+    tempfile::Builder::new().prefix(".yepiao-").tempfile_in(parent_folder(path))
 }
 
 /// An open encrypted file, held under an exclusive lock.
@@ -211,7 +211,7 @@ fn write_encrypted(
         encrypted.ok_or_else(|| Unusable(lang.pick("不能加密", "cannot encrypt").into()))?;
 
     let to_error = |error: io::Error| cannot_write(path, &error, lang);
-    let mut file = temporary(path).map_err(to_error)?;
+    let mut file = create_temp_file(path).map_err(to_error)?;
     file.write_all(&encrypted).and_then(|()| file.as_file().sync_all()).map_err(to_error)?;
 
     let read_back =
@@ -303,7 +303,7 @@ fn same_file(_path: &Path, _file: &File) -> bool {
     true
 }
 
-fn folder(path: &Path) -> PathBuf {
+fn parent_folder(path: &Path) -> PathBuf {
     path.parent()
         .filter(|folder| !folder.as_os_str().is_empty())
         .unwrap_or(Path::new("."))
@@ -313,7 +313,7 @@ fn folder(path: &Path) -> PathBuf {
 /// Syncs the parent folder, which makes a rename durable.
 #[cfg(unix)]
 pub(super) fn sync_folder(path: &Path) -> io::Result<()> {
-    File::open(folder(path))?.sync_all()
+    File::open(parent_folder(path))?.sync_all()
 }
 
 /// Other platforms cannot open folders, so this relies on the file system's journal.

@@ -147,7 +147,7 @@ impl Finding {
                 let [zh, en] = summarise_names(&quote_all(titles), "个事项");
                 [
                     format!("{zh}的全文里还留着范本的提示"),
-                    format!("These items still contain the template's hint: {en}"),
+                    format!("These items still contain the template's placeholder text: {en}"),
                 ]
             }
             Self::NoticeUnwritten(_) => [
@@ -159,7 +159,8 @@ impl Finding {
                 let [_, en] = summarise_names(&quote_all(places), "");
                 [
                     format!("《{notice}》还缺张贴照片：{zh}"),
-                    format!("A notice ({notice_en}) still needs photos from these places: {en}"),
+                    format!("A notice ({notice_en}) still needs photos from these posting locations: \
+                         {en}"),
                 ]
             }
             Self::PeriodsOverlap { kind: Kind::Meeting, last_day, .. } => [
@@ -257,7 +258,8 @@ impl Finding {
             Self::NamedVotes(source) => [
                 format!("本地要求实名投票（{source}），街道可能不认可保密的选票"),
                 format!(
-                    "Local rules require votes by name ({source}), so the subdistrict office may reject secret ballots"
+                    "Local rules require ballots that show the voter's name ({source}), so the \
+                     subdistrict office may reject secret ballots"
                 ),
             ],
             Self::Undelivered(count) => [
@@ -280,7 +282,8 @@ impl Finding {
             .map(str::to_owned),
             Self::OfficersMissing => [
                 "还没有上传写明主任、副主任的委员名单",
-                "The list of committee members, naming the director and the deputy, has not been uploaded",
+                "The list of committee members, naming the chair and deputy chair, has not been \
+                 uploaded",
             ]
             .map(str::to_owned),
         }
@@ -299,7 +302,7 @@ impl Finding {
             ],
             Self::NoticeUnwritten(_) | Self::NoticeUnposted(..) => [
                 "每个位置都有照片，才能证明公告贴过",
-                "Take a photo at each place, as proof that the notice was posted",
+                "Take a photo at each location, as proof that the notice was posted",
             ],
             Self::PeriodsOverlap { can_be_mended: true, .. } => [
                 "请负责人在“进度”里决定：等期满再开始，写明理由照常开始，或者取消后重新公告",
@@ -307,7 +310,7 @@ impl Finding {
             ],
             Self::PeriodsOverlap { .. } => [
                 "请在会议记录里写明原因，备案时向街道说明",
-                "Say why in the minutes, and explain it to the office",
+                "Record the reason in the minutes, and explain it to the subdistrict office",
             ],
             Self::NominationRuns(_) => [
                 "现在公布候选人，别的业主就不能再报名",
@@ -320,16 +323,21 @@ impl Finding {
             Self::Candidates(_) => return None,
             Self::SeatsChanged(_) => [
                 "请改回去，或者打开那份通知，写更正公告",
-                "Change the number back, or open that notice and write a correction",
+                "Change the number of seats back, or open the call for candidates and publish a \
+                 correction",
             ],
             Self::PostingTight(_) => [
                 "晚了，投票就不能按时开始。来得及贴好的，可以照这个日期；来不及的，请把开始日期往后推",
-                "Otherwise voting cannot start on time. If you cannot post it by then, choose a later start date",
+                "Otherwise voting cannot start on time. If you cannot post the notice by then, \
+                 choose a later start date",
             ],
             Self::VotingShort(_) => {
                 return Some([
                     format!("建议至少 {MIN_VOTING_DAYS} 天，留出第二次上门的时间"),
-                    format!("Allow at least {MIN_VOTING_DAYS} days, for a second round of visits"),
+                    format!(
+                        "Allow at least {MIN_VOTING_DAYS} days, so that staff can visit each home \
+                         twice"
+                    ),
                 ]);
             }
             Self::SameTitle => [
@@ -357,15 +365,19 @@ impl Finding {
             }
             Self::NoHttps => [
                 "资格码由本系统制作的，不受影响。要请独立的制作方，先让系统管理员换好网址，再锁定名册",
-                "This service can still make them. To use an authority, ask the operator for an https address before you lock the voters",
+                "This service can still generate the QR codes. To use an independent credential \
+                 authority, ask the operator for an https address before you lock the voters",
             ],
             Self::SmsSignature => [
                 "请今天就告诉系统管理员。报备要 5 到 10 个工作日，投票开始的日期请留出这段时间",
-                "Tell the operator today. Registration takes 5 to 10 working days, so leave that much time before voting starts",
+                "Tell the operator today. Registering to send SMS takes 5 to 10 working days, so \
+                 leave that much time before voting starts",
             ],
             Self::OfficialPlatform(_) => [
                 "请先问街道。不能用手机投票的，在公示名册以前到“全部规则”把“投票方式”改为“电子投票只在官方平台”，再点“存为本小区的规则”",
-                "Ask the subdistrict office first. If phone votes are not allowed, choose the official platform under “All rules” before you publish the roll, and save that for the community",
+                "Ask the subdistrict office first. If phone votes are not allowed, choose the \
+                 official platform under “All rules” before you publish the roll, and save that \
+                 as the community's default",
             ],
             Self::NamedVotes(_) => [
                 "本系统记下谁投了票，不记谁选了什么。请先问街道这样算不算实名；不算的，选举以外的事项可以改用记名表决",
@@ -373,11 +385,13 @@ impl Finding {
             ],
             Self::NamesakesUnanswered(_) => [
                 "一个人有几套房也只算一人，多算了可能使表决结果出错。请到名册的“同名业主”里核对",
-                "An owner of several flats counts as one person, so the result could be wrong. Check them under Namesakes on the roll",
+                "An owner of several flats counts as one person, so the result could be wrong. \
+                 Check these names under Namesakes on the roll",
             ],
             Self::FewVoters(_) => [
                 "各户面积不同，人越少越容易推算，加密也防不住。请事先告诉业主，不要承诺保密",
-                "Flats differ in area, and encryption cannot prevent this. Tell the owners beforehand, and do not promise secrecy",
+                "Flats can be identified by their area, even though ballots are encrypted. Tell \
+                 the owners beforehand, and do not promise secrecy",
             ],
             Self::Undelivered(_) => [
                 "送到的请在计票完成以前登记，以后不能再补；送不到的，只有在投票截止以前才能公告送达",
@@ -385,16 +399,19 @@ impl Finding {
             ],
             Self::Unreached(_) => [
                 "计票以后不能再补登。有签收存根的请留好，备案时向街道说明",
-                "Deliveries cannot be recorded after the count. Keep the signed stubs, and explain it to the office",
+                "Deliveries cannot be recorded after the count. Keep the signed stubs, and \
+                 explain the missing records to the subdistrict office",
             ],
             Self::SingleTrustee | Self::NoSpareTrustee => [
                 "建议重新指定三位，其中两位到场就能开票；全部锁定以后不能再换",
-                "Name three trustees, any two of whom can open the count. They cannot be changed after “Lock the setup”",
+                "Appoint three trustees, any two of whom can decrypt the totals. They cannot be \
+                 changed after “Lock the setup”",
             ],
             // The first meeting has its own task, which gives its date.
             Self::OfficersMissing => [
                 "请当选的委员开首次会议；再到“备案”打印“当选名单”，分工空着的请手填，签字后上传",
-                "The new members choose a director and a deputy at their first meeting. Write that on the list under “Filing”, and upload a signed copy",
+                "The new members choose a chair and a deputy chair at their first meeting. Mark \
+                 both on the list under “Filing”, and upload a signed copy",
             ],
         };
         Some(advice.map(str::to_owned))

@@ -63,7 +63,7 @@ pub fn clean_document(text: &str) -> String {
         .to_owned()
 }
 
-/// Like [`clean_text`], in one line.
+/// Like [`clean_text`], but returns a single line.
 #[cfg(feature = "service")]
 pub fn clean_line(text: &str) -> String {
     clean_text(text).replace('\n', " ")

@@ -23,7 +23,10 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(election_argument(lang))
         .arg(file(
             "hints",
-            lang.pick("同时检查这些提示是否可用", "also check that these hints are usable"),
+            lang.pick(
+                "同时检查这些提示是否可用",
+                "also check that the verification hints in this file are usable",
+            ),
         ))
         .arg(
             Arg::new("ballot")

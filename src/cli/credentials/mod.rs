@@ -112,12 +112,12 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     match matches.subcommand() {
         Some(("generate", matches)) => generate(matches, lang),
-        Some(("slips", matches)) => slips(matches, lang),
+        Some(("slips", matches)) => export_slips(matches, lang),
         _ => Ok(Exit::Good),
     }
 }
 
-fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
+fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
     matches
         .get_one::<PathBuf>(name)
         .map(PathBuf::as_path)
@@ -210,8 +210,8 @@ fn confirm_against_notice(
 }
 
 fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let list = required(matches, "voters")?;
-    let folder = required(matches, "out")?;
+    let list = required_path(matches, "voters")?;
+    let folder = required_path(matches, "out")?;
     let bytes = as_utf8(vault::read_small(list, MAX_VOTERS_BYTES, lang)?);
     let voters = Voters::parse(bytes.trim_ascii())
         .map_err(|fault| Unusable(format!("{}: {}", shown(list), fault.say(lang))))?;
@@ -276,9 +276,9 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     Ok(Exit::Good)
 }
 
-fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let private = required(matches, "private")?;
-    let out = required(matches, "out")?;
+fn export_slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+    let private = required_path(matches, "private")?;
+    let out = required_path(matches, "out")?;
     vault::ensure_absent(out, lang)?;
 
     let passphrase = passphrase::ask(matches, private, lang)?;

@@ -146,7 +146,7 @@ pub(super) fn decrypt(
 
     stage.report_event(
         "两位保管人各自核对公开的档案，签名后提交解密份额",
-        "two trustees each check the public record, sign it and submit their decryption shares",
+        "two trustees each check the public record, sign it and submit their partial decryptions",
     )
 }
 

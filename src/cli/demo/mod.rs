@@ -87,7 +87,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .help(
                     lang.pick(
                         "演示的文件夹：新的、空的，或上次的演示",
-                        "the demo's folder: new, empty, or an earlier demo's"
+                        "a new or empty folder, or an existing demo folder"
                     )
                 ),
         )
@@ -419,15 +419,15 @@ impl Demo {
     /// Tries a job twice, because a visitor's action can interfere with it. Each attempt uses a
     /// different language, which gives the error message in both.
     fn try_twice(&mut self, job: Job) -> Option<JobFailure> {
-        let Unusable(zh) = self.work(job, Language::Chinese).err()?;
+        let Unusable(zh) = self.run_job(job, Language::Chinese).err()?;
         if self.is_interrupted() {
             return None;
         }
-        let Unusable(en) = self.work(job, Language::English).err()?;
+        let Unusable(en) = self.run_job(job, Language::English).err()?;
         Some(JobFailure { zh, en })
     }
 
-    fn work(&mut self, job: Job, lang: Language) -> Result<(), Unusable> {
+    fn run_job(&mut self, job: Job, lang: Language) -> Result<(), Unusable> {
         let client = self.client(lang);
         let stage = self.stage(&client, lang, false);
         match job {

@@ -122,7 +122,7 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
 }
 
 /// Maps each voter's number to their area in 0.01 m².
-fn areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
+fn fetch_areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
     let chair = stage.chair()?;
     let versions = format!("{}/roll/versions", stage.community);
     let (poll, _) = stage.fetch_poll()?;
@@ -141,7 +141,7 @@ fn areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
 /// interrupted count can be resumed.
 fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, Unusable> {
     let election = voting::election(stage)?;
-    let areas = areas(stage)?;
+    let areas = fetch_areas(stage)?;
     let questions = &election.parameters().questions;
     let mandates = stage.chair()?.all(&stage.path("mandates"))?;
 

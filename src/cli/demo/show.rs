@@ -14,7 +14,7 @@ use crate::cli::terminal::{pad, printable, shown, wrap_hanging, wrap_prose};
 
 /// The introduction. `origin` is given if the demo will keep running.
 pub(super) fn introduction(origin: Option<&str>, lang: Language) -> String {
-    let address = origin.map(|origin| address(origin, lang) + "\n").unwrap_or_default();
+    let address = origin.map(|origin| format_address(origin, lang) + "\n").unwrap_or_default();
     let what = wrap_prose(lang.pick(
         "业票演示：湖光示范小区第一次业主大会会议\n\
          这是演示。小区和人都是虚构的；所有密钥和投票资格码都由这一个程序生成，没有秘密，不能用于真实的表决。\n\n",
@@ -26,7 +26,7 @@ pub(super) fn introduction(origin: Option<&str>, lang: Language) -> String {
 }
 
 /// Formats the URL of the demo's front page.
-fn address(origin: &str, lang: Language) -> String {
+fn format_address(origin: &str, lang: Language) -> String {
     format!("{}{origin}/\n", lang.pick("在浏览器里打开：", "Open in a browser: "))
 }
 
@@ -39,10 +39,10 @@ pub(super) fn all(
     lang: Language,
 ) -> Result<String, Refused> {
     let mut text = String::from("\n");
-    let _ = writeln!(text, "{}", turnout(client, &state.poll, lang)?);
-    text.push_str(&addresses(origin, &state.poll, lang));
+    let _ = writeln!(text, "{}", describe_turnout(client, &state.poll, lang)?);
+    text.push_str(&list_urls(origin, &state.poll, lang));
     text.push_str(&missing_pages(client, lang));
-    text.push_str(&accounts(&state.password, lang));
+    text.push_str(&list_accounts(&state.password, lang));
     if state.reached == DemoPhase::Open {
         text.push_str(&voting_instructions(&state.slip, folder, lang));
         text.push_str(&counting_instructions(folder, lang));
@@ -54,7 +54,7 @@ pub(super) fn all(
 /// One screen for a person at a terminal. The front page has everything else.
 pub(super) fn summary(client: &Client, address: &Address, state: &State, lang: Language) -> String {
     let origin = &address.origin;
-    let program = program();
+    let program = program_name();
     let mut text = wrap_prose(lang.pick(
         "业票演示准备好了。人都是虚构的，没有秘密，不能用于真实的表决。\n\n",
         "The Yepiao demo is ready. Nothing in it is secret or counts as a real vote.\n\n",
@@ -107,7 +107,7 @@ fn counting_instructions(folder: &Folder, lang: Language) -> String {
         "不用浏览器看结果：停下演示，再运行",
         "To get the result without a browser, stop the demo and run",
     );
-    let program = program();
+    let program = program_name();
     let data = shown(folder.path());
     let record = display_path(folder, "record.zip");
     format!(
@@ -122,7 +122,7 @@ pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> 
         text.push_str(&wrap_hanging("  ", &printable(sentence, 1000)));
     }
 
-    let program = program();
+    let program = program_name();
     let data = shown(folder.path());
     let record = display_path(folder, "record.zip");
     let _ = match lang {
@@ -141,7 +141,7 @@ pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> 
 }
 
 /// Formats an area given in 0.01 m², as in `1,234.56`.
-fn area(centi: u64) -> String {
+fn format_area(centi: u64) -> String {
     let whole: String = centi.div_euclid(100).to_string();
     let mut grouped = String::new();
     for (at, digit) in whole.chars().enumerate() {
@@ -154,13 +154,13 @@ fn area(centi: u64) -> String {
 }
 
 /// Formats a percentage, rounded down, as in `65.1%`.
-fn share(part: u64, of: u64) -> String {
+fn format_percentage(part: u64, of: u64) -> String {
     let tenths = part.saturating_mul(1000).checked_div(of).unwrap_or(0);
     format!("{}.{}%", tenths.div_euclid(10), tenths.rem_euclid(10))
 }
 
 /// Describes the turnout so far.
-fn turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refused> {
+fn describe_turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refused> {
     let seen: Value =
         serde_json::from_str(&client.get(&format!("api/v1/public/polls/{poll}/turnout"))?)
             .unwrap_or_default();
@@ -173,28 +173,28 @@ fn turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refuse
     let all = number("entitled", "people");
     let took = number("took_part", "area");
     let whole = number("entitled", "area");
-    let by_people = share(people, all);
-    let by_area = share(took, whole);
+    let by_people = format_percentage(people, all);
+    let by_area = format_percentage(took, whole);
 
     Ok(match lang {
         Language::Chinese => {
             format!(
                 "已参加表决：{people} / {all} 人（{by_people}），{} / {} 平方米（{by_area}）\n",
-                area(took),
-                area(whole)
+                format_area(took),
+                format_area(whole)
             )
         }
         Language::English => {
             format!(
                 "Turnout: {people} of {all} voters ({by_people}), {} of {} m² ({by_area})\n",
-                area(took),
-                area(whole)
+                format_area(took),
+                format_area(whole)
             )
         }
     })
 }
 
-fn addresses(origin: &str, poll: &str, lang: Language) -> String {
+fn list_urls(origin: &str, poll: &str, lang: Language) -> String {
     let lines = [
         (lang.pick("公开页", "public page"), format!("{origin}/p/{poll}")),
         (lang.pick("核验页", "verifier"), format!("{origin}/verify")),
@@ -208,7 +208,7 @@ fn addresses(origin: &str, poll: &str, lang: Language) -> String {
     text
 }
 
-fn accounts(password: &str, lang: Language) -> String {
+fn list_accounts(password: &str, lang: Language) -> String {
     let head = lang.pick("账号（密码都是", "Accounts (all with the password");
     let mut text = format!("{head} {password}{}\n", lang.pick("）", ")"));
     for office in STAFF.iter().chain([&NEIGHBOUR, &DEPUTY]) {
@@ -226,7 +226,7 @@ fn accounts(password: &str, lang: Language) -> String {
 }
 
 /// The path used to start this binary, for use in example commands.
-fn program() -> String {
+fn program_name() -> String {
     let here = std::env::current_dir().unwrap_or_default();
     let own = std::env::current_exe().unwrap_or_default();
     own.strip_prefix(&here).map_or_else(|_| "yepiao".into(), shown)
@@ -253,14 +253,14 @@ fn voting_instructions(slip: &Slip, folder: &Folder, lang: Language) -> String {
             writeln!(
                 text,
                 "\n  {link}\n\n在浏览器里打开，或者在另一个终端里：\n\n  {} vote '{link}'\n",
-                program()
+                program_name()
             )
         }
         Language::English => {
             writeln!(
                 text,
                 "\n  {link}\n\nOpen the link in a browser, or vote from another terminal:\n\n  {} vote '{link}'\n",
-                program()
+                program_name()
             )
         }
     };
@@ -283,7 +283,7 @@ fn ending(origin: &str, lang: Language) -> String {
         "  curl -H 'Content-Type: application/json' -d '{{\"seconds\":86400}}' \\\n    {origin}/api/test-clock\n"
     );
     let head = lang.pick("时钟往前拨一天", "To move the demo's clock forward by a day");
-    format!("{head}\n{day}\n{}{}\n", address(origin, lang), how_to_stop(lang))
+    format!("{head}\n{day}\n{}{}\n", format_address(origin, lang), how_to_stop(lang))
 }
 
 const fn how_to_stop(lang: Language) -> &'static str {
@@ -300,9 +300,12 @@ mod tests {
     #[test]
     fn numbers_are_formatted_for_display() {
         assert_eq!(
-            (area(6_398_824), area(100), area(12_345)),
+            (format_area(6_398_824), format_area(100), format_area(12_345)),
             ("63,988.24".into(), "1.00".into(), "123.45".into())
         );
-        assert_eq!((share(470, 721), share(1, 0)), ("65.1%".into(), "0.0%".into()));
+        assert_eq!(
+            (format_percentage(470, 721), format_percentage(1, 0)),
+            ("65.1%".into(), "0.0%".into())
+        );
     }
 }

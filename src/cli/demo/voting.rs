@@ -89,7 +89,7 @@ pub(super) fn election(stage: &Stage<'_>) -> Result<Election, Unusable> {
 }
 
 /// Returns a random number from 0 to 99.
-fn percent(rng: &mut ChaCha20Rng) -> u32 {
+fn random_percent(rng: &mut ChaCha20Rng) -> u32 {
     rng.next_u32().rem_euclid(100)
 }
 
@@ -98,10 +98,10 @@ pub(super) fn choice(questions: &[Question], rng: &mut ChaCha20Rng) -> Vec<Selec
     let mut matters = OPINIONS.iter();
     let choose = |question: &Question| {
         if question.allows_blank() {
-            return candidates(question, rng);
+            return choose_candidates(question, rng);
         }
         let [agree, against] = matters.next().copied().unwrap_or([50, 50]);
-        let drawn = percent(rng);
+        let drawn = random_percent(rng);
         let at = usize::from(drawn >= agree)
             .saturating_add(usize::from(drawn >= agree.saturating_add(against)));
         Selection::Answers((0..question.answers.len()).map(|answer| answer == at).collect())
@@ -109,11 +109,11 @@ pub(super) fn choice(questions: &[Question], rng: &mut ChaCha20Rng) -> Vec<Selec
     questions.iter().map(choose).collect()
 }
 
-fn candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
+fn choose_candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
     let mut marks: Vec<bool> = CANDIDATE_SUPPORT
         .iter()
         .take(question.answers.len())
-        .map(|wanted| percent(rng) < *wanted)
+        .map(|wanted| random_percent(rng) < *wanted)
         .collect();
     let most = usize::try_from(question.max).unwrap_or(usize::MAX);
 
@@ -128,7 +128,7 @@ fn candidates(question: &Question, rng: &mut ChaCha20Rng) -> Selection {
         }
     }
 
-    if percent(rng) < BLANK || !marks.contains(&true) {
+    if random_percent(rng) < BLANK || !marks.contains(&true) {
         Selection::Blank
     } else {
         Selection::Answers(marks)

@@ -9,7 +9,7 @@ use crate::cli::terminal::printable;
 
 /// Extracts the origin and poll ID from a public page URL or a ballot link. The fragment is secret,
 /// so it is dropped.
-fn address(text: &str) -> Option<(&str, &str)> {
+fn parse_poll_url(text: &str) -> Option<(&str, &str)> {
     let page = text.split(['#', '?']).next()?.trim_end_matches('/');
     let (origin, poll) = page.split_once("/p/").or_else(|| page.split_once("/v/"))?;
     (poll.len() == 22 && poll.bytes().all(|byte| byte.is_ascii_alphanumeric()))
@@ -29,7 +29,7 @@ pub(in crate::cli) fn proof(
 impl Inputs<'_> {
     /// Checks the receipt against the service behind `page`, the address of the poll's public page.
     pub(super) fn check_online(&self, page: &str) -> Result<Findings, Unusable> {
-        let (origin, poll) = address(page).ok_or_else(|| {
+        let (origin, poll) = parse_poll_url(page).ok_or_else(|| {
             self.unusable(
                 &printable(page.split('#').next().unwrap_or_default(), MAX_MESSAGE_CHARS),
                 "不是公开页的网址：https://网址/p/表决",
@@ -78,9 +78,9 @@ mod tests {
         let poll = "oX3JHbEwRLoXJh1oX3JHbE";
         for good in ["/p/", "/v/"] {
             let text = format!("https://vote.example.cn{good}{poll}");
-            assert_eq!(address(&text), Some(("https://vote.example.cn", poll)));
+            assert_eq!(parse_poll_url(&text), Some(("https://vote.example.cn", poll)));
             assert_eq!(
-                address(&format!("{text}/#secret.serial")),
+                parse_poll_url(&format!("{text}/#secret.serial")),
                 Some(("https://vote.example.cn", poll))
             );
         }
@@ -89,7 +89,7 @@ mod tests {
             "https://vote.example.cn/p/../secrets",
             "https://vote.example.cn/p/x#oX3JHbEwRLoXJh1oX3JHbE",
         ] {
-            assert_eq!(address(wrong), None, "{wrong}");
+            assert_eq!(parse_poll_url(wrong), None, "{wrong}");
         }
     }
 }

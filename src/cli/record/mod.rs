@@ -81,7 +81,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     }
 }
 
-fn path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
+fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
     matches
         .get_one::<PathBuf>(name)
         .map(PathBuf::as_path)
@@ -89,8 +89,8 @@ fn path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
 }
 
 fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let old = path(matches, "record")?;
-    let new = path(matches, "out")?;
+    let old = required_path(matches, "record")?;
+    let new = required_path(matches, "out")?;
     let unusable = |text: &str| Unusable(format!("{}: {text}", shown(old)));
     let (record, audited) = audited(old, lang)?;
     let request = audited.decryption.filter(|_| audited.report.stage < RecordStage::Counted);
@@ -103,8 +103,8 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
             ))
         })?;
 
-    let closing = signatures(matches, &request, lang)?;
-    let parts = parts(matches, &request, lang)?;
+    let closing = read_signatures(matches, &request, lang)?;
+    let parts = read_partial_decryptions(matches, &request, lang)?;
     if let Some(part) =
         parts.iter().find(|part| record.container().lists(&names::strong(part.owner)))
     {
@@ -149,7 +149,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
 }
 
 /// Merges the record's signatures with the new ones, keeping one per trustee.
-fn signatures(
+fn read_signatures(
     matches: &ArgMatches,
     request: &ToDecrypt,
     lang: Language,
@@ -172,7 +172,7 @@ fn signatures(
 }
 
 /// Reads and verifies the partial decryptions, and sorts them by trustee.
-fn parts(
+fn read_partial_decryptions(
     matches: &ArgMatches,
     request: &ToDecrypt,
     lang: Language,
@@ -224,7 +224,7 @@ fn write<R: Read + Seek + Send>(
         };
         let stream = || record.stream(name).ok_or_else(|| name.clone());
         let tip = match share {
-            Some(_) => Some(tip(stream()?).ok_or_else(|| name.clone())?),
+            Some(_) => Some(read_archive_tip(stream()?).ok_or_else(|| name.clone())?),
             None => None,
         };
 
@@ -267,7 +267,7 @@ impl From<yepiao_election::record::RecordError> for Failed {
 }
 
 /// Finds the end of an archive, where new events are appended.
-fn tip(archive: impl Read) -> Option<Tip> {
+fn read_archive_tip(archive: impl Read) -> Option<Tip> {
     let mut reader = Reader::new(archive);
     (&mut reader).for_each(drop);
     reader.tip()

@@ -69,7 +69,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .help(lang.pick(
                     "说明一个词的意思，例如 110=住宅、抵账=未售；'****=' 表示号码被遮住的也收进名册；可写多次",
                     "define a word used in the file, e.g. 110=住宅, 抵账=未售; '****=' accepts owners \
-                     with masked numbers (repeatable)",
+                     with masked ID numbers (repeatable)",
                 )),
         )
         .arg(Arg::new("rules").long("rules").value_name(lang.pick("规则", "PROFILE")).help(
@@ -131,8 +131,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         matches.get_many::<(String, Field)>("map").into_iter().flatten().cloned().collect();
     let words = matches.get_many::<WordMeaning>("word").into_iter().flatten().cloned().collect();
     let estate = Estate { words, has_parts: false };
-    let counting = rules(matches, lang)?;
-    let decisions = decisions(matches, lang)?;
+    let counting = load_rules(matches, lang)?;
+    let decisions = load_decisions(matches, lang)?;
     let today = today(lang)?;
 
     let bytes = zeroize::Zeroizing::new(files::read(path, lang)?);
@@ -174,7 +174,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     Ok(if preview.waiting.is_empty() { Exit::Good } else { Exit::Invalid })
 }
 
-fn rules(matches: &ArgMatches, lang: Language) -> Result<Counting, Unusable> {
+fn load_rules(matches: &ArgMatches, lang: Language) -> Result<Counting, Unusable> {
     let named = matches.get_one::<String>("rules").map_or("national", String::as_str);
     let built_in = find_place(named).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
     let rules = match built_in {
@@ -190,7 +190,7 @@ fn rules(matches: &ArgMatches, lang: Language) -> Result<Counting, Unusable> {
     Ok(Counting { parking_as_area: rules.rules().parking_as_area.value })
 }
 
-fn decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>, Unusable> {
+fn load_decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>, Unusable> {
     let Some(path) = matches.get_one::<PathBuf>("decisions") else { return Ok(Vec::new()) };
     // Omit the parser's message, which could quote an ID or phone number.
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {

@@ -21,13 +21,13 @@ const MAX_CELL_CHARS: usize = 60;
 
 pub(super) fn report(path: &Path, preview: &Preview, roll: &Roll, lang: Language) -> String {
     let page = Page { preview, roll, lang };
-    let mut text = page.facts(path);
-    text.push_str(&page.waiting());
-    text.push_str(&page.corrected());
-    text.push_str(&page.skipped());
-    text.push_str(&page.findings());
-    text.push_str(&page.notes());
-    text.push_str(&page.last_sentence());
+    let mut text = page.render_summary(path);
+    text.push_str(&page.render_rows_to_review());
+    text.push_str(&page.render_corrections());
+    text.push_str(&page.render_skipped_rows());
+    text.push_str(&page.render_findings());
+    text.push_str(&page.render_notes());
+    text.push_str(&page.render_conclusion());
     text
 }
 
@@ -43,7 +43,7 @@ pub(super) fn units_of(roll: &Roll, number: u32) -> Vec<String> {
     units.map(|unit| unit.address.to_string()).collect()
 }
 
-fn explain_wait(code: RowCode, topic: Option<Topic>, lang: Language) -> &'static str {
+fn explain_review_reason(code: RowCode, topic: Option<Topic>, lang: Language) -> &'static str {
     match topic {
         Some(Topic::Outdated) => lang.pick(
             "文件标着这一行已经不算数（注销、过户、迁出等）；请填现在的业主，是旧记录的就删去",
@@ -71,7 +71,7 @@ struct Page<'p> {
 }
 
 impl Page<'_> {
-    fn facts(&self, path: &Path) -> String {
+    fn render_summary(&self, path: &Path) -> String {
         let lang = self.lang;
         let mut text = wrap_hanging(lang.pick("文件：", "File: "), &shown(path));
         for layout in &self.preview.layouts {
@@ -131,7 +131,7 @@ impl Page<'_> {
         text
     }
 
-    fn place(&self, at: RowPosition) -> String {
+    fn format_position(&self, at: RowPosition) -> String {
         let sheet = self.preview.layouts.get(at.table).filter(|_| self.preview.layouts.len() > 1);
         let sheet = sheet
             .map(|layout| format!("“{}” ", printable(&layout.sheet, MAX_CELL_CHARS)))
@@ -144,7 +144,7 @@ impl Page<'_> {
 
     /// Lists the rows that need review, grouped by reason so that similar ones can be fixed
     /// together.
-    fn waiting(&self) -> String {
+    fn render_rows_to_review(&self) -> String {
         let mut by_code: BTreeMap<(RowCode, Option<Topic>), Vec<&Waiting>> = BTreeMap::new();
         for wait in &self.preview.waiting {
             by_code.entry((wait.code, self.preview.topic(wait))).or_default().push(wait);
@@ -162,7 +162,7 @@ impl Page<'_> {
         for ((code, topic), waiting) in by_code {
             text.push_str(&format!(
                 "\n{}",
-                wrap_hanging("● ", explain_wait(code, topic, self.lang))
+                wrap_hanging("● ", explain_review_reason(code, topic, self.lang))
             ));
             for wait in waiting {
                 // Rows with the same value need the same decision, so only the first is listed.
@@ -171,7 +171,7 @@ impl Page<'_> {
                     continue;
                 }
 
-                let mut line = self.place(wait.at);
+                let mut line = self.format_position(wait.at);
                 if !wait.found.trim().is_empty() {
                     line = format!(
                         "{line}{}{}",
@@ -186,7 +186,7 @@ impl Page<'_> {
                     });
                 }
                 let others: Vec<String> =
-                    wait.others.iter().take(EXAMPLES).map(|at| self.place(*at)).collect();
+                    wait.others.iter().take(EXAMPLES).map(|at| self.format_position(*at)).collect();
                 if !others.is_empty() {
                     line = format!("{line}{}", self.lang.pick("，另见", ", see also "));
                     line.push_str(&others.join("、"));
@@ -202,16 +202,16 @@ impl Page<'_> {
             );
             text.push_str(&format!("\n{}", wrap_hanging("● ", what)));
             for at in &self.preview.held {
-                text.push_str(&wrap_hanging("    ", &self.place(*at)));
+                text.push_str(&wrap_hanging("    ", &self.format_position(*at)));
             }
         }
         text
     }
 
-    fn skipped(&self) -> String {
+    fn render_skipped_rows(&self) -> String {
         let Some(first) = self.preview.skipped.first() else { return String::new() };
         let count = self.preview.skipped.len();
-        let first = self.place(*first);
+        let first = self.format_position(*first);
         let what = match self.lang {
             Language::Chinese => {
                 format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）")
@@ -223,7 +223,7 @@ impl Page<'_> {
         format!("\n{}", wrap_hanging("", &what))
     }
 
-    fn corrected(&self) -> String {
+    fn render_corrections(&self) -> String {
         let mut by_code: BTreeMap<Repair, Vec<&Correction>> = BTreeMap::new();
         for correction in &self.preview.corrected {
             by_code.entry(correction.code).or_default().push(correction);
@@ -245,7 +245,7 @@ impl Page<'_> {
                     "    ",
                     &format!(
                         "{}{}“{from}” → “{to}”",
-                        self.place(correction.at),
+                        self.format_position(correction.at),
                         self.lang.pick("：", ": ")
                     ),
                 ));
@@ -254,7 +254,7 @@ impl Page<'_> {
         text
     }
 
-    fn findings(&self) -> String {
+    fn render_findings(&self) -> String {
         let mut lines = Vec::new();
         for finding in self.roll.findings() {
             match (finding, self.lang) {
@@ -316,7 +316,7 @@ impl Page<'_> {
         text
     }
 
-    fn notes(&self) -> String {
+    fn render_notes(&self) -> String {
         let line = |note: &Note| {
             wrap_hanging(
                 if note.check { "! " } else { "  " },
@@ -337,7 +337,7 @@ impl Page<'_> {
         }
     }
 
-    fn last_sentence(&self) -> String {
+    fn render_conclusion(&self) -> String {
         let rows: std::collections::BTreeSet<RowPosition> =
             self.preview.waiting.iter().map(|wait| wait.at).collect();
         let waiting = rows.len();

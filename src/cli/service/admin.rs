@@ -28,7 +28,7 @@ pub(super) fn command(lang: Language) -> Command {
                 .help(lang.pick("成为什么角色", "the role to grant")),
         )
         .arg(Arg::new("community").long("community").value_name("ID").help(
-            lang.pick("哪个小区；operator 不需要", "the community, unless the role is operator"),
+            lang.pick("哪个小区；operator 不需要", "the community to join (omit for operators)"),
         ))
         .arg(
             Arg::new("first")
@@ -230,8 +230,8 @@ fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
     match set {
         TemplateSet::Fourth => lang.pick(
             "第 4 套：新报备用这一套。批准以后，服务加上 --sms-templates 4。带链接的那一条不批准，请改用 --sms-templates 4-no-link",
-            "Set 4: register these. Once they are approved, run the service with --sms-templates \
-             4. If the one with a link is rejected, use --sms-templates 4-no-link",
+            "Set 4: register these templates. Once they are approved, run the service with \
+             --sms-templates 4. If the one with a link is rejected, use --sms-templates 4-no-link",
         ),
         TemplateSet::FourthWithoutLink => lang.pick(
             "第 4 套，不带链接。批准以后，服务加上 --sms-templates 4-no-link",

@@ -20,7 +20,7 @@ pub(super) fn admin_command_arg(lang: Language) -> Arg {
         .hide_short_help(true)
         .help(lang.pick(
             "用本服务的设置运行 yepiao 的命令，例如 sudo yepiaoctl；只用于日志里的提示",
-            "how to run yepiao with this service's settings, e.g. sudo yepiaoctl; only shown in the log",
+            "the command that log messages tell the operator to run, e.g. sudo yepiaoctl",
         ))
 }
 

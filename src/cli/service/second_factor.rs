@@ -202,7 +202,7 @@ fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
 
     Ok(String::from(lang.pick(
         "手机号已更换。这个账号在所有电脑和手机上都已退出，请本人重新登录。",
-        "The number has been changed. The account is signed out everywhere, and its owner can \
-         sign in again.",
+        "The phone number has been changed. The account is signed out everywhere, and its owner \
+         can sign in again.",
     )))
 }

@@ -13,7 +13,8 @@ pub(super) fn url_arg(lang: Language) -> Arg {
         .value_name("URL")
         .help(lang.pick(
             "时间戳机构（RFC 3161）的网址；不填就不申请时间戳",
-            "the address of a time-stamp authority (RFC 3161); without it nothing is stamped",
+            "the address of a time-stamp authority (RFC 3161); without it no time stamps are \
+             requested",
         ))
 }
 

@@ -74,7 +74,7 @@ pub(super) fn roll(
             area: flat_area(&mut source.of("area", i)),
             area_basis: AreaBasis::Register,
             certificate: String::new(),
-            name: name(i),
+            name: generate_name(i),
             // This format cannot collide with a real ID number.
             identity: Some(Identity { kind: IdentityKind::Person, number: format!("模拟{i}") }),
             share: None,
@@ -87,9 +87,9 @@ pub(super) fn roll(
 }
 
 /// The agenda items.
-fn items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
+fn build_agenda_items(plan: &Plan, rules: &RuleSet) -> Vec<Item> {
     let candidate = |i: u32| Candidate {
-        name: format!("{} 号 {}", i.saturating_add(1), name(i)),
+        name: format!("{} 号 {}", i.saturating_add(1), generate_name(i)),
         building: format!("{} 栋", i.rem_euclid(5).saturating_add(1)),
         age_band: "50-59".to_owned(),
         political_status: None,
@@ -140,13 +140,13 @@ pub(super) fn package(plan: &Plan, rules: &RuleSet, roll: Digest) -> Package {
         community: "湖光示范小区".to_owned(),
         title: NAME.to_owned(),
         text: "模拟表决，不是真实的选举".to_owned(),
-        items: items(plan, rules),
+        items: build_agenda_items(plan, rules),
         rules: rules.digest(),
         roll,
     }
 }
 
-fn name(i: u32) -> String {
+fn generate_name(i: u32) -> String {
     let pick = |list: &[&'static str], step: u32| {
         let index = usize::try_from(i.wrapping_mul(step)).unwrap_or_default();
         list.get(index.checked_rem(list.len()).unwrap_or_default()).copied().unwrap_or_default()

@@ -72,7 +72,7 @@ pub(super) fn command(lang: Language) -> Command {
                 "candidates",
                 0..=99,
                 "候选人数；0 表示没有选举",
-                "candidates; 0 for no committee election",
+                "number of candidates; 0 for no election",
             )
             .default_value("9"),
         )

@@ -24,10 +24,14 @@ pub(super) fn make(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Failure>
     if let Some(list) = &plan.trustee_list {
         return Ok(TrusteeKeys { items: list.clone(), quorum: Vec::new() });
     }
-    if plan.threshold == plan.trustees { Ok(single(plan, source)) } else { joint(plan, source) }
+    if plan.threshold == plan.trustees {
+        Ok(generate_individual_keys(plan, source))
+    } else {
+        generate_joint_key(plan, source)
+    }
 }
 
-fn single(plan: &Plan, source: &Source) -> TrusteeKeys {
+fn generate_individual_keys(plan: &Plan, source: &Source) -> TrusteeKeys {
     let keys: Vec<SingleKey> =
         (0..plan.trustees).map(|i| SingleKey::random(&mut source.of("trustee", i))).collect();
     let items = (0..)
@@ -38,7 +42,7 @@ fn single(plan: &Plan, source: &Source) -> TrusteeKeys {
 }
 
 /// Runs the key ceremony for all members.
-fn joint(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Failure> {
+fn generate_joint_key(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Failure> {
     let size = usize::try_from(plan.trustees).unwrap_or(usize::MAX);
     let shape = Shape::new(size, plan.threshold)?;
     let members: Vec<Member> = (0..plan.trustees)

@@ -60,7 +60,7 @@ impl Chinese for RecordFault {
             Self::BallotOther(index) => format!("公开记录第 {index} 条：不是当时收到的那张选票"),
             Self::BallotCredential(index) => format!("公开记录第 {index} 条：选票是别的资格码投的"),
             Self::BallotExtra(line) => format!("第 {line} 行：公开记录里没有这张选票"),
-            Self::PairDiffers(what) => format!("人数、面积两份档案的{}不同", part(what)),
+            Self::PairDiffers(what) => format!("人数、面积两份档案的{}不同", translate_part(what)),
             Self::PairBallot(number) => format!("人数、面积两份档案的第 {number} 张选票不同"),
             Self::Rebuilt(offset) => {
                 format!("从字节 {offset} 起，不是由约定、公开记录和选票生成的那份档案")
@@ -89,7 +89,7 @@ impl Chinese for RecordFault {
 }
 
 /// Translates the name of a part that must be identical in both archives.
-fn part(what: &'static str) -> &'static str {
+fn translate_part(what: &'static str) -> &'static str {
     match what {
         "election" => "题目",
         "trustees" => "保管人",
@@ -119,7 +119,7 @@ impl Chinese for EntryFault {
             Self::Path => "文件名暗藏路径，解压时会写到别处".to_owned(),
             Self::Twice => "同名的文件有两个（大小写不同也算）".to_owned(),
             Self::Unknown => "选举档案里没有这种文件".to_owned(),
-            Self::Header(field) => format!("{}不是选举档案该有的", header(*field)),
+            Self::Header(field) => format!("{}不是选举档案该有的", translate_header_field(*field)),
             Self::Local => "文件前面的说明与目录不一致".to_owned(),
             Self::Overlap => "与别的文件或目录占着同样的字节".to_owned(),
             Self::TooLong { size, limit } => format!("{size} 字节，超过了上限 {limit}"),
@@ -132,7 +132,7 @@ impl Chinese for EntryFault {
     }
 }
 
-const fn header(field: HeaderField) -> &'static str {
+const fn translate_header_field(field: HeaderField) -> &'static str {
     match field {
         HeaderField::Version => "格式版本",
         HeaderField::Flags => "标志（加密等）",

@@ -127,7 +127,7 @@ pub(crate) const fn repaired(code: Repair, lang: Language) -> &'static str {
         ),
         Repair::BasisAssumed => lang.pick(
             "面积依据没写或看不懂，按有没有权证认定",
-            "area basis inferred from whether there is a title certificate",
+            "source of the area figure inferred from whether there is a title certificate",
         ),
         Repair::UseAssumed => {
             lang.pick("用途没写，按楼栋和房号认定", "property type inferred from the address")
@@ -141,7 +141,7 @@ pub(crate) const fn repaired(code: Repair, lang: Language) -> &'static str {
         }
         Repair::ShareWritten => lang.pick(
             "份额被表格当成日期（1/2 成了 1月2日），已还原",
-            "shares that had become dates (1/2 as 2 January)",
+            "ownership shares recovered from dates (2 January is 1/2)",
         ),
         Repair::PhonesDivided => {
             lang.pick("一格里的几个手机号，都保留", "multiple phone numbers in one cell, all kept")

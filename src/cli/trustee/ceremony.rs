@@ -120,7 +120,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         return Err(Unusable(format!("{}: {text}", shown(key_path))));
     };
 
-    let table = table(folder, shape.members(), lang)?;
+    let table = read_message_table(folder, shape.members(), lang)?;
     let advanced = key.custody_mut().advance(&table, &mut random(lang)?);
     let Some(advanced) = advanced else { return Ok(Exit::Good) };
     let progress = advanced.map_err(|fault| member_error(folder, &fault, lang))?;
@@ -171,7 +171,7 @@ fn file_name(step: Step, member: usize) -> String {
 
 /// Reads the messages in the folder, ignoring any trailing newline added by an editor or mail
 /// client.
-fn table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusable> {
+fn read_message_table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusable> {
     let mut table = Table::default();
     for step in Step::ALL {
         for member in 1..=members {

@@ -16,7 +16,7 @@ pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")
         .about(lang.pick(
             "做一把自己的钥匙；开票时缺了它不行",
-            "generate an individual key, which decryption will require",
+            "generate a decryption key for a single trustee",
         ))
         .arg(key_argument(lang))
         .arg(

@@ -269,15 +269,15 @@ impl Material {
                 Language::Chinese => {
                     format!(
                         "有权表决：{}\n参加表决：{}\n",
-                        weight(part.entitled, lang),
-                        weight(part.took_part, lang)
+                        format_weight(part.entitled, lang),
+                        format_weight(part.took_part, lang)
                     )
                 }
                 Language::English => {
                     format!(
                         "Eligible:  {}\nTook part: {}\n",
-                        weight(part.entitled, lang),
-                        weight(part.took_part, lang)
+                        format_weight(part.entitled, lang),
+                        format_weight(part.took_part, lang)
                     )
                 }
             });
@@ -333,7 +333,7 @@ impl Material {
 }
 
 /// Formats a number of people and their area, as in `350 人，31,250.00 ㎡`.
-fn weight(Weight { people, area }: Weight, lang: Language) -> String {
+fn format_weight(Weight { people, area }: Weight, lang: Language) -> String {
     match lang {
         Language::Chinese => format!("{people} 人，{} 平方米", SquareMetres(area)),
         Language::English => format!("{people} people, {} m²", SquareMetres(area)),

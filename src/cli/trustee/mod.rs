@@ -98,7 +98,7 @@ fn name_argument(lang: Language) -> Arg {
 const fn backup_warning(lang: Language) -> &'static str {
     lang.pick(
         "先把钥匙锁定到这份声明，再往下做。备份里没有这道锁：从现在起，请不要再用这把钥匙的任何备份。",
-        "Locking the key to this statement. Backups are not locked, so do not use any copy of \
-         this key from now on.",
+        "Locking the key so that it can only decrypt this tally. Backups are not locked, so do \
+         not use any copy of this key from now on.",
     )
 }

@@ -30,16 +30,16 @@ pub(super) fn report(
 ) -> String {
     let page = Page { lang, report };
     let (older, against) = older.unzip();
-    let mut text = page.facts(file, older);
-    text.push_str(&page.checks(against));
+    let mut text = page.render_summary(file, older);
+    text.push_str(&page.render_checks(against));
     if report.election.is_some() {
-        text.push_str(&page.turnout());
+        text.push_str(&page.render_turnout());
     }
-    text.push_str(&page.totals());
+    text.push_str(&page.render_totals());
     if report.stage != Stage::Nothing {
-        text.push_str(&page.not_proven(against.is_some_and(Against::holds)));
+        text.push_str(&page.render_limitations(against.is_some_and(Against::holds)));
     }
-    text.push_str(&page.last_sentence(against));
+    text.push_str(&page.render_conclusion(against));
     text
 }
 
@@ -59,7 +59,7 @@ impl Page<'_> {
         format!("\n{}\n", paint(HEADING, self.lang.pick(zh, en)))
     }
 
-    fn facts(&self, file: &str, older: Option<&str>) -> String {
+    fn render_summary(&self, file: &str, older: Option<&str>) -> String {
         let lang = self.lang;
         let files =
             [(lang.pick("文件", "File"), Some(file)), (lang.pick("旧文件", "Older copy"), older)];
@@ -89,7 +89,7 @@ impl Page<'_> {
         text
     }
 
-    fn checks(&self, against: Option<&Against>) -> String {
+    fn render_checks(&self, against: Option<&Against>) -> String {
         let lang = self.lang;
         let mut text = self.heading("逐项检查", "Checks");
         for result in &self.report.checks {
@@ -124,7 +124,7 @@ impl Page<'_> {
         let mut text: String = result
             .findings
             .iter()
-            .map(|finding| wrap_hanging("    · ", &self.finding(finding)))
+            .map(|finding| wrap_hanging("    · ", &self.render_finding(finding)))
             .collect();
         let shown = u64::try_from(result.findings.len()).unwrap_or(u64::MAX);
         match result.failures.saturating_sub(shown) {
@@ -137,7 +137,7 @@ impl Page<'_> {
         text
     }
 
-    fn finding(&self, finding: &Finding) -> String {
+    fn render_finding(&self, finding: &Finding) -> String {
         let fault = printable(&finding.fault.say(self.lang), TEXT);
         // Archive faults already include their byte offset.
         if matches!(finding.fault, Fault::Archive(_)) {
@@ -154,7 +154,7 @@ impl Page<'_> {
     }
 
     /// The warning printed above the figures of an invalid file.
-    fn warning(&self) -> String {
+    fn render_warning(&self) -> String {
         if self.report.is_valid() {
             return String::new();
         }
@@ -165,7 +165,7 @@ impl Page<'_> {
         format!("  {}\n", paint(BAD, text))
     }
 
-    fn turnout(&self) -> String {
+    fn render_turnout(&self) -> String {
         let Report { entitled, counted, ballots, .. } = self.report;
         // If every weight is 1, the total weight would only repeat the number of voters.
         let weighted = entitled.0 != entitled.1;
@@ -177,7 +177,7 @@ impl Page<'_> {
         };
 
         let mut text = self.heading("参加情况", "Turnout");
-        text.push_str(&self.warning());
+        text.push_str(&self.render_warning());
         text.push_str(&line(self.lang.pick("有权投票  ", "eligible  "), *entitled));
         text.push_str(&line(self.lang.pick("已经计入  ", "counted   "), *counted));
         text.push_str(&match self.lang {
@@ -198,7 +198,7 @@ impl Page<'_> {
         text
     }
 
-    fn totals(&self) -> String {
+    fn render_totals(&self) -> String {
         let lang = self.lang;
         let Some(totals) = &self.report.totals else { return String::new() };
         let mut text = match totals {
@@ -208,13 +208,13 @@ impl Page<'_> {
                 "Result (not published yet; computed from the partial decryptions)",
             ),
         };
-        text.push_str(&self.warning());
+        text.push_str(&self.render_warning());
 
         match counted(self.report) {
             Some(questions) => {
-                (1_u32..)
-                    .zip(&questions)
-                    .for_each(|(number, counted)| text.push_str(&self.question(number, counted)));
+                (1_u32..).zip(&questions).for_each(|(number, counted)| {
+                    text.push_str(&self.render_question(number, counted))
+                });
             }
             None => text.push_str(lang.pick(
                 "  数字与题目对不上，无法列出。\n",
@@ -224,7 +224,7 @@ impl Page<'_> {
         text
     }
 
-    fn question(&self, number: u32, counted: &Counted<'_>) -> String {
+    fn render_question(&self, number: u32, counted: &Counted<'_>) -> String {
         let lang = self.lang;
         let head = match lang {
             Language::Chinese => format!("  第 {number} 题  "),
@@ -265,7 +265,7 @@ impl Page<'_> {
         text
     }
 
-    fn not_proven(&self, compared: bool) -> String {
+    fn render_limitations(&self, compared: bool) -> String {
         let mut text =
             self.heading("只凭这一份文件，还不能证明：", "What this file alone does not prove:");
         for (number, limit) in (1_u32..).zip(LIMITS) {
@@ -278,7 +278,7 @@ impl Page<'_> {
         text
     }
 
-    fn last_sentence(&self, against: Option<&Against>) -> String {
+    fn render_conclusion(&self, against: Option<&Against>) -> String {
         let lang = self.lang;
         let is_valid = self.report.is_valid();
         let differs = match against.map(|against| against.outcome) {

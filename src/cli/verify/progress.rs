@@ -32,13 +32,13 @@ impl Line {
 
     pub(super) fn update(&mut self, progress: Progress) {
         if self.last.elapsed() >= INTERVAL {
-            self.status.show(&text(self.lang, self.length, progress));
+            self.status.show(&format_progress(self.lang, self.length, progress));
             self.last = Instant::now();
         }
     }
 }
 
-fn text(lang: Language, length: u64, Progress { bytes, ballots }: Progress) -> String {
+fn format_progress(lang: Language, length: u64, Progress { bytes, ballots }: Progress) -> String {
     let percent = u128::from(bytes)
         .saturating_mul(100)
         .checked_div(u128::from(length))
@@ -64,14 +64,17 @@ mod tests {
     fn progress_line_shows_percentage_size_and_ballots() {
         let progress = Progress { bytes: 3 << 20, ballots: 780 };
         assert_eq!(
-            text(Language::Chinese, 4 << 20, progress),
+            format_progress(Language::Chinese, 4 << 20, progress),
             "正在检查：75%（3 / 4 MB），选票 780 张"
         );
         assert_eq!(
-            text(Language::English, 4 << 20, progress),
+            format_progress(Language::English, 4 << 20, progress),
             "checking: 75% (3 of 4 MB), 780 ballots"
         );
         // The file's size can change while it is being read.
-        assert_eq!(text(Language::English, 0, progress), "checking: 100% (3 of 0 MB), 780 ballots");
+        assert_eq!(
+            format_progress(Language::English, 0, progress),
+            "checking: 100% (3 of 0 MB), 780 ballots"
+        );
     }
 }

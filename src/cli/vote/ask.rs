@@ -28,10 +28,10 @@ pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {
 
 /// Asks each question until the voter gives a valid answer.
 pub(super) fn choices(questions: &[Question], lang: Language) -> Result<Vec<Selection>, Unusable> {
-    questions.iter().map(|question| choice(question, lang)).collect()
+    questions.iter().map(|question| prompt_for_selection(question, lang)).collect()
 }
 
-fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
+fn prompt_for_selection(question: &Question, lang: Language) -> Result<Selection, Unusable> {
     print_error(&format!("\n{}", printable(&question.question, 1000)));
     for (number, answer) in (1_usize..).zip(&question.answers) {
         print_error(&format!("  {number}. {}", printable(answer, 200)));
@@ -52,7 +52,7 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
 
     loop {
         let typed = line(lang)?;
-        if let Some(selection) = selection(question, &typed) {
+        if let Some(selection) = parse_selection(question, &typed) {
             return Ok(selection);
         }
         print_error(lang.pick(
@@ -63,7 +63,7 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
 }
 
 /// Parses the option numbers that the voter typed. Returns `None` for an invalid selection.
-fn selection(question: &Question, typed: &str) -> Option<Selection> {
+fn parse_selection(question: &Question, typed: &str) -> Option<Selection> {
     let numbers: Vec<usize> =
         typed.split_whitespace().map(str::parse).collect::<Result<_, _>>().ok()?;
     if numbers == [0] {
@@ -91,12 +91,15 @@ mod tests {
         let answers = ["甲", "乙", "丙"].map(str::to_owned).to_vec();
         let question =
             Question { answers, blank: Some(true), min: 1, max: 2, question: "选举".into() };
-        assert!(selection(&question, " 3 1 ") == Some(Selection::Answers(vec![true, false, true])));
-        assert!(selection(&question, "0") == Some(Selection::Blank));
+        assert!(
+            parse_selection(&question, " 3 1 ")
+                == Some(Selection::Answers(vec![true, false, true]))
+        );
+        assert!(parse_selection(&question, "0") == Some(Selection::Blank));
         for wrong in ["", "4", "1 1", "1 2 3", "0 1", "x", "-1"] {
-            assert!(selection(&question, wrong).is_none(), "{wrong}");
+            assert!(parse_selection(&question, wrong).is_none(), "{wrong}");
         }
         let matter = Question { blank: None, max: 1, ..question };
-        assert!(selection(&matter, "0").is_none());
+        assert!(parse_selection(&matter, "0").is_none());
     }
 }

@@ -51,8 +51,8 @@ impl Outcome {
             Status::Cast => lang.pick("选票已收下", "the ballot was accepted"),
             Status::AlreadyCast => lang.pick(
                 "这张通知单已经投过票，这次没有再投。如果不是您投的，请马上联系工作人员。已经取回那张选票的回执",
-                "this slip has already been used, so no new ballot was cast. If you did not \
-                 vote, tell the staff immediately. The earlier ballot was found",
+                "this slip has already been used, so no new ballot was cast. If you did not vote, \
+                 tell staff immediately. The earlier ballot was found",
             ),
         };
         let receipt = if self.in_log {

@@ -45,18 +45,18 @@ pub(in crate::cli) struct Session {
     pub(in crate::cli) is_blocked: bool,
 }
 
-fn text(value: &Value, name: &str) -> String {
+fn string_field(value: &Value, name: &str) -> String {
     value.get(name).and_then(Value::as_str).unwrap_or_default().to_owned()
 }
 
 /// Fetches a nonce and returns it with a proof of possession of the credential.
-fn proof(
+fn build_proof(
     client: &Client,
     election: &Election,
     slip: &Slip<'_>,
     rng: &mut ChaCha20Rng,
 ) -> Result<(String, Value), Refused> {
-    let nonce = text(&client.post("challenges", &json!({}), None)?, "nonce");
+    let nonce = string_field(&client.post("challenges", &json!({}), None)?, "nonce");
     let possession = Possession {
         weborigin: slip.origin,
         phi: election.phi(),
@@ -76,7 +76,7 @@ pub(in crate::cli) fn begin(
     slip: &Slip<'_>,
     rng: &mut ChaCha20Rng,
 ) -> Result<Session, Refused> {
-    let (nonce, proof) = proof(client, election, slip, rng)?;
+    let (nonce, proof) = build_proof(client, election, slip, rng)?;
     let body = json!({
         "credential": slip.credential.to_string(),
         "serial": slip.serial,
@@ -87,8 +87,8 @@ pub(in crate::cli) fn begin(
 
     let levels = response.get("levels").and_then(Value::as_array).cloned().unwrap_or_default();
     Ok(Session {
-        secret: Zeroizing::new(text(&response, "session")),
-        pairing: text(&response, "pairing"),
+        secret: Zeroizing::new(string_field(&response, "session")),
+        pairing: string_field(&response, "pairing"),
         levels: levels.iter().filter_map(|level| level.as_str().map(str::to_owned)).collect(),
         tracker: response.get("tracker").and_then(Value::as_str).map(str::to_owned),
         is_blocked: response.get("hindrance").is_some(),
@@ -119,7 +119,7 @@ pub(super) fn verify_identity(
             "请业主本人在浏览器里打开这个网址，认证以后这里会继续",
             "open this link in a browser, then return here to continue",
         );
-        print_error(&format!("{what}: {}", text(&sent, "address")));
+        print_error(&format!("{what}: {}", string_field(&sent, "address")));
         return wait_for_confirmation(client, election, slip, session, rng, lang);
     }
 
@@ -150,10 +150,10 @@ pub(super) fn verify_identity(
                 });
 
                 let typed = ask::line(lang)?;
-                let body = json!({ "session": session.secret.as_str(), "level": "sms", "challenge": text(&sent, "challenge"),
+                let body = json!({ "session": session.secret.as_str(), "level": "sms", "challenge": string_field(&sent, "challenge"),
                     "typed": typed.as_str() });
                 let token = client.post("cast-sessions/confirm", &body, None)?;
-                return Ok(Zeroizing::new(text(&token, "access_token")));
+                return Ok(Zeroizing::new(string_field(&token, "access_token")));
             }
             // Fall back to confirmation by a staff member.
             Err(refused) if refused.code == "voter_has_no_phone" && accepts("witness") => {
@@ -186,7 +186,7 @@ pub(super) fn verify_identity(
         "typed": ask_digits(lang)?.as_str()
     });
     let token = client.post("cast-sessions/confirm", &body, None)?;
-    Ok(Zeroizing::new(text(&token, "access_token")))
+    Ok(Zeroizing::new(string_field(&token, "access_token")))
 }
 
 fn ask_digits(lang: Language) -> Result<Zeroizing<String>, Unusable> {
@@ -202,7 +202,7 @@ pub(in crate::cli) fn fetch_token(
     session: &Session,
     rng: &mut ChaCha20Rng,
 ) -> Result<Zeroizing<String>, Refused> {
-    let (nonce, proof) = proof(client, election, slip, rng)?;
+    let (nonce, proof) = build_proof(client, election, slip, rng)?;
     let body = json!({
         "session": session.secret.as_str(),
         "credential": slip.credential.to_string(),
@@ -210,7 +210,7 @@ pub(in crate::cli) fn fetch_token(
         "proof": proof
     });
     let token = client.post("cast-sessions/token", &body, None)?;
-    Ok(Zeroizing::new(text(&token, "access_token")))
+    Ok(Zeroizing::new(string_field(&token, "access_token")))
 }
 
 /// Waits until a witness or a real-name service has confirmed the voter's identity.

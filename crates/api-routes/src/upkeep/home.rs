@@ -122,7 +122,7 @@ impl From<home::HomeList> for HomeList {
 struct HomeResponse {
     #[schema(format = DateTime)]
     at: String,
-    /// Whether the staff entered it.
+    /// Whether staff entered it.
     entered: bool,
     withdrawn: bool,
     /// Whether the response does not count because the owner was removed from the list's roll.

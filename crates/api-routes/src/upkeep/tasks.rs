@@ -94,7 +94,7 @@ struct RunningTurnout {
     needed: PeopleAndArea,
 }
 
-/// A named list that is under way.
+/// A consultation that is under way.
 #[derive(Serialize, ToSchema)]
 struct RunningList {
     id: String,

@@ -162,7 +162,8 @@ refusals! {
             "upload_quota",
             [
                 "这个网络今天上传的文件太多了，这一份没有保存。请换一个网络或明天再传，也可以把材料直接交给工作人员",
-                "This file was not saved because too many were uploaded from this network today. Use another network, try tomorrow, or take your documents to the staff"
+                "This file was not saved because too many were uploaded from this network today. \
+                 Use another network, try tomorrow, or take your documents to a staff member"
             ]
         ),
         Busy => (503, "busy", ["系统正忙，请稍后再试", "The service is busy. Try again later"]),

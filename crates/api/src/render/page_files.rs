@@ -49,7 +49,7 @@ pub(super) const PAGES: [(&str, &str); 28] = [
     // This worker caches `/doors` on the phone. A service worker controls only the paths below its
     // own folder.
     ("/doors-worker.js", "doors-worker.js"),
-    // One-time links for the staff. The secret comes after `#`.
+    // One-time links for staff. The secret comes after `#`.
     ("/invite", "desk.html"),
     ("/api/docs", API_DOCS_PAGE),
     // The module with which other apps cast ballots, and its types.

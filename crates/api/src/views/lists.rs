@@ -78,7 +78,7 @@ pub fn to_answer_fields(answers: &[Answer]) -> (Vec<Option<usize>>, Vec<Vec<usiz
         .unzip()
 }
 
-/// The totals of a consultation, by people and area.
+/// The totals of a consultation, by number of voters and by area.
 #[derive(Serialize, ToSchema)]
 #[schema(as = ListTotals)]
 pub struct TotalsView {
@@ -142,7 +142,7 @@ struct ListDisclosure {
     added: PeopleAndArea,
     /// The number of remaining voters whose names or co-owners changed.
     renamed: usize,
-    /// The number of voters for whom the staff changed or added a phone number.
+    /// The number of voters for whom staff changed or added a phone number.
     numbers_changed: usize,
     /// The number of roll versions created between publication and closing.
     roll_versions: u64,
@@ -268,8 +268,8 @@ pub struct ListView {
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
     purpose: Purpose,
-    /// A consultation stays `open` after `closes_at`, until the staff close it or `entry_ends_at`
-    /// is reached.
+    /// A consultation stays `open` after `closes_at`, until staff close it or `entry_ends_at` is
+    /// reached.
     state: State,
     title: String,
     text: String,
@@ -354,7 +354,7 @@ pub struct ListView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     signed_end: Option<ListSignedEnd>,
-    /// Whether owners get an SMS when the staff enter a response for them. This depends on the
+    /// Whether owners get an SMS when staff enter a response for them. This depends on the
     /// operator's SMS provider and templates.
     tells_owner: bool,
 }

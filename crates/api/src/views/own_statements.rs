@@ -44,7 +44,7 @@ pub struct OwnIssueView {
 #[derive(Serialize, ToSchema)]
 struct LatestIssueReply {
     party: Party,
-    /// Whether the staff entered it on the party's behalf (代录).
+    /// Whether staff entered it on the party's behalf (代录).
     relayed: bool,
     text: String,
 }

@@ -73,8 +73,8 @@ impl Step<'_> {
         // Skip the notice checks if the chair waived the period after the announcement.
         let excused = self.next.notice_waived(|at| at > announced.at);
         if notice_since.is_none() && !excused {
-            // Without photos nobody can say how much of the period is missing, so this needs a
-            // reason that names the notice.
+            // Without photos of the posted notice, its display period is unknown. The chair must
+            // therefore give a reason specifically for the notice.
             let evidence = self.evidence;
             let reason =
                 evidence.reasons.get(&LegalPeriod::Notice).ok_or(CourseRefusal::NoticeNotPosted)?;

@@ -239,7 +239,8 @@ impl CourseRefusal {
                 [
                     format!("{chinese}到 {last_day} 24:00 才满。{more}。"),
                     format!(
-                        "Wait until {english} is over at the end of {last_day}, or publish a reason for continuing early.",
+                        "Wait until {english} is over (its last day is {last_day}), or publish a \
+                         reason for continuing early.",
                         last_day = english_date(*last_day)
                     ),
                 ]

@@ -317,7 +317,7 @@ fn periods_end_at_midnight_of_their_last_day() {
 }
 
 #[test]
-fn a_changed_list_is_published_for_its_whole_period_again() {
+fn republishing_a_changed_list_restarts_its_display_period() {
     let course = at(Phase::CandidatesPublished)
         .apply(&chair(day("03-30"), publish_candidates("changed")), &rules())
         .unwrap();
@@ -736,6 +736,6 @@ fn refusals_say_what_to_do() {
     );
     assert_eq!(
         refusal.words(Language::English),
-        "Wait until the roll display period is over at the end of 9 March 2026, or publish a reason for continuing early."
+        "Wait until the roll display period is over (its last day is 9 March 2026), or publish a reason for continuing early."
     );
 }

@@ -61,7 +61,8 @@ impl PhoneVotes {
             Self::Refused { source } => Some([
                 format!("这次表决不能用手机，请在纸上签字，或者等工作人员上门。依据：{source}"),
                 format!(
-                    "You cannot vote by phone this time. Sign on paper, or when staff visit you. Source: {source}"
+                    "You cannot vote by phone this time. Sign the paper form, or sign when staff \
+                     visit your home. Source: {source}"
                 ),
             ]),
         }

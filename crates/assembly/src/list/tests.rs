@@ -107,7 +107,7 @@ fn the_latest_signed_response_counts_unless_the_owner_has_sold() {
 }
 
 #[test]
-fn the_last_phone_response_to_arrive_counts_unless_the_number_changed() {
+fn the_latest_online_response_counts_unless_the_phone_number_changed() {
     use Status::{Counts, Replaced, Withdrawal};
     let from = |phone| Source::Direct { phone: Some(phone), is_number_changed: true };
     let line = |voter, signed_at, number, option: Option<usize>, source| Line {

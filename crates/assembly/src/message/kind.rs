@@ -123,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_is_a_template_that_a_carrier_would_approve() {
+    fn every_message_template_meets_carrier_rules() {
         for kind in Kind::ALL {
             let template = kind.template("湖光业主大会", "vote.example.cn").unwrap();
             assert_eq!(Kind::of(kind.word()), Some(kind));

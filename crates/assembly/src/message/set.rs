@@ -44,8 +44,7 @@ pub enum Decision {
     RequestAnswered,
 }
 
-/// Something that the staff did and that an owner should check. Only the fourth set has texts for
-/// these.
+/// A staff action that an owner should check. Only the fourth set has texts for these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Alert {
@@ -484,7 +483,7 @@ mod tests {
     const HOST: &str = "vote.example.cn";
 
     #[test]
-    fn the_newer_sets_follow_the_carriers_rules_and_name_no_convener() {
+    fn newer_template_sets_meet_carrier_rules_and_omit_the_convener() {
         for set in [
             TemplateSet::Third,
             TemplateSet::ThirdWithoutLink,
@@ -520,7 +519,7 @@ mod tests {
     }
 
     #[test]
-    fn the_fourth_set_adds_to_the_third_and_replaces_one_text() {
+    fn template_set_4_extends_set_3_and_replaces_one_template() {
         for (third, fourth) in [
             (TemplateSet::Third, TemplateSet::Fourth),
             (TemplateSet::ThirdWithoutLink, TemplateSet::FourthWithoutLink),
@@ -561,7 +560,7 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_is_sent_with_a_template_that_its_set_lists() {
+    fn messages_only_use_templates_from_the_selected_set() {
         for set in TemplateSet::WORDS.map(|word| TemplateSet::parse(word).unwrap()) {
             let names: Vec<&str> =
                 set.registrations(SIGNATURE, HOST).iter().map(|template| template.name).collect();

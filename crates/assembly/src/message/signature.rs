@@ -66,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_an_organisations_name_passes() {
+    fn an_sms_signature_must_be_an_organisation_name() {
         for (signature, fault) in [
             ("湖光社区", None),
             ("长春市朝阳区湖西街道办", None),

@@ -111,7 +111,7 @@ impl Rendered {
 
     /// The number of SMS segments.
     pub fn segments(&self) -> usize {
-        segments(units(&self.0))
+        segments(count_units(&self.0))
     }
 }
 
@@ -148,7 +148,7 @@ impl Template {
             return Err(TemplateFault::Steering(word));
         }
 
-        let pieces = pieces(body)?;
+        let pieces = parse_pieces(body)?;
         let template = Self { signature: signature.to_owned(), pieces };
         let fixed = template.fixed_units();
         if segments(fixed) > MAX_SEGMENTS {
@@ -204,7 +204,7 @@ impl Template {
             }
         }
 
-        let length = units(&text);
+        let length = count_units(&text);
         if segments(length) > MAX_SEGMENTS {
             Err(TemplateFault::TooLong(length))
         } else {
@@ -221,7 +221,7 @@ impl Template {
     }
 
     fn fixed_units(&self) -> usize {
-        self.fixed().map(units).fold(0, usize::saturating_add)
+        self.fixed().map(count_units).fold(0, usize::saturating_add)
     }
 
     fn fixed_bytes(&self) -> usize {
@@ -229,7 +229,7 @@ impl Template {
     }
 }
 
-fn pieces(body: &str) -> Result<Vec<Piece>, TemplateFault> {
+fn parse_pieces(body: &str) -> Result<Vec<Piece>, TemplateFault> {
     let mut pieces = Vec::new();
     let mut rest = body;
     loop {
@@ -276,7 +276,7 @@ fn has_domain(value: &str) -> bool {
     value.split('.').skip(1).any(|after| after.chars().next().is_some_and(char::is_alphabetic))
 }
 
-fn units(text: &str) -> usize {
+fn count_units(text: &str) -> usize {
     text.encode_utf16().count()
 }
 

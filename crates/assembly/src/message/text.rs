@@ -41,7 +41,8 @@ impl Category {
         match self {
             Self::Code => [
                 "报为“验证码”：写明用途，变量只有一个，是 6 位数字；没有链接，没有联系方式",
-                "register as 验证码 (code): the purpose is named, the only variable has 6 digits, no link, nobody to call",
+                "register as 验证码 (code): states its purpose, has one 6-digit variable, and has no \
+                 link or contact details",
             ],
             Self::Notice => [
                 "报为“通知”：没有变量，没有链接，不提验证码",
@@ -49,11 +50,13 @@ impl Category {
             ],
             Self::Values => [
                 "报为“通知”：变量各为 4 位字母和数字，中间有文字；没有链接，不提验证码",
-                "register as 通知 (notice): variables of 4 letters and digits with words between, no link, no mention of codes",
+                "register as 通知 (notice): 4-character alphanumeric variables separated by text, \
+                 no link, no mention of codes",
             ],
             Self::Link => [
                 "报为“通知”：变量各为 4 位字母和数字，中间有文字；链接固定，域名须已备案；不提验证码",
-                "register as 通知 (notice): variables of 4 letters and digits with words between, a fixed link whose domain has an ICP number, no mention of codes",
+                "register as 通知 (notice): 4-character alphanumeric variables separated by text, a \
+                 fixed link whose domain has an ICP number, no mention of codes",
             ],
         }
     }

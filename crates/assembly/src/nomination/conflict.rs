@@ -22,7 +22,7 @@ pub enum Conflict {
     CandidateTouchesBallots,
     /// Property company staff cannot be tellers or canvassers.
     PropertyStaffTouchesBallots,
-    /// A member of the preparatory group must leave it before standing.
+    /// A member of the preparatory group must leave it before standing for election.
     CandidateInGroup,
 }
 
@@ -49,7 +49,7 @@ impl Conflict {
             ],
             Self::CandidateInGroup => [
                 "本次表决的负责人、成员要参选，须先退出这项工作。",
-                "A chair or member who wants to stand must give up that role first.",
+                "A chair or member who wants to stand for election must give up that role first.",
             ],
         }
     }

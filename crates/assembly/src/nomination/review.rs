@@ -59,9 +59,10 @@ impl Reason {
             Self::OwesPropertyFee => ["欠缴物业费", "owes property fees"],
             Self::OwesMaintenanceFund => ["欠缴维修资金", "owes maintenance fund contributions"],
             Self::IllegalBuilding => ["有违法搭建未改正", "has not removed an illegal structure"],
-            Self::DishonestOrConvicted => {
-                ["有失信或刑事记录", "is a listed debt defaulter or has a criminal record"]
-            }
+            Self::DishonestOrConvicted => [
+                "有失信或刑事记录",
+                "is on the courts' list of defaulters or has a criminal record",
+            ],
             Self::UntrueStatement => ["报名陈述不属实", "made a false statement"],
             Self::ConflictOfOffice => [
                 "仍是本次表决的负责人、成员，或担任监票、计票、上门工作",

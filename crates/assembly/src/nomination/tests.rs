@@ -279,7 +279,7 @@ fn candidates_and_property_staff_cannot_hold_conflicting_roles() {
         assert_eq!(may_stand(&[Role::Auditor, role]).err(), stands);
     }
 
-    // A member of the preparatory group must resign before standing.
+    // A member of the preparatory group must resign before standing for election.
     let circumstances = Circumstances { offices: &[Role::Member], ..NOMINATING };
     let refusal =
         Nomination::new(Origin::SelfNominated, vec![], form(), circumstances).unwrap_err();

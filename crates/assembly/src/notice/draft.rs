@@ -176,11 +176,11 @@ fn draft_part(
         Part::Title => format!("{community}{}", kind.names()[0]),
         Part::Salutation => "全体业主：".into(),
         Part::LegalBasis => cite(kind, facts.rules, &facts.package.title, known),
-        Part::Matter => matter(kind, facts, known),
-        Part::TimeWindow => time(kind, facts, window),
-        Part::PlaceAndWay => place(kind, facts, known),
+        Part::Matter => describe_subject(kind, facts, known),
+        Part::TimeWindow => describe_time(kind, facts, window),
+        Part::PlaceAndWay => describe_location(kind, facts, known),
         Part::CountingRules if kind == Kind::Meeting => {
-            let ranking = election(facts.package).map(|item| {
+            let ranking = find_election(facts.package).map(|item| {
                 describe_ranking(facts.rules) + &describe_minimum_size(item, facts.rules)
             });
             let ranking = ranking.unwrap_or_default();
@@ -192,18 +192,18 @@ fn draft_part(
         }
         Part::CountingRules if kind == Kind::Result => {
             let least =
-                election(facts.package).map(|item| describe_minimum_size(item, facts.rules));
+                find_election(facts.package).map(|item| describe_minimum_size(item, facts.rules));
             describe_counting_by_number(facts.package) + &least.unwrap_or_default()
         }
         Part::CountingRules => describe_counting(Language::Chinese, facts.package),
         Part::EffectOfSilence => {
             silence_words(Language::Chinese, facts.rules.non_response.value).into()
         }
-        Part::Objections => objections(kind, facts, known, window),
+        Part::Objections => describe_how_to_object(kind, facts, known, window),
         Part::Annexes if kind == Kind::Meeting && has_choice(facts.package) => {
-            format!("方案对比表、{}", annexes(kind, facts.package))
+            format!("方案对比表、{}", list_attachments(kind, facts.package))
         }
-        Part::Annexes => annexes(kind, facts.package),
+        Part::Annexes => list_attachments(kind, facts.package),
         Part::Signature => known.convener.signature(community),
         Part::Date => {
             facts.rules.calendar.value.date_at(facts.now).map_or_else(|_| GAP.into(), spoken)
@@ -211,7 +211,7 @@ fn draft_part(
     }
 }
 
-fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
+fn describe_subject(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     let package = facts.package;
     let convener = known.convener.name();
     match kind {
@@ -232,9 +232,9 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
              请在附件里核对自己家的一行；有错的、漏登的，请在公示期内提出。",
             package.title
         ),
-        Kind::DraftRules => format!("{}（草案）现公开征求意见，全文见附件。", drafts(package)),
+        Kind::DraftRules => format!("{}（草案）现公开征求意见，全文见附件。", list_drafts(package)),
         Kind::CandidateMethod => format!("业主委员会候选人的产生办法如下：{GAP}"),
-        Kind::CallForCandidates => election(package).map_or_else(
+        Kind::CallForCandidates => find_election(package).map_or_else(
             || GAP.into(),
             |item| {
                 let reason =
@@ -253,14 +253,14 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         Kind::Candidates => {
             format!(
                 "业主委员会候选人名单如下，次序就是选票上的次序。{}见附件。\n{}",
-                profiles(package),
+                describe_profiles(package),
                 candidates(package)
             )
         }
         Kind::Meeting => {
             let run_off = introduce_run_off(package, &known.first_round, known.is_paper_only);
             let title = &package.title;
-            let items = items(package);
+            let items = list_agenda_items(package);
             let repeat = known.explain_repeat(package.items.len());
             format!(
                 "{run_off}{repeat}召开业主大会“{title}”，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{items}"
@@ -290,7 +290,7 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
                 .filed
                 .and_then(|at| facts.rules.calendar.value.date_at(at).ok())
                 .map_or_else(|| GAP.into(), spoken);
-            let committee = if election(package).is_some() { "和业主委员会" } else { "" };
+            let committee = if find_election(package).is_some() { "和业主委员会" } else { "" };
             format!("业主大会的决定{committee}已于{day}向{GAP}备案。")
         }
         Kind::Correction => facts.corrected.map_or_else(
@@ -300,13 +300,13 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     }
 }
 
-fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String {
+fn describe_time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String {
     let calendar = &facts.rules.calendar.value;
     let course = facts.course;
     let format_range = |from: Option<i64>, until: Option<i64>| {
-        let times = from
-            .zip(until)
-            .and_then(|(from, until)| Some((beginning(calendar, from)?, end(calendar, until)?)));
+        let times = from.zip(until).and_then(|(from, until)| {
+            Some((beginning(calendar, from)?, format_end_time(calendar, until)?))
+        });
         times.map_or_else(|| GAP.to_owned(), |(from, until)| format!("{from} 至 {until}"))
     };
 
@@ -323,11 +323,11 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
         Kind::Extension => format!(
             "原定 {} 截止，延长到 {}。",
             announced
-                .and_then(|meeting| end(calendar, meeting.closes))
+                .and_then(|meeting| format_end_time(calendar, meeting.closes))
                 .unwrap_or_else(|| GAP.into()),
             course
                 .extended()
-                .and_then(|extended| end(calendar, extended.until))
+                .and_then(|extended| format_end_time(calendar, extended.until))
                 .unwrap_or_else(|| GAP.into()),
         ),
         Kind::Roll | Kind::Candidates | Kind::Result => window.map_or_else(
@@ -342,7 +342,10 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
             },
         ),
         Kind::Counting => {
-            let ends = course.ends().and_then(|at| end(calendar, at)).unwrap_or_else(|| GAP.into());
+            let ends = course
+                .ends()
+                .and_then(|at| format_end_time(calendar, at))
+                .unwrap_or_else(|| GAP.into());
             // Counting starts when voting ends. If that is at midnight, staff must enter a later
             // time.
             let is_midnight =
@@ -354,7 +357,7 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
     }
 }
 
-fn place(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
+fn describe_location(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     let host = facts.host;
     let office = or_gap(&known.place);
     let phone = or_gap(&known.phone);
@@ -415,7 +418,7 @@ fn describe_paper_voting(known: &Known) -> String {
     )
 }
 
-fn objections(
+fn describe_how_to_object(
     kind: Kind,
     facts: &Facts<'_, Agenda>,
     known: &Known,
@@ -424,7 +427,7 @@ fn objections(
     let opens = facts
         .course
         .announced()
-        .and_then(|meeting| end(&facts.rules.calendar.value, meeting.opens));
+        .and_then(|meeting| format_end_time(&facts.rules.calendar.value, meeting.opens));
     let until = match (kind, window, opens) {
         (Kind::Roll | Kind::Candidates | Kind::Result, Some(window), _) => {
             format!("{} 24:00 ", spoken(window.until))
@@ -451,7 +454,7 @@ fn objections(
 }
 
 /// Lists the governing documents that the poll votes on.
-fn drafts(package: &Agenda) -> String {
+fn list_drafts(package: &Agenda) -> String {
     let name = |item: &AgendaItem| match item {
         AgendaItem::Matter(AgendaMatter { subject: Subject::RulesOfProcedure, .. }) => {
             Some("业主大会议事规则".to_owned())
@@ -464,10 +467,10 @@ fn drafts(package: &Agenda) -> String {
     listed(&package.items.iter().filter_map(name).collect::<Vec<_>>())
 }
 
-fn annexes(kind: Kind, package: &Agenda) -> String {
+fn list_attachments(kind: Kind, package: &Agenda) -> String {
     match kind {
         Kind::Roll => "业主名册（公示版，按楼栋分页）".into(),
-        Kind::Candidates => format!("候选人的{}", profiles(package)),
+        Kind::Candidates => format!("候选人的{}", describe_profiles(package)),
         Kind::Meeting => {
             let files = match package.all_annexes().count() {
                 0 => String::new(),
@@ -475,7 +478,7 @@ fn annexes(kind: Kind, package: &Agenda) -> String {
             };
             format!(
                 "表决事项全文、{files}{}选票样张",
-                if election(package).is_some() { "候选人简历、" } else { "" }
+                if find_election(package).is_some() { "候选人简历、" } else { "" }
             )
         }
         Kind::Result => "表决结果公告（图表）".into(),
@@ -484,7 +487,7 @@ fn annexes(kind: Kind, package: &Agenda) -> String {
     }
 }
 
-fn election(package: &Agenda) -> Option<&CommitteeItem> {
+fn find_election(package: &Agenda) -> Option<&CommitteeItem> {
     package.items.iter().find_map(|item| match item {
         AgendaItem::Committee(item) => Some(item),
         AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
@@ -492,8 +495,8 @@ fn election(package: &Agenda) -> Option<&CommitteeItem> {
 }
 
 /// Describes the contents of the candidates' attachment.
-fn profiles(package: &Agenda) -> &'static str {
-    let has_photos = election(package)
+fn describe_profiles(package: &Agenda) -> &'static str {
+    let has_photos = find_election(package)
         .is_some_and(|item| item.candidates.iter().any(|candidate| candidate.photo.is_some()));
     if has_photos { "照片和简历" } else { "简历" }
 }
@@ -523,7 +526,7 @@ pub(super) fn candidates(package: &Agenda) -> String {
     all.enumerate().map(line).collect::<Vec<_>>().join("\n")
 }
 
-fn items(package: &Agenda) -> String {
+fn list_agenda_items(package: &Agenda) -> String {
     let line = |(index, item): (usize, &AgendaItem)| {
         let number = index.saturating_add(1);
         match item {
@@ -556,11 +559,11 @@ pub fn spoken(date: Date) -> String {
 pub fn beginning(calendar: &Calendar, at: i64) -> Option<String> {
     match calendar.end_at(at).ok()? {
         (day, 1440) => Some(format!("{} 00:00", spoken(day.tomorrow().ok()?))),
-        _ => end(calendar, at),
+        _ => format_end_time(calendar, at),
     }
 }
 
 /// Formats an end time. Midnight is 24:00 of the day that is ending.
-fn end(calendar: &Calendar, at: i64) -> Option<String> {
+fn format_end_time(calendar: &Calendar, at: i64) -> Option<String> {
     calendar.end_in_words(at).ok().map(|[chinese, _]| chinese)
 }

@@ -163,7 +163,7 @@ fn meeting_notice_has_no_gaps_when_contact_and_boxes_are_known() {
 }
 
 #[test]
-fn the_call_for_a_by_election_says_that_it_is_one() {
+fn the_call_for_candidates_mentions_a_by_election() {
     let mut world = World::new();
     for (scope, opening) in [
         (Scope::Whole, "业主委员会委员应选 5 人。"),

@@ -125,7 +125,7 @@ fn a_short_period_is_rejected_with_the_required_last_day() {
 }
 
 #[test]
-fn a_notice_counts_as_posted_when_the_last_location_has_it() {
+fn a_notice_counts_as_posted_once_it_is_displayed_at_every_location() {
     let places = ["1栋公告栏".to_owned(), "2栋公告栏".to_owned()];
     let meeting = Digest::of(b"meeting");
     let entry = |place: usize, seen, at| Posting {

@@ -179,7 +179,7 @@ pub struct RowCell {
     pub heading: String,
     /// The field that the column was recognised as.
     pub field: Option<Field>,
-    /// The cell's text; for a merged cell that of its first line.
+    /// Returns the cell's text. A merged cell takes the text from its first row.
     pub text: String,
 }
 

@@ -23,7 +23,7 @@ pub struct Note {
 }
 
 /// Names in quotes, in Chinese and in English.
-fn listed(names: &[String]) -> Text<String> {
+fn format_names(names: &[String]) -> Text<String> {
     let quoted = names.iter().take(MAX_LISTED).map(|name| format!("“{name}”"));
     let quoted: Vec<String> =
         quoted.chain((names.len() > MAX_LISTED).then(|| "…".to_owned())).collect();
@@ -31,7 +31,7 @@ fn listed(names: &[String]) -> Text<String> {
 }
 
 /// Describes a sheet by name, or as "the file" for a text file.
-fn sheet(name: &str) -> Text<String> {
+fn describe_sheet(name: &str) -> Text<String> {
     if name.is_empty() {
         ["文件".into(), "the file".into()]
     } else {
@@ -54,7 +54,7 @@ impl Note {
     }
 
     pub(super) fn table_unread(name: &str, first: u32, last: u32, has_rows: bool) -> Self {
-        let [zh, en] = sheet(name);
+        let [zh, en] = describe_sheet(name);
         if !has_rows {
             return Self::new(
                 "sheet_unused",
@@ -106,7 +106,7 @@ impl Note {
     }
 
     pub(super) fn characters_private(name: &str, lines: &[u32]) -> Self {
-        let [zh, en] = sheet(name);
+        let [zh, en] = describe_sheet(name);
         let numbers = lines.iter().take(MAX_LISTED).map(u32::to_string);
         let numbers: Vec<String> =
             numbers.chain((lines.len() > MAX_LISTED).then(|| "…".to_owned())).collect();
@@ -136,8 +136,8 @@ impl Note {
     }
 
     pub(super) fn headings_borrowed(name: &str, model: &str) -> Self {
-        let [zh, en] = sheet(name);
-        let [model_zh, model_en] = sheet(model);
+        let [zh, en] = describe_sheet(name);
+        let [model_zh, model_en] = describe_sheet(model);
         Self::new(
             "headings_borrowed",
             format!("{zh}里没有列名的行，按{model_zh}的列名读入。"),
@@ -156,8 +156,8 @@ impl Note {
     }
 
     pub(super) fn table_repeated(name: &str, original: &str, rows: usize) -> Self {
-        let [zh, en] = sheet(name);
-        let [original_zh, original_en] = sheet(original);
+        let [zh, en] = describe_sheet(name);
+        let [original_zh, original_en] = describe_sheet(original);
         Self::new(
             "table_repeated",
             format!("{zh}有 {rows} 行和{original_zh}重复，只算一次。"),
@@ -177,7 +177,7 @@ impl Note {
     }
 
     pub(super) fn columns_unused(columns: &[String]) -> Self {
-        let [zh, en] = listed(columns);
+        let [zh, en] = format_names(columns);
         Self::new(
             "columns_unused",
             format!("没有用到的列：{zh}。"),
@@ -186,7 +186,7 @@ impl Note {
     }
 
     pub(super) fn area_chosen(column: &str, others: &[String]) -> Self {
-        let [zh, en] = listed(others);
+        let [zh, en] = format_names(others);
         Self::new(
             "area_chosen",
             format!("面积按“{column}”；另有{zh}，未采用。"),
@@ -195,7 +195,7 @@ impl Note {
     }
 
     pub(super) fn areas_added(columns: &[String]) -> Self {
-        let [zh, en] = listed(columns);
+        let [zh, en] = format_names(columns);
         Self::new(
             "areas_added",
             format!("面积按{zh}相加。"),
@@ -222,7 +222,7 @@ impl Note {
     }
 
     pub(super) fn owners_chosen(column: &str, others: &[String]) -> Self {
-        let [zh, en] = listed(others);
+        let [zh, en] = format_names(others);
         Self::new(
             "owners_chosen",
             format!("业主按“{column}”；另有{zh}，不算业主。"),
@@ -241,7 +241,7 @@ impl Note {
     }
 
     pub(super) fn co_owner_columns(columns: &[String]) -> Self {
-        let [zh, en] = listed(columns);
+        let [zh, en] = format_names(columns);
         Self::new(
             "co_owner_columns",
             format!("{zh}算作同一套房的共有人。"),
@@ -254,7 +254,8 @@ impl Note {
             "one_certificate",
             format!("同一套房、同一个权证号的几个人算作共有人（{rows} 行）。"),
             format!(
-                "People with the same unit and the same certificate are treated as co-owners ({rows} rows)."
+                "People with the same unit and the same title certificate are treated as \
+                 co-owners ({rows} rows)."
             ),
         )
     }
@@ -263,7 +264,7 @@ impl Note {
         Self::new(
             "non_owners",
             format!("{rows} 行写的是家属、租户等，不算业主。"),
-            format!("Rows of relatives and tenants are left out ({rows})."),
+            format!("Rows for relatives and tenants are left out ({rows})."),
         )
     }
 
@@ -284,7 +285,7 @@ impl Note {
         } else {
             (
                 "可以要一份完整的，也可以一次全部不写号码收进名册",
-                "Ask for the full numbers, or import these owners without them",
+                "Ask for the full ID numbers, or import these owners without them",
             )
         };
         Self::new(
@@ -303,7 +304,7 @@ impl Note {
     }
 
     pub(super) fn floor_in_room(columns: &[String]) -> Self {
-        let [zh, en] = listed(columns);
+        let [zh, en] = format_names(columns);
         Self::new(
             "floor_in_room",
             format!("房号由{zh}合成：3 层 02 是 302。"),
@@ -312,7 +313,7 @@ impl Note {
     }
 
     pub(super) fn buildings_from_titles(buildings: &[String]) -> Self {
-        let [zh, en] = listed(buildings);
+        let [zh, en] = format_names(buildings);
         Self::new(
             "buildings_from_titles",
             format!("楼栋取自标题或工作表的名字：{zh}。"),
@@ -321,7 +322,7 @@ impl Note {
     }
 
     pub(super) fn parts(parts: &[String]) -> Self {
-        let [zh, en] = listed(parts);
+        let [zh, en] = format_names(parts);
         Self::new(
             "parts",
             format!("小区分{zh}，写在楼栋前面。"),

@@ -148,7 +148,7 @@ pub fn preview_for_estate(
         fill_defaults(&mut draft, &layouts);
         let is_accepted = draft.problems.is_empty() && !held.contains(&draft.at);
         if is_accepted {
-            taken.extend(holders(&draft));
+            taken.extend(list_holders(&draft));
         } else {
             let names = draft.owners.iter().map(|owner| owner.name.clone()).collect();
             rows.push(Row { at: draft.at, unit: draft.address.clone(), names });
@@ -290,7 +290,7 @@ fn unknown_columns(layouts: &[Layout], decided: &DecisionsByRow<'_>) -> Vec<Wait
     waiting
 }
 
-fn holders(draft: &Draft) -> Vec<ImportedHolder> {
+fn list_holders(draft: &Draft) -> Vec<ImportedHolder> {
     // `fill_defaults` has already set both values.
     let purpose = draft.purpose.unwrap_or(UnitUse::Residential);
     let basis = draft.basis.unwrap_or(AreaBasis::Contract);

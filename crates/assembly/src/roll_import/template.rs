@@ -18,12 +18,12 @@ pub fn template() -> Result<Vec<u8>, XlsxError> {
     let made = ExcelDateTime::from_ymd(2026, 1, 1)?;
     workbook.set_properties(&DocProperties::new().set_creation_datetime(&made));
 
-    fill(workbook.add_worksheet())?;
-    explain(workbook.add_worksheet())?;
+    write_roll_sheet(workbook.add_worksheet())?;
+    write_instructions(workbook.add_worksheet())?;
     workbook.save_to_buffer()
 }
 
-fn fill(sheet: &mut Worksheet) -> Result<(), XlsxError> {
+fn write_roll_sheet(sheet: &mut Worksheet) -> Result<(), XlsxError> {
     sheet.set_name("业主名册")?;
     let heading = Format::new().set_bold();
     let text = Format::new().set_num_format("@");
@@ -43,7 +43,7 @@ fn fill(sheet: &mut Worksheet) -> Result<(), XlsxError> {
             sheet.set_column_format(column, &text)?;
         }
 
-        if let Some(words) = words(field) {
+        if let Some(words) = allowed_values(field) {
             let list = DataValidation::new().allow_list_strings(words)?;
             sheet.add_data_validation(1, column, LINES, column, &list)?;
         }
@@ -60,7 +60,7 @@ const fn is_required(field: Field) -> bool {
     )
 }
 
-const fn words(field: Field) -> Option<&'static [&'static str]> {
+const fn allowed_values(field: Field) -> Option<&'static [&'static str]> {
     match field {
         Field::Use => Some(&["住宅", "商铺", "车位", "储藏"]),
         Field::AreaBasis => Some(&["登记", "实测", "合同"]),
@@ -77,7 +77,7 @@ const fn words(field: Field) -> Option<&'static [&'static str]> {
     }
 }
 
-fn explain(sheet: &mut Worksheet) -> Result<(), XlsxError> {
+fn write_instructions(sheet: &mut Worksheet) -> Result<(), XlsxError> {
     sheet.set_name("填写说明")?;
     sheet.set_column_width(0, 90)?;
     let lines = [

@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_is_found_however_the_roll_divides_it() {
+    fn address_lookup_ignores_how_the_roll_splits_addresses_into_columns() {
         for (on_roll, spellings) in [
             (
                 unit("", "", "北桥路7"),

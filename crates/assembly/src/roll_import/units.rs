@@ -37,12 +37,13 @@ fn mark_shared_certificates(drafts: &mut [Draft]) -> usize {
         });
 
         // Text such as 办理中 (pending) is not a certificate number.
-        let certificate =
-            only(drafts, &rows, |draft| Some(draft.certificate.clone())).unwrap_or_default();
-        let is_one_owner = only(drafts, &rows, |draft| Some(draft.owners.clone())).is_some();
+        let certificate = find_unique_value(drafts, &rows, |draft| Some(draft.certificate.clone()))
+            .unwrap_or_default();
+        let is_one_owner =
+            find_unique_value(drafts, &rows, |draft| Some(draft.owners.clone())).is_some();
         if certificate.bytes().filter(u8::is_ascii_digit).count() >= 3
             && !is_one_owner
-            && only(drafts, &rows, |draft| Some(draft.resold)) == Some(false)
+            && find_unique_value(drafts, &rows, |draft| Some(draft.resold)) == Some(false)
         {
             for row in rows {
                 if let Some(draft) = drafts
@@ -208,7 +209,7 @@ fn group_multi_row_units(drafts: &[Draft]) -> Vec<Vec<usize>> {
 }
 
 /// The value that the rows agree on, or `None` if it is missing or they conflict.
-fn only<T: PartialEq + Clone>(
+fn find_unique_value<T: PartialEq + Clone>(
     drafts: &[Draft],
     rows: &[usize],
     of: impl Fn(&Draft) -> Option<T>,
@@ -219,7 +220,7 @@ fn only<T: PartialEq + Clone>(
 }
 
 /// Ranks area bases by legal precedence (建筑物区分所有权司法解释 8).
-const fn rank(basis: AreaBasis) -> u8 {
+const fn rank_area_basis(basis: AreaBasis) -> u8 {
     match basis {
         AreaBasis::Register => 0,
         AreaBasis::Survey => 1,
@@ -230,17 +231,19 @@ const fn rank(basis: AreaBasis) -> u8 {
 /// Fills a row's missing values from other rows of the same unit.
 fn fill_from_same_unit(drafts: &mut [Draft]) {
     for rows in group_multi_row_units(drafts) {
-        let area = only(drafts, &rows, |draft| draft.area);
-        let purpose = only(drafts, &rows, |draft| draft.purpose);
-        let basis =
-            rows.iter().filter_map(|row| drafts.get(*row)?.basis).min_by_key(|basis| rank(*basis));
-        let representative = only(drafts, &rows, |draft| draft.representative.clone());
+        let area = find_unique_value(drafts, &rows, |draft| draft.area);
+        let purpose = find_unique_value(drafts, &rows, |draft| draft.purpose);
+        let basis = rows
+            .iter()
+            .filter_map(|row| drafts.get(*row)?.basis)
+            .min_by_key(|basis| rank_area_basis(*basis));
+        let representative = find_unique_value(drafts, &rows, |draft| draft.representative.clone());
         let certificate = rows
             .iter()
             .filter_map(|row| drafts.get(*row))
             .map(|draft| draft.certificate.clone())
             .max();
-        let holding = only(drafts, &rows, |draft| draft.developer);
+        let holding = find_unique_value(drafts, &rows, |draft| draft.developer);
 
         for row in rows {
             let Some(draft) = drafts.get_mut(row) else { continue };

@@ -69,7 +69,7 @@ pub fn mobile(typed: &str) -> Option<String> {
     (is_phone(&number) || regional(&number).is_some()).then_some(number)
 }
 
-/// A mobile number, or a fixed line with its area code.
+/// A mobile number, or a landline with its area code.
 fn phone(digits: &str) -> Option<String> {
     let digits = digits
         .strip_prefix("0086")

@@ -43,7 +43,7 @@ pub(crate) const WHOLE_BUILDING: &str = "整栋";
 /// Words for a shop that may precede or follow its number.
 const SHOP: [&str; 6] = ["门市", "商铺", "店铺", "店面", "底商", "网点"];
 
-/// Whether a text names a house that is one unit.
+/// Whether the text refers to a whole house that counts as one unit.
 pub(crate) fn is_villa(text: &str) -> bool {
     !text.is_ascii()
         && ["墅", "独栋", "联排", "双拼", "合院"].iter().any(|word| text.contains(word))
@@ -291,7 +291,7 @@ pub(crate) fn address(text: &str) -> Option<[String; 3]> {
         .map(|(floor, _)| room_on_floor(floor, &room_text))
         .unwrap_or(room_text);
 
-    // Beijing names the floor before the stairwell: `5层2单元501`.
+    // Beijing addresses put the floor before the stairwell: `5层2单元501`.
     let stair_text = stair_text
         .split_once('层')
         .filter(|(number, _)| floor(number) && room_text.starts_with(number))

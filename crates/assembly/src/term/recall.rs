@@ -30,8 +30,8 @@ impl Term {
         self.recall_drafts.iter().find(|draft| draft.poll == poll && draft.member == member)
     }
 
-    /// Records that a draft names a member, and returns whether it is new. Further drafts by the
-    /// same author within a year do not restart the period.
+    /// Records that a draft proposes recalling a member, and returns whether this is the first such
+    /// record. Further drafts by the same author within a year do not restart the period.
     pub fn note_recall_draft(&mut self, poll: &str, member: &str, by: &str, today: Date) -> bool {
         if self.find_recall_draft(poll, member).is_some() {
             return false;

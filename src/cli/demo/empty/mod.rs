@@ -73,12 +73,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     drop(client);
     shortcut.mark_ready();
 
-    print(&welcome(&address.origin, &password, lang), lang)?;
+    print(&format_welcome(&address.origin, &password, lang), lang)?;
     running.wait().map_err(describe)?;
     Ok(Exit::Good)
 }
 
-fn welcome(origin: &str, password: &str, lang: Language) -> String {
+fn format_welcome(origin: &str, password: &str, lang: Language) -> String {
     let [_, chair, ..] = &STAFF;
     let login = chair.login;
     match lang {

@@ -199,7 +199,7 @@ impl Skip<'_> {
 
         if stage.fetch_poll()?.0.get("contact").is_none() {
             road::set_contact(stage)?;
-            self.report(["填写了联系人。", "Named a contact for the owners."]);
+            self.report(["填写了联系人。", "Set the contact person for owners."]);
         }
 
         road::notice(stage, kind, &[])?;

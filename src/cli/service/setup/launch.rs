@@ -134,8 +134,8 @@ fn report(dialogue: &Dialogue<'_>, outcome: &ProgramOutput) -> Result<(), Unusab
 fn confirm_arrival(dialogue: &Dialogue<'_>) -> Result<bool, Unusable> {
     dialogue.say([
         "手机收到以后，业票就开启登录验证码：工作人员在新的电脑或手机上登录，除了密码，还要输入短信里的验证码。",
-        "If it arrives, Yepiao turns sign-in codes on: on a new computer or phone, staff then \
-         need a code as well as their password.",
+        "If the test message arrives, Yepiao turns sign-in codes on: on a new computer or phone, \
+         staff then need a code as well as their password.",
     ])?;
     let prompt = dialogue
         .lang
@@ -211,7 +211,7 @@ fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable
     if matches!(plan.https, HttpsMode::Automatic) && !plan.domain.is_local() {
         dialogue.say([
             "正在申请证书，最多等一分钟……",
-            "Requesting the certificate. This can take up to a minute…",
+            "Requesting the TLS certificate. This can take up to a minute…",
         ])?;
         if !wait_until_reachable(&format!("https://{}/api/v1/public/service", plan.domain)) {
             dialogue.warn([

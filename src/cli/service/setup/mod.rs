@@ -49,13 +49,14 @@ pub(super) fn command(lang: Language) -> Command {
                 "https",
                 "auto|files|proxy",
                 "证书：自动申请、用证书文件、自己配置反向代理",
-                "how to get the certificate: automatically, from files, or through your own proxy",
+                "how to get the TLS certificate: automatically, from files, or through your own \
+                 proxy",
             ),
             answer(
                 "certificate",
                 "FILE",
                 "证书文件（PEM，含中间证书）",
-                "the certificate with its chain (PEM)",
+                "the full TLS certificate chain (PEM)",
             ),
             answer(
                 "certificate-key",

@@ -180,7 +180,8 @@ fn ask_certificate(
 ) -> Result<Zeroizing<String>, Unusable> {
     dialogue.explain([
         "请下载 Nginx 格式的证书，把两个文件传到服务器上。证书到期以前，用新的文件再运行一次 sudo yepiao setup。",
-        "Download the certificate for Nginx and copy both files to the server. Before it expires, run sudo yepiao setup with new ones.",
+        "Download the TLS certificate for Nginx and copy both files to the server. Before it \
+         expires, run sudo yepiao setup with new ones.",
     ])?;
 
     let lang = dialogue.lang;

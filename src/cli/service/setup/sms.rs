@@ -63,7 +63,9 @@ pub(super) fn ask(
             }
             dialogue.warn([
                 "没有短信也能选举：业主请工作人员当面看一次身份证，就能用手机投票。联名和记名表决只能在纸上签。有了短信账户，再运行 sudo yepiao setup",
-                "without SMS, staff check each owner in person once before they vote by phone, and petitions and recorded votes need paper. When you have an account, run sudo yepiao setup again",
+                "without SMS, staff must check each owner's ID in person before the owner can \
+                 vote by phone, and petitions and recorded votes need paper. When you have an \
+                 account, run sudo yepiao setup again",
             ])?;
             return Ok(LATER_LABEL);
         };
@@ -311,7 +313,8 @@ fn ask_signature(
     dialogue.explain(if provider.is_codes_only() {
         [
             "签名请从阿里云“短信认证”控制台现在列出的赠送签名里选一个。网上教程里的可能已经停用。",
-            "Choose a signature currently listed in Alibaba's console. Older ones may be retired.",
+            "Choose an SMS signature (sender name) currently listed in Alibaba's console. Older \
+             ones may be retired.",
         ]
     } else {
         [

@@ -44,7 +44,7 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
         let weight = Weight { people: 1, area: poll.voter(voter)?.area };
         let mut rng = source.of("paper", voter);
         for (question, counted) in questions.iter().zip(&mut sheet.questions) {
-            mark(counted, &choose(question, &mut rng), weight)
+            add_selection(counted, &choose(question, &mut rng), weight)
                 .ok_or_else(|| Failure::own("the paper is too heavy"))?;
         }
     }
@@ -76,7 +76,11 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
     Ok(sheet.sign(&poll.paper_key)?)
 }
 
-fn mark(counted: &mut QuestionTotals, selection: &Selection, weight: Weight) -> Option<()> {
+fn add_selection(
+    counted: &mut QuestionTotals,
+    selection: &Selection,
+    weight: Weight,
+) -> Option<()> {
     let add = |sum: &mut Weight| sum.plus(weight).map(|more| *sum = more);
     match selection {
         Selection::Blank => add(&mut counted.blank),

@@ -23,7 +23,7 @@ pub(super) fn write_object(checked: &Checked) -> String {
         "fault": checked.audited.as_ref().err(),
         "evidence": checked.audited.as_ref().ok().map(describe_evidence),
         "kept": checked.kept.iter().map(
-            |(kept, outcome)| describe_kept(checked, kept, *outcome)
+            |(kept, outcome)| describe_saved_proof(checked, kept, *outcome)
         ).collect::<Vec<_>>(),
     }))
 }
@@ -38,7 +38,7 @@ fn describe_evidence(Evidence { form, key, made_at, board, list, stamps }: &Evid
         "fingerprint": fingerprint(key),
         "made_at": made_at,
         "board": board.as_ref().map(describe_board),
-        "list": list.as_ref().map(describe_list),
+        "list": list.as_ref().map(describe_consultation),
         "stamps": stamps.collect::<Vec<_>>(),
     })
 }
@@ -66,7 +66,7 @@ fn describe_board(board: &CheckedBoard) -> Value {
     })
 }
 
-fn describe_list(
+fn describe_consultation(
     CheckedList { opening, wording, end, digest, statuses, .. }: &CheckedList,
 ) -> Value {
     json!({
@@ -78,7 +78,7 @@ fn describe_list(
     })
 }
 
-fn describe_kept(checked: &Checked, kept: &Kept, outcome: Outcome) -> Value {
+fn describe_saved_proof(checked: &Checked, kept: &Kept, outcome: Outcome) -> Value {
     let (line, status) = checked.find_line(kept, outcome).unzip();
     let kind = match kept.claim {
         Claim::Receipt(_) => "receipt",

@@ -43,7 +43,7 @@ impl Checked {
     ) -> Result<Self, (&'p Path, Obstacle)> {
         let mut notes = Vec::new();
         for &kept_path in kept_paths {
-            notes.push(read_kept(kept_path).map_err(|obstacle| (kept_path, obstacle))?);
+            notes.push(read_saved_proof(kept_path).map_err(|obstacle| (kept_path, obstacle))?);
         }
 
         let audited = audit(&container);
@@ -106,7 +106,7 @@ impl Checked {
 }
 
 /// Reads a saved note from a file, or from a QR code link passed instead of a file name.
-fn read_kept(path: &Path) -> Result<Kept, Obstacle> {
+fn read_saved_proof(path: &Path) -> Result<Kept, Obstacle> {
     let bytes = match as_link(path) {
         Some(link) => link.as_bytes().to_vec(),
         None => Input::open(path)?.beginning(MAX_NOTE)?,

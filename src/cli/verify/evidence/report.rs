@@ -116,7 +116,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     }
 
     match &evidence.list {
-        Some(list) => add_list(sheet, list),
+        Some(list) => add_consultation(sheet, list),
         None => sheet.limits.push(words::TRUTH),
     }
     add_restores(sheet, evidence);
@@ -128,7 +128,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     sheet.limits.extend(evidence.board.as_ref().map(|_| rewritten).into_iter().chain([words::KEY]));
 
     for (kept, outcome) in &checked.kept {
-        add_kept(sheet, checked, kept, *outcome);
+        add_saved_proof(sheet, checked, kept, *outcome);
     }
     if checked.kept.is_empty() {
         let text = ["本次没有核对回执或印出的公告。", "No receipt or printed notice was compared."];
@@ -273,7 +273,10 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
         let time = format_time(board.proved_from, lang);
         sheet.notes.push(lang.select([
             format!("这份公告发布得更早，只能证明它从 {time} 起没有改过。"),
-            format!("This post predates signing, so changes before {time} cannot be detected."),
+            format!(
+                "This post was published before the service began signing posts, so changes \
+                     before {time} cannot be detected."
+            ),
         ]));
     }
 }
@@ -285,7 +288,8 @@ fn add_restores(sheet: &mut Sheet, evidence: &Evidence) {
     if list_restores > 0 {
         sheet.warnings.push(lang.select([
             format!("系统自称进行期间从备份恢复过 {list_restores} 次，可能少了答复。这个说法无法证实。"),
-            format!("The service claims restores from a backup while this was open: {list_restores}. That cannot be confirmed, and responses may be missing."),
+            format!("Backup restores that the service reported during the response period: {list_restores}. That cannot be confirmed, and responses may be \
+                     missing."),
         ]));
     }
 
@@ -299,11 +303,12 @@ fn add_restores(sheet: &mut Sheet, evidence: &Evidence) {
     let time = format_time(*last, lang);
     sheet.notes.push(lang.select([
         format!("系统自称从备份恢复过 {count} 次，最近一次在 {time}；备份以后、恢复以前的内容不在文件里。"),
-        format!("Restores that the service claims: {count}, the last on {time}. Anything recorded between backup and restore is missing."),
+        format!("Backup restores reported by the service: {count}, the last on {time}. Anything \
+                 recorded between backup and restore is missing."),
     ]));
 }
 
-fn add_list(sheet: &mut Sheet, list: &CheckedList) {
+fn add_consultation(sheet: &mut Sheet, list: &CheckedList) {
     let lang = sheet.lang;
     let end = &list.end;
     let title = list
@@ -336,8 +341,8 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
         sheet.notes.push(lang.select([
             format!("前 {count} 份答复收到得更早，只能证明它们从 {time} 起没有改过。"),
             format!(
-                "Responses 1 to {count} predate signing, so changes before {time} cannot be \
-                 detected."
+                "Responses 1 to {count} were recorded before the service began signing responses, so \
+                 changes before {time} cannot be detected."
             ),
         ]));
     }
@@ -391,7 +396,8 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
         ],
         Purpose::Petition => [
             "联名要达到的比例由当地规定，不在文件里，本报告不判断是否达到。",
-            "Local law sets a petition's threshold. It is not in the file, so this report does not say whether it was reached.",
+            "Local law sets a petition's threshold. The file does not include the threshold, so \
+             this report cannot say whether the petition met it.",
         ],
         Purpose::Opinion | Purpose::Comments => [
             "比例按被征求意见的业主算。这不是表决，不产生决定。",
@@ -449,7 +455,7 @@ fn name_option(list: &CheckedList, question: usize, option: usize, lang: Languag
     )
 }
 
-fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome) {
+fn add_saved_proof(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome) {
     let lang = sheet.lang;
     let number = kept.number();
     let time = format_time(kept.time(), lang);
@@ -483,7 +489,7 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
         let status =
             line_status.map(|status| lang.select(words::describe_status(status)).to_owned());
         let parts: Vec<String> =
-            describe_line(list, line, lang).into_iter().chain(status).collect();
+            describe_response(list, line, lang).into_iter().chain(status).collect();
         let text = format!("{}{}", parts.join(lang.pick("；", "; ")), lang.pick("。", "."));
         let is_uncounted = matches!(line_status, Some(LineStatus::Replaced | LineStatus::Lapsed));
         sheet.kept.push(Finding {
@@ -498,7 +504,7 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
 }
 
 /// Describes who gave a response and what it says.
-fn describe_line(list: &CheckedList, line: &LineLeaf, lang: Language) -> Vec<String> {
+fn describe_response(list: &CheckedList, line: &LineLeaf, lang: Language) -> Vec<String> {
     let comma = lang.pick("、", ", ");
     let flats = line.units.iter().map(|unit| {
         [&unit.building, &unit.stair, &unit.room].into_iter().filter(|part| !part.is_empty())

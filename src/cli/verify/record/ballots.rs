@@ -112,13 +112,13 @@ pub(in crate::cli) fn describe_losses(record: &AuditedRecord, lang: Language) ->
     record
         .losses
         .iter()
-        .map(|one| loss(one, lang))
+        .map(|one| describe_loss(one, lang))
         .chain(record.lost_votes.map(|votes| lost_votes(votes, lang)))
         .collect()
 }
 
 /// Describes a loss of log entries and its effect on voters.
-fn loss(loss: &Loss, lang: Language) -> String {
+fn describe_loss(loss: &Loss, lang: Language) -> String {
     let Loss { index, kept, size, .. } = loss;
     let entries = size.saturating_sub(*kept);
     let last = size.saturating_sub(1);

@@ -30,31 +30,31 @@ pub(super) const MAX_URL_CHARS: usize = 400;
 pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> String {
     let report = &checked.record.report;
     let page = RecordPage { lang, report };
-    let mut text = page.facts(given);
+    let mut text = page.render_summary(given);
     if report.is_damaged() {
-        text.push_str(&page.damage());
-        text.push_str(&page.last_sentence(checked));
+        text.push_str(&page.render_damage());
+        text.push_str(&page.render_conclusion(checked));
         return text;
     }
 
-    text.push_str(&page.checks());
+    text.push_str(&page.render_checks());
     text.extend(list_given(checked, lang).iter().map(|finding| finding.to_line(lang)));
     // Commands are not wrapped, so that they can be copied.
     text.extend(checked.beside.list_commands().iter().map(|command| format!("  {command}\n")));
 
-    text.push_str(&page.turnout());
+    text.push_str(&page.render_turnout());
     if let Some(outcome) = &checked.record.decision {
-        text.push_str(&page.outcome(outcome));
+        text.push_str(&page.render_outcome(outcome));
     }
-    text.push_str(&page.remarks(&checked.record));
-    text.push_str(&page.not_proven());
+    text.push_str(&page.render_remarks(&checked.record));
+    text.push_str(&page.render_limitations());
 
     let warnings = list_warnings(&checked.record, lang);
     if !warnings.is_empty() {
         text.push_str(&page.heading("请注意", "Please note"));
         text.push_str(&write_warnings(&warnings));
     }
-    text.push_str(&page.last_sentence(checked));
+    text.push_str(&page.render_conclusion(checked));
     text
 }
 
@@ -68,7 +68,7 @@ impl RecordPage<'_> {
         format!("\n{}\n", paint(HEADING, self.lang.pick(zh, en)))
     }
 
-    fn facts(&self, given: &Given<'_>) -> String {
+    fn render_summary(&self, given: &Given<'_>) -> String {
         let lang = self.lang;
         let [people, _] = &self.report.archives;
         let mut facts = Vec::new();
@@ -112,7 +112,7 @@ impl RecordPage<'_> {
         text
     }
 
-    fn checks(&self) -> String {
+    fn render_checks(&self) -> String {
         let lang = self.lang;
         let mut text = self.heading("逐项检查", "Checks");
         for result in &self.report.checks {
@@ -122,20 +122,22 @@ impl RecordPage<'_> {
                 record_meaning(result.check, lang)
             );
             text.push_str(&check(lang, result.status, record_check(result.check, lang), &meaning));
-            text.push_str(&self.findings(result));
+            text.push_str(&self.render_findings(result));
         }
         for (side, archive) in [Side::People, Side::Area].into_iter().zip(&self.report.archives) {
-            text.push_str(&self.archive(side, archive));
+            text.push_str(&self.render_archive(side, archive));
         }
         text
     }
 
     /// Describes a damaged file. The other checks are omitted, because their failures would wrongly
     /// suggest tampering.
-    fn damage(&self) -> String {
+    fn render_damage(&self) -> String {
         let lang = self.lang;
         let mut text = self.heading("文件可能损坏", "The file may be damaged");
-        text.extend(self.report.of(RecordCheck::Container).map(|result| self.findings(result)));
+        text.extend(
+            self.report.of(RecordCheck::Container).map(|result| self.render_findings(result)),
+        );
         let rest = lang.pick(
             "文件完好，其他检查和结果才说明问题，所以这里不列出；加 --json 可以看到全部。",
             "The other checks and the result are omitted because they are meaningless for a \
@@ -146,7 +148,7 @@ impl RecordPage<'_> {
         text
     }
 
-    fn findings(&self, result: &RecordCheckResult) -> String {
+    fn render_findings(&self, result: &RecordCheckResult) -> String {
         let lang = self.lang;
         let mut text = String::new();
         for finding in &result.findings {
@@ -169,7 +171,7 @@ impl RecordPage<'_> {
     }
 
     /// Formats an archive's summary line and any errors found in it.
-    fn archive(&self, side: Side, archive: &Report) -> String {
+    fn render_archive(&self, side: Side, archive: &Report) -> String {
         let lang = self.lang;
         let title = match side {
             Side::People => lang.pick("人数档案", "By people"),
@@ -202,7 +204,7 @@ impl RecordPage<'_> {
     }
 
     /// The warning printed above the figures of an invalid record.
-    fn warning(&self) -> String {
+    fn render_warning(&self) -> String {
         if self.report.is_valid() {
             return String::new();
         }
@@ -213,10 +215,10 @@ impl RecordPage<'_> {
         paint(BAD, text)
     }
 
-    fn turnout(&self) -> String {
+    fn render_turnout(&self) -> String {
         let lang = self.lang;
         let mut text = self.heading("参加情况", "Turnout");
-        text.push_str(&self.warning());
+        text.push_str(&self.render_warning());
         if let Some(participation) = &self.report.participation {
             let rows = [
                 (lang.pick("有权投票", "eligible"), participation.entitled),
@@ -226,7 +228,7 @@ impl RecordPage<'_> {
                 (lang.pick("　纸质", "  on paper"), participation.paper),
             ];
             for (label, weight) in rows {
-                text.push_str(&format!("  {}  {}\n", pad(label, 12), figures(weight, lang)));
+                text.push_str(&format!("  {}  {}\n", pad(label, 12), format_weight(weight, lang)));
             }
         }
 
@@ -257,16 +259,16 @@ impl RecordPage<'_> {
         text
     }
 
-    fn outcome(&self, outcome: &Decision) -> String {
+    fn render_outcome(&self, outcome: &Decision) -> String {
         let mut text = self.heading("结果", "Result");
-        text.push_str(&self.warning());
+        text.push_str(&self.render_warning());
         for (number, item) in (1_u32..).zip(&outcome.items) {
-            text.push_str(&self.item(number, item));
+            text.push_str(&self.render_item(number, item));
         }
         text
     }
 
-    fn item(&self, number: u32, item: &DecisionItem) -> String {
+    fn render_item(&self, number: u32, item: &DecisionItem) -> String {
         let turnout = item.turnout();
         let lang = self.lang;
         let head = match lang {
@@ -333,11 +335,11 @@ impl RecordPage<'_> {
     }
 
     /// The second tally and the notes on the result.
-    fn remarks(&self, record: &AuditedRecord) -> String {
+    fn render_remarks(&self, record: &AuditedRecord) -> String {
         let mut text = String::new();
         if let Some(second) = &self.report.remarks.second {
             text.push_str(&self.heading("另计，不是结果", "Second tally, not the result"));
-            text.push_str(&self.warning());
+            text.push_str(&self.render_warning());
             text.push_str(&remarks::second(second, self.lang));
         }
 
@@ -352,7 +354,7 @@ impl RecordPage<'_> {
         text
     }
 
-    fn not_proven(&self) -> String {
+    fn render_limitations(&self) -> String {
         let lang = self.lang;
         let mut text =
             self.heading("只凭这一份档案，还不能证明：", "What this record alone does not prove:");
@@ -366,7 +368,7 @@ impl RecordPage<'_> {
         text
     }
 
-    fn last_sentence(&self, checked: &Checked) -> String {
+    fn render_conclusion(&self, checked: &Checked) -> String {
         let lang = self.lang;
         let sentence = conclude(checked, lang);
         let style = if checked.holds() { GOOD } else { BAD };
@@ -471,9 +473,9 @@ pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
 Agreement::Lost => {
         lang.pick(
             "这份档案自身的检查都通过。您留存的内容不在其中，系统自称是恢复备份时丢的，这个说法无法证实：请留好它；后来没有再投的，请提出异议。",
-            "The record's own checks passed. What you saved is missing. The service blames a \
-             restore, which cannot be confirmed. Keep your copy, and object unless you voted \
-             again.",
+            "The record's own checks passed. Your receipt or checkpoint is missing from it. The \
+             service blames a restore from a backup, which cannot be confirmed. Keep your copy, \
+             and object unless you voted again.",
         )
     }
 Agreement::Contradicted => {
@@ -510,7 +512,7 @@ pub(super) fn answer(item: &DecisionItem, name: &str, lang: Language) -> String 
     }
 }
 
-fn figures(weight: Weight, lang: Language) -> String {
+fn format_weight(weight: Weight, lang: Language) -> String {
     let area = SquareMetres(weight.area);
     match lang {
         Language::Chinese => format!("{} 人，{area} ㎡", weight.people),

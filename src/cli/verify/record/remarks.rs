@@ -21,15 +21,15 @@ const MAX_LISTED: usize = 20;
 pub(super) fn remarks(record: &AuditedRecord, lang: Language) -> String {
     let report = &record.report;
     let mut notes = Vec::new();
-    notes.extend(parking(report, lang));
-    notes.extend(assumed(report, lang));
+    notes.extend(describe_parking(report, lang));
+    notes.extend(describe_assumed_rules(report, lang));
     notes.extend(
         report.opening.as_ref().map(|opening| {
             describe_credential_issuer(opening.credentials.made_by, lang).to_owned()
         }),
     );
     notes.extend(levels(record, lang));
-    notes.extend(unique(report, lang));
+    notes.extend(describe_unique_areas(report, lang));
 
     if let Some(outcome) = &record.decision {
         let exposed = &report.remarks.exposed;
@@ -77,8 +77,8 @@ const fn describe_credential_issuer(maker: Maker, lang: Language) -> &'static st
         ),
         Maker::Service => lang.pick(
             "投票资格码由投票系统自己制作：管系统的人能替没有投票的业主投票，请核对参加名单。",
-            "The service generated the credentials itself, so its operator could vote for owners \
-             who did not. Check the participant list.",
+            "The service generated the credentials itself, so its operator could cast ballots in \
+             the name of owners who did not vote. Check the participant list.",
         ),
     }
 }
@@ -107,7 +107,7 @@ pub(super) fn window(report: &RecordReport, lang: Language) -> Option<String> {
 }
 
 /// Gives the totals with and without parking spaces, if they differ.
-fn parking(report: &RecordReport, lang: Language) -> Option<String> {
+fn describe_parking(report: &RecordReport, lang: Language) -> Option<String> {
     let totals = report.remarks.parking?;
     let figures = |weight: Weight| match lang {
         Language::Chinese => format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area)),
@@ -155,7 +155,7 @@ pub(super) fn describe_missing_cosigners(report: &RecordReport, lang: Language) 
 }
 
 /// Lists the rules that have no legal source, so that nobody mistakes them for law.
-fn assumed(report: &RecordReport, lang: Language) -> Option<String> {
+fn describe_assumed_rules(report: &RecordReport, lang: Language) -> Option<String> {
     let assumed = &report.remarks.rules.as_ref()?.assumed;
     let count = assumed.len();
     let keys = assumed.join(lang.pick("、", ", "));
@@ -211,7 +211,7 @@ pub(super) const fn level_name(level: Identification, lang: Language) -> &'stati
     }
 }
 
-fn unique(report: &RecordReport, lang: Language) -> Option<String> {
+fn describe_unique_areas(report: &RecordReport, lang: Language) -> Option<String> {
     let entitled = report.participation?.entitled.people;
     let unique = report.remarks.unique_areas;
     let percent = unique.saturating_mul(100).checked_div(entitled)?;

@@ -101,9 +101,9 @@ fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 
 /// Download the public `evidence.zip` of an entry.
 ///
-/// The file contains the entry and the board's signed log. For the result of a named list, it also
-/// contains the signed tally and the hashes of the responses. Check it with `yepiao verify` or at
-/// `/verify`.
+/// The file contains the entry and the board's signed log. For the result of a consultation, it
+/// also contains the signed tally and the hashes of the responses. Check it with `yepiao verify` or
+/// at `/verify`.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/board/{entry}/evidence",

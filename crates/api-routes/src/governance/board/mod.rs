@@ -74,7 +74,7 @@ struct NewBoardEntry {
     /// Files that were uploaded as attachments. The kind `accounts` needs at least one.
     #[serde(default)]
     annexes: Vec<Annex>,
-    /// The id of an entry of the same kind that this one replaces. The result of a named list
+    /// The id of an entry of the same kind that this one replaces. The result of a consultation
     /// cannot be replaced.
     corrects: Option<String>,
     /// Only for the kind `accounts`. The opening balance must match the closing balance of the
@@ -427,7 +427,7 @@ fn print_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 ///
 /// This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
 /// number, kind, date and figures, and says that it was taken down. Supervisors can read it for
-/// three years. The result of a named list cannot be taken down.
+/// three years. The result of a consultation cannot be taken down.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/board/{entry}/take-down",

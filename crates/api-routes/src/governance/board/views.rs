@@ -325,7 +325,7 @@ impl BoardContent {
 struct BoardFigures {
     /// The title. Empty unless the service generated it.
     title: String,
-    /// The totals of a named list, or the votes of a meeting. Otherwise empty.
+    /// The totals of a consultation, or the votes of a meeting. Otherwise empty.
     text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

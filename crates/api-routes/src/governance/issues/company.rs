@@ -1,5 +1,4 @@
-//! The property company's accounts. They are invited like the staff, with the role
-//! `property_company`.
+//! The property company's accounts. They are invited like staff, with the role `property_company`.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

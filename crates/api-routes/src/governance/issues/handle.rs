@@ -55,7 +55,7 @@ struct IssueReplyPath {
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct IssueQuery {
-    /// The id of a named list. If given, only the objections to that list are returned.
+    /// The id of a consultation. If given, only the objections to that consultation are returned.
     list: Option<String>,
     /// `true` lists only closed issues, `false` only the others.
     closed: Option<bool>,
@@ -167,7 +167,7 @@ struct NewIssueReply {
     _taken_down: IgnoredField,
 }
 
-/// A meeting, named list or poll of the same community that resulted from an issue.
+/// A meeting, consultation or poll of the same community that resulted from an issue.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewIssueLink {
@@ -422,7 +422,7 @@ fn take_down_issue_reply(call: Call, path: PathParams<IssueReplyPath>) -> Pendin
     })
 }
 
-/// Link an issue to a meeting, named list or poll that resulted from it.
+/// Link an issue to a meeting, consultation or poll that resulted from it.
 ///
 /// Only the chair, members and supervisors may do this.
 #[utoipa::path(

@@ -44,14 +44,14 @@ fn parse_number<T: std::str::FromStr>(text: &str) -> Result<T, Error> {
 #[derive(Serialize, ToSchema)]
 struct PublicIssue {
     number: i64,
-    /// The id of the named list, if the issue is an objection to one.
+    /// The id of the consultation, if the issue is an objection to one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     list: Option<String>,
     /// When the issue was raised.
     #[schema(format = DateTime)]
     at: String,
-    /// `new` until the staff accept the issue. An objection to a list is unresolved until it is
+    /// `new` until staff accept the issue. An objection to a consultation is unresolved until it is
     /// `closed`.
     state: IssueState,
     /// When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
@@ -59,11 +59,11 @@ struct PublicIssue {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     withdrawn_at: Option<String>,
-    /// A summary written by the staff. Missing while the issue is `new`.
+    /// A summary written by staff. Missing while the issue is `new`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     summary: Option<String>,
-    /// Present if the staff have replaced the summary.
+    /// Present if staff have replaced the summary.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     summary_replaced: Option<TakeDownMark>,
@@ -74,8 +74,7 @@ struct PublicIssue {
     /// The deadline for the answer.
     #[schema(format = Date)]
     due: String,
-    /// The deadline that the issue had when it was raised. Present only if the staff have changed
-    /// it.
+    /// The deadline that the issue had when it was raised. Present only if staff have changed it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = Date)]
     first_due: Option<String>,
@@ -106,7 +105,7 @@ struct IssueReply {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
-    /// Missing if the staff took the text down.
+    /// Missing if staff took the text down.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     text: Option<String>,
@@ -114,12 +113,12 @@ struct IssueReply {
     closes: bool,
 }
 
-/// A meeting, named list or poll that resulted from an issue.
+/// A meeting, consultation or poll that resulted from an issue.
 #[derive(Serialize, ToSchema)]
 struct IssueLink {
     kind: LinkKind,
     id: String,
-    /// The stage of the linked item. In the stage `preparing`, only the staff can see the item.
+    /// The stage of the linked item. In the stage `preparing`, only staff can see the item.
     stage: LinkStage,
     /// For a meeting, the id of its newest board entry: the agenda, the resolutions or the
     /// cancellation.
@@ -134,7 +133,7 @@ struct IssueLink {
 struct IssueCounts {
     /// The number of issues that are not closed.
     open: i64,
-    /// The number of issues that the staff have not accepted yet. `open` includes them.
+    /// The number of issues that staff have not accepted yet. `open` includes them.
     waiting: i64,
     closed: i64,
     /// The number of withdrawn objections to the list, if any. `closed` includes them.

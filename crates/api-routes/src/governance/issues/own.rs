@@ -54,7 +54,7 @@ fn list_own_issues(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
     })
 }
 
-/// Add to your own issue, or withdraw your objection to a named list.
+/// Add to your own issue, or withdraw your objection to a consultation.
 ///
 /// Both are possible until the issue is closed. Somebody else's issue gives `404`.
 #[utoipa::path(

@@ -28,7 +28,7 @@ use crate::governance::issues::{
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
 struct PublicIssueQuery {
-    /// The id of a named list, to get the objections to it. If omitted, the community's general
+    /// The id of a consultation, to get the objections to it. If omitted, the community's general
     /// issues are returned.
     list: Option<String>,
     /// The `next` value from the previous page. Omit it for the first page.
@@ -45,7 +45,7 @@ struct PublicIssueQuery {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct IssueBody {
-    /// To object to a published named list, give its id.
+    /// To object to a published consultation, give its id.
     list: Option<String>,
     /// The reporter's name. Stored encrypted, like `room`, `contact` and `text`.
     #[serde(default)]
@@ -93,9 +93,9 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_public_issues, raise_issue, show_public_issue, add_issue_photo);
 }
 
-/// List a community's issues, or the objections to a named list.
+/// List a community's issues, or the objections to a consultation.
 ///
-/// Issues that the staff have not accepted yet are counted but not listed.
+/// Issues that staff have not accepted yet are counted but not listed.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/issues",
@@ -151,10 +151,10 @@ fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
     })
 }
 
-/// Raise an issue, or object to a named list.
+/// Raise an issue, or object to a consultation.
 ///
-/// Anybody may do this, including people outside the buildings that the list covers. An exact
-/// duplicate of an issue that is not accepted yet gets the existing number.
+/// Anybody may do this, including people outside the buildings that the consultation covers. An
+/// exact duplicate of an issue that is not accepted yet gets the existing number.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/issues",

@@ -1,5 +1,5 @@
-//! Staff routes for entering and reading a list's lines (the voters' responses), and for scans of
-//! signed papers.
+//! Staff routes for entering and reading the responses to a consultation, and for scans of signed
+//! papers.
 
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
@@ -51,7 +51,7 @@ impl From<OwnerComment> for ListRemark {
     }
 }
 
-/// A response (line) that the staff enter on behalf of an owner.
+/// A response (line) that staff enter on behalf of an owner.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewListLine {
@@ -383,7 +383,7 @@ pub(super) fn routes(router: &mut Router) {
     );
 }
 
-/// List the voters of a named list.
+/// List the voters of a consultation.
 ///
 /// The result is not paged, so that a phone can store it for visits without a network. Canvassers
 /// get only their own buildings.

@@ -1,5 +1,5 @@
-//! Named lists (签名册): the staff write, publish and close them. These routes treat petitions as
-//! not found.
+//! Staff routes for drafting, publishing and closing consultations (签名册). These routes treat
+//! petitions as not found.
 
 mod comments;
 mod evidence;
@@ -30,7 +30,7 @@ use yepiao_flows::{Context, Refusal, Right};
 
 const DEFAULT_DAYS: u16 = 7;
 
-/// The content of a new or changed named list.
+/// The content of a new or changed consultation.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewNamedList {
@@ -192,10 +192,10 @@ async fn list_lists(call: Call, path: PathParams<CommunityPath>) -> Answer {
     .await
 }
 
-/// Create the draft of a named list.
+/// Create the draft of a consultation.
 ///
-/// A list is independent of any poll. A community can have at most 30 lists that are drafts or
-/// running.
+/// A consultation is independent of any poll. A community can have at most 30 consultations that
+/// are drafts or running.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists",
@@ -222,7 +222,7 @@ fn create_list(
     })
 }
 
-/// Get a named list.
+/// Get a consultation.
 #[utoipa::path(
     get,
     path = "/api/v1/communities/{community}/lists/{list}",
@@ -240,7 +240,7 @@ async fn show_list(call: Call, path: PathParams<ListPath>) -> Answer {
     .await
 }
 
-/// Change the draft of a named list.
+/// Change the draft of a consultation.
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/lists/{list}",
@@ -271,7 +271,7 @@ fn update_list(
     })
 }
 
-/// Delete the draft of a named list.
+/// Delete the draft of a consultation.
 #[utoipa::path(
     delete,
     path = "/api/v1/communities/{community}/lists/{list}",
@@ -288,10 +288,10 @@ fn delete_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     })
 }
 
-/// Publish a named list.
+/// Publish a consultation.
 ///
 /// After this, the content cannot be changed. A recorded vote opens automatically after the notice
-/// period in the community's rules. Other lists open immediately.
+/// period in the community's rules. Other consultations open immediately.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/lists/{list}/publish",

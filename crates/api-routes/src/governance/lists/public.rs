@@ -60,7 +60,7 @@ struct MyParticipation {
     units: Vec<Address>,
     /// The area in 0.01 m².
     area: u64,
-    /// The latest response, even if a co-owner or the staff entered it.
+    /// The latest response, even if a co-owner or staff entered it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     line: Option<MyResponse>,

@@ -78,7 +78,7 @@ impl From<ShareSummary> for PublicListShares {
     }
 }
 
-/// The data for the form in which the staff enter cost shares.
+/// The data for the form in which staff enter cost shares.
 #[derive(Serialize, ToSchema)]
 #[schema(as = ListSharePlan)]
 struct CostShareForm {

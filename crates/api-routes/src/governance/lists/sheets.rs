@@ -1,4 +1,4 @@
-//! Printable sheets of a named list, and its table as a spreadsheet.
+//! Printable sheets of a consultation, and its table as a spreadsheet.
 
 use serde::Deserialize;
 use utoipa::ToSchema;

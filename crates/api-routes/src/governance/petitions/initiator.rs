@@ -303,9 +303,9 @@ async fn download_own_evidence(call: Call, path: PathParams<PetitionPath>) -> An
 
 /// Enter a signature collected on paper or at the door, as the initiator.
 ///
-/// The initiator keeps the signed sheets and gives them to the subdistrict office (街道). After an
-/// owner's withdrawal by phone this is refused, unless the staff changed that number in the 90 days
-/// before the petition.
+/// The initiator keeps the signed sheets and gives them to the subdistrict office (街道). The request
+/// is rejected if the owner has withdrawn by phone, unless staff changed that phone number in the
+/// 90 days before the petition.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/initiator/petitions/{petition}/signatures",

@@ -246,7 +246,7 @@ fn list_public_petitions(call: Call, path: PathParams<CommunityPath>) -> Pending
 
 /// Request an SMS code to open a petition.
 ///
-/// The reply does not reveal whether a code was sent, and the staff do not see the message.
+/// The reply does not reveal whether a code was sent, and staff do not see the message.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/petition-code",
@@ -373,7 +373,7 @@ fn print_petition_form(call: Call, path: PathParams<PetitionPath>) -> PendingAns
 /// Request an SMS code to sign a petition or to check your signature.
 ///
 /// The code goes to the phone that the roll had when the petition began. The reply does not reveal
-/// whether a code was sent, and the staff do not see the message.
+/// whether a code was sent, and staff do not see the message.
 #[utoipa::path(
     post,
     path = "/api/v1/public/communities/{community}/petitions/{petition}/code",
@@ -488,7 +488,7 @@ async fn sign_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
 /// Withdraw your signature.
 ///
 /// This is possible until the petition is submitted, even if the initiator entered the signature. A
-/// number that the staff changed in the 90 days before the petition cannot withdraw a signature
+/// phone number that staff changed in the 90 days before the petition cannot withdraw a signature
 /// that the initiator has entered again.
 #[utoipa::path(
     delete,

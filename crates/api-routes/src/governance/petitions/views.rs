@@ -275,8 +275,8 @@ struct PetitionSignature {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     on_roll: Option<bool>,
-    /// Whether it was made by phone, with a number that the staff changed in the 90 days before the
-    /// petition.
+    /// Whether it was made by phone, with a phone number that staff changed in the 90 days before
+    /// the petition.
     from_changed_number: bool,
     /// Whether the initiator re-entered the signature after it was withdrawn from a recently
     /// changed phone number.

@@ -105,7 +105,7 @@ struct TermUpdate {
     starts_on: String,
     #[schema(format = Date)]
     ends_on: String,
-    /// The id of the member who is the director (主任).
+    /// The id of the member who is the committee chair (主任).
     director: Option<String>,
     /// The ids of the members who are deputy directors (副主任).
     #[serde(default)]
@@ -340,9 +340,10 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
     })
 }
 
-/// Set a term's dates, director and deputy directors.
+/// Set a term's dates, committee chair and deputy chairs.
 ///
-/// A change is posted on the community's board. A director who has an account becomes the chair.
+/// A change is posted on the community's board. If the committee chair has an account, it gets the
+/// `chair` role.
 #[utoipa::path(
     put,
     path = "/api/v1/communities/{community}/terms/{term}",

@@ -1,4 +1,4 @@
-//! The JSON types of a term, for the staff.
+//! The JSON types of a term, for staff.
 
 use serde::Serialize;
 use utoipa::ToSchema;

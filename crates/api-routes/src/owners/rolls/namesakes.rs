@@ -115,7 +115,7 @@ fn parse_answer(index: usize, answer: NamesakeAnswer) -> Result<namesakes::Answe
         NamesakeVerdict::Partly => Verdict::Partly(answer.groups),
         _ if !answer.groups.is_empty() => {
             let messages =
-                ["只有回答 partly 时才能分组", "Send groups only with the verdict partly"];
+                ["只有回答 partly 时才能分组", "Send groups only with the verdict “partly”"];
             return Err(Error::field(format!("/answers/{index}/groups"), "unknown", messages));
         }
         NamesakeVerdict::Same => Verdict::Same,

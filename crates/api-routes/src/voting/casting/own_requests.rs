@@ -45,8 +45,8 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Ask for a slip or a paper ballot, and learn who will bring it and when.
 ///
-/// Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a
-/// ticket for the open one. The rate limit is the same as for sign-in attempts.
+/// Notifies staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket
+/// for the open one. The rate limit is the same as for sign-in attempts.
 #[utoipa::path(
     post,
     path = "/api/v1/public/polls/{poll}/voter-requests/own",

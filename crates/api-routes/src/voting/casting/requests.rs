@@ -172,7 +172,7 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Ask for a paper ballot or a new slip, using the current slip.
 ///
-/// Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no
+/// Notifies staff; nothing is voided. No second factor is needed. A repeated request creates no
 /// duplicate.
 #[utoipa::path(
     post,
@@ -200,7 +200,7 @@ async fn request_with_slip(
 
 /// Ask for a paper ballot or a new slip, by address.
 ///
-/// Notifies the staff; nothing is voided. The response is the same for every address on the roll. A
+/// Notifies staff; nothing is voided. The response is the same for every address on the roll. A
 /// repeated request creates no duplicate. The rate limit is the same as for sign-in attempts.
 #[utoipa::path(
     post,

@@ -67,7 +67,7 @@ async fn download_record(call: Call, path: PathParams<PublicPollPath>) -> Answer
     serve_file(call, path.into_inner().poll, FileKind::Record).await
 }
 
-/// Download the archive of the count by people.
+/// Download the archive of the count by number of voters.
 ///
 /// The archive can be read by `belenios-tool`.
 #[utoipa::path(

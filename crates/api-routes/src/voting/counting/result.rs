@@ -166,8 +166,8 @@ struct ResultSentence {
     en: String,
 }
 
-/// Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by
-/// area.
+/// Whether the votes are `below`, `exactly` at or `above` the required majority, by number of
+/// voters and by area.
 #[derive(Deserialize, Serialize, ToSchema)]
 #[schema(as = Standings)]
 struct MajorityComparison {

@@ -52,7 +52,7 @@ impl NewTeamMember {
             _ => {
                 let messages = [
                     "每位同事请填账号或姓名，只填一项",
-                    "Give either an account or a name for each colleague",
+                    "Provide either an account or a name for each colleague",
                 ];
                 return Err(Error::field("/colleagues", "unknown", messages));
             }

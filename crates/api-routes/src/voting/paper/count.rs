@@ -305,8 +305,9 @@ fn list_areas(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Enter a teller's totals.
 ///
-/// Totals are entered after voting ends, by people and by area. If the two tellers' totals differ,
-/// the tellers see which entries differ and count again. Only the poll's tellers may do this.
+/// Totals are entered after voting ends, by number of voters and by area. If the two tellers'
+/// totals differ, the tellers see which entries differ and count again. Only the poll's tellers may
+/// do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/tally",

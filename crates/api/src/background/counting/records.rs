@@ -21,7 +21,7 @@ const CHUNK_BYTES: usize = 1 << 16;
 /// The kind of a poll's downloadable file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileKind {
-    /// The archive of the count by people, `people.bel`.
+    /// The archive of the count by number of voters, `people.bel`.
     People,
     /// The archive of the count by area, `area.bel`.
     Area,

@@ -22,7 +22,7 @@ const OVERSIZED_ATTACHMENT_ADVICE: Text = [
 ];
 
 impl Call {
-    /// Receives a file of at most `max_bytes` bytes from the staff.
+    /// Receives a file of at most `max_bytes` bytes from staff.
     pub async fn receive_file(
         &self,
         payload: web::Payload,

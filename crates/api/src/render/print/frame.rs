@@ -62,7 +62,7 @@ impl Letterhead {
 pub(super) enum Closing {
     /// Name and date, with a place for the seal.
     Seal,
-    /// A text that the staff entered for another body, whose seal they do not have.
+    /// A text that staff entered for another body, whose seal they do not have.
     Copy,
     /// The issuer's name and the print date, for forms that other people fill in.
     Form,

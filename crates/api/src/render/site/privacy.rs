@@ -54,7 +54,8 @@ const OPERATOR_UNKNOWN: Text = [
 const PROCESSING: [Text; 8] = [
     [
         "信息来自工作人员导入的业主名册、送达和收票的记录，以及您自己填写、上传的内容。",
-        "The data comes from the roll that the staff import, their records of deliveries and paper ballots, and what you type or upload.",
+        "The data comes from the roll that staff import, their records of deliveries and paper \
+         ballots, and what you type or upload.",
     ],
     [
         "名册上的姓名、手机号和您上传的材料，加密保存在本网站的服务器上。工作人员查看，会留下记录。",
@@ -62,11 +63,16 @@ const PROCESSING: [Text; 8] = [
     ],
     [
         "意见调查、草案意见和记名表决不保密：筹备组或业委会的人和街道、社区能看到您的姓名和答复，汇总表可以交给主管部门。公开的只有合计、各楼层的费用分摊和答复过的草案意见，都不写姓名；从分摊，或者人少时从面积合计，可能推算出个别住户的选择。",
-        "Surveys, comments on drafts and recorded votes are not secret: the chair, the members and the supervisors see your name with your answer, and the summary table may be given to the authorities. Only totals, each floor's share of a cost and answered comments are published, without names. Cost shares may reveal what a home chose, and so may area totals when few homes take part.",
+        "Surveys, comments on drafts and recorded votes are not secret: the chair, the members \
+         and the supervisors see your name with your answer, and the summary table may be given \
+         to the authorities. Only totals, answered comments and each floor's share of a cost are \
+         published, without names. Cost shares may reveal what a home chose, and so may area \
+         totals when few homes take part.",
     ],
     [
         "联名的名单，只有发起人和街道、社区的监督人能看到，业委会和物业看不到。递交以后只公布合计。",
-        "Only its initiator and the supervisors see the names on a petition. The committee and the property company do not. Once it is submitted, only totals are published.",
+        "Only a petition's initiator and the supervisors can see who signed it. The committee and \
+         the property company do not. Once it is submitted, only totals are published.",
     ],
     [
         "证件号码是敏感信息，只用来分清同名的业主、核对身份。名册导入以后，只留末四位和一段用来比对的摘要。",
@@ -82,7 +88,7 @@ const PROCESSING: [Text; 8] = [
     ],
     [
         "不想用手机，可以向工作人员要纸质选票，一样有效。",
-        "If you would rather not use a phone, ask the staff for a paper ballot. It counts the same.",
+        "If you would rather not use a phone, ask staff for a paper ballot. It counts the same.",
     ],
 ];
 
@@ -100,7 +106,8 @@ const SMS_RECIPIENT: Text = [
 ];
 const REAL_NAME_RECIPIENT: Text = [
     "您选择官方实名认证时，是在认证机构的页面上核验。本网站只收到您的姓名和证件号码的末四位。",
-    "If you choose the real-name service, it checks you on its own page. This site gets only your name and the last four characters of your ID number.",
+    "If you choose the real-name service, it verifies your identity on its own page. This site \
+     gets only your name and the last four characters of your ID number.",
 ];
 
 /// Each right, and how to use it.
@@ -116,21 +123,25 @@ const RIGHTS: [[Text; 2]; 5] = [
         ["更正", "Correct"],
         [
             "名册有错，请在小区的公开页上办业主登记或提出异议，也可以找工作人员。",
-            "If the roll is wrong, register or object on your community's public page, or ask the staff.",
+            "If the roll is wrong, register or object on your community's public page, or ask a \
+             staff member.",
         ],
     ],
     [
         ["撤回", "Withdraw"],
         [
             "还没处理的业主登记，可以在登记时用的页面上撤回，内容立即删除。候选人报名也可以撤回；已经公示的，保留到下面写的期限。",
-            "You can withdraw a pending registration on the page where you submitted it, and it will be erased immediately. You can also withdraw a nomination. If it has been published, it is kept for the period below.",
+            "You can withdraw a pending registration on the page where you submitted it, and it \
+             will be erased immediately. You can also withdraw a nomination. A nomination that \
+             has already been published is kept for the period listed below.",
         ],
     ],
     [
         ["删除", "Erase"],
         [
             "到了下面写的期限，系统会删除。要求提前删除，请找运营单位；作为表决证据的材料，要保存到期满。",
-            "The service erases data at the end of the periods below. To request earlier erasure, contact the operator. Evidence of a vote is kept until its period ends.",
+            "The service erases data at the end of the periods below. To request earlier erasure, \
+             contact the operator. Evidence of a vote is kept until its retention period ends.",
         ],
     ],
     [

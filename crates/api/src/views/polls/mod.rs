@@ -110,8 +110,8 @@ pub enum PollItem {
         /// The question as printed on the ballot.
         title: String,
         text: String,
-        /// The majority required among participants, both by people and by area. `ordinary`: more
-        /// than half; `special`: at least three quarters.
+        /// The majority required among participants, both by number of voters and by area.
+        /// `ordinary`: more than half; `special`: at least three quarters.
         majority: Majority,
         /// The total cost of the proposal to the owners, in fen.
         #[serde(skip_serializing_if = "Option::is_none")]
@@ -136,7 +136,8 @@ pub enum PollItem {
         /// The question as printed on the ballot.
         title: String,
         text: String,
-        /// The majority that an offer needs among participants, both by people and by area.
+        /// The majority that an offer needs among participants, both by number of voters and by
+        /// area.
         majority: Majority,
         /// The headings under which the offers are compared.
         columns: Vec<String>,

@@ -220,7 +220,7 @@ impl PublicPoll {
         Self { late_owners, ..self }
     }
 
-    /// Sets how many voters were frozen with a phone number that the staff had changed.
+    /// Sets how many voters on the locked roll have a phone number that staff had changed.
     pub fn with_changed_phones(self, count: i64) -> Self {
         Self { changed_phones: (count > 0).then_some(count), ..self }
     }

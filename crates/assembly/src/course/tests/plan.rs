@@ -136,7 +136,7 @@ fn election_with(voters: u64, today: Date) -> History {
 }
 
 #[test]
-fn a_small_election_keeps_every_legal_period_in_every_place() {
+fn a_small_election_meets_the_legal_periods_in_every_jurisdiction() {
     for set in built_in() {
         for today in date("2026-01-01").series(jiff::Span::new().days(1)).take(365) {
             let history = election_with(24, today);

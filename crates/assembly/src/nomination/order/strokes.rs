@@ -35,7 +35,7 @@ struct Strokes {
     sequence: Option<&'static str>,
 }
 
-fn table() -> &'static HashMap<char, Strokes> {
+fn stroke_table() -> &'static HashMap<char, Strokes> {
     static TABLE: OnceLock<HashMap<char, Strokes>> = OnceLock::new();
     TABLE.get_or_init(|| {
         let lines = |text: &'static str| {
@@ -87,7 +87,7 @@ enum Part {
     Length(usize),
 }
 
-fn parts(name: &Name) -> Vec<Part> {
+fn split_name(name: &Name) -> Vec<Part> {
     let mut surname = name.surname.iter().copied().map(Part::Character);
     let mut parts: Vec<Part> = surname.by_ref().take(1).collect();
     parts.push(Part::Length(name.surname.len()));
@@ -99,7 +99,7 @@ fn parts(name: &Name) -> Vec<Part> {
 
 /// Sorts names by strokes, grouping those whose order cannot be determined.
 pub fn by_strokes(names: &[Name]) -> Vec<Group> {
-    let names: Vec<(usize, Vec<Part>)> = names.iter().map(parts).enumerate().collect();
+    let names: Vec<(usize, Vec<Part>)> = names.iter().map(split_name).enumerate().collect();
     let mut groups = Vec::new();
     split(&names, 0, &mut groups);
     groups
@@ -113,7 +113,7 @@ pub fn propose_order(names: &[Name], group: &Group) -> Vec<usize> {
     let members: Vec<(usize, Vec<Part>)> = group
         .members
         .iter()
-        .filter_map(|position| Some((*position, parts(names.get(*position)?))))
+        .filter_map(|position| Some((*position, split_name(names.get(*position)?))))
         .collect();
 
     let mut sorted: Vec<&(usize, Vec<Part>)> = members.iter().collect();
@@ -132,13 +132,13 @@ pub fn propose_order(names: &[Name], group: &Group) -> Vec<usize> {
 fn proposal_key(part: Part) -> Key {
     let strokes = match part {
         Part::Length(number) => return Key { number, ..Key::default() },
-        Part::Character(character) => table().get(&character).copied(),
+        Part::Character(character) => stroke_table().get(&character).copied(),
     };
     match strokes {
         Some(Strokes { count, sequence: Some(sequence) }) => Key {
             number: count,
-            kinds: sequence.chars().map(kind).collect(),
-            forms: sequence.chars().map(form).collect(),
+            kinds: sequence.chars().map(stroke_kind).collect(),
+            forms: sequence.chars().map(stroke_form).collect(),
         },
         Some(Strokes { count, sequence: None }) => {
             Key { number: count, kinds: vec![u8::MAX], forms: Vec::new() }
@@ -191,7 +191,7 @@ fn split(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<Group>) {
     let mut by_key: BTreeMap<Key, Vec<(usize, Vec<Part>)>> = BTreeMap::new();
     for (index, parts) in names {
         let key = match parts.get(depth) {
-            Some(Part::Character(character)) => match table().get(character) {
+            Some(Part::Character(character)) => match stroke_table().get(character) {
                 Some(strokes) => Key { number: strokes.count, ..Key::default() },
                 None => return groups.push(in_doubt(Doubt::UnknownCharacter(*character))),
             },
@@ -227,13 +227,14 @@ fn split_sequences(names: &[(usize, Vec<Part>)], depth: usize, groups: &mut Vec<
         Group { members, doubt: Some(doubt) }
     };
     for ((index, parts), character) in names.iter().zip(&characters) {
-        let Some(sequence) = table().get(character).and_then(|strokes| strokes.sequence) else {
+        let Some(sequence) = stroke_table().get(character).and_then(|strokes| strokes.sequence)
+        else {
             return groups.push(group(names, Doubt::UnknownSequence(*character)));
         };
         let key = Key {
             number: 0,
-            kinds: sequence.chars().map(kind).collect(),
-            forms: sequence.chars().map(form).collect(),
+            kinds: sequence.chars().map(stroke_kind).collect(),
+            forms: sequence.chars().map(stroke_form).collect(),
         };
         by_key.entry(key).or_default().push((*index, parts.clone()));
     }
@@ -259,7 +260,7 @@ struct Key {
 }
 
 /// Ranks a stroke by type: horizontal, vertical, left-falling, dot, turning (横竖撇点折).
-const fn kind(stroke: char) -> u8 {
+const fn stroke_kind(stroke: char) -> u8 {
     match stroke {
         '1' | 't' => 1,
         '2' | 'g' => 2,
@@ -270,7 +271,7 @@ const fn kind(stroke: char) -> u8 {
 }
 
 /// Ranks the main form of a stroke before its variant.
-const fn form(stroke: char) -> u8 {
+const fn stroke_form(stroke: char) -> u8 {
     match stroke {
         't' | 'g' | 'n' => 1,
         _ => 0,

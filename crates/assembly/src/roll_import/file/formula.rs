@@ -33,7 +33,7 @@ pub(super) fn compute(
                 continue;
             };
             let mut parser = Parser { rest: text.trim_start_matches('='), grid, pending: &pending };
-            if let Some(cell) = parser.expression().filter(|_| parser.rest.trim().is_empty()) {
+            if let Some(cell) = parser.read_expression().filter(|_| parser.rest.trim().is_empty()) {
                 grid.put(at, cell, budget)?;
                 pending.remove(&at);
             }
@@ -53,7 +53,7 @@ impl<'a> Parser<'a> {
         self.rest.trim_start().strip_prefix(character).map(|rest| self.rest = rest).is_some()
     }
 
-    fn word(&mut self) -> &'a str {
+    fn read_word(&mut self) -> &'a str {
         let text = self.rest.trim_start();
         self.rest = text.trim_start_matches(|character: char| {
             character.is_ascii_alphanumeric() || matches!(character, '$' | '.')
@@ -61,7 +61,7 @@ impl<'a> Parser<'a> {
         text.strip_suffix(self.rest).unwrap_or_default()
     }
 
-    fn expression(&mut self) -> Option<Cell> {
+    fn read_expression(&mut self) -> Option<Cell> {
         let mut value = self.sum()?;
         while self.take('&') {
             value = Cell::text(value.text + &self.sum()?.text);
@@ -70,10 +70,10 @@ impl<'a> Parser<'a> {
     }
 
     fn sum(&mut self) -> Option<Cell> {
-        let mut value = self.operand()?;
+        let mut value = self.read_operand()?;
         while let Some(character) = ['+', '-'].into_iter().find(|character| self.take(*character)) {
-            let left = millionths(&value)?;
-            let right = millionths(&self.operand()?)?;
+            let left = to_millionths(&value)?;
+            let right = to_millionths(&self.read_operand()?)?;
             value = from_millionths(if character == '+' {
                 left.checked_add(right)?
             } else {
@@ -83,19 +83,19 @@ impl<'a> Parser<'a> {
         Some(value)
     }
 
-    fn operand(&mut self) -> Option<Cell> {
+    fn read_operand(&mut self) -> Option<Cell> {
         if self.take('"') {
             let (text, rest) = self.rest.split_once('"')?;
             self.rest = rest;
             return Some(Cell::text(text));
         }
 
-        let word = self.word();
+        let word = self.read_word();
         if self.take('(') {
-            return call(&word.to_uppercase(), &self.arguments()?);
+            return call_function(&word.to_uppercase(), &self.read_arguments()?);
         }
         if word.starts_with(|first: char| first.is_ascii_digit()) {
-            return millionths(&Cell::text(word)).map(from_millionths);
+            return to_millionths(&Cell::text(word)).map(from_millionths);
         }
         self.cell(position(word)?)
     }
@@ -105,12 +105,12 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses arguments up to the closing bracket, expanding ranges into their cells.
-    fn arguments(&mut self) -> Option<Vec<Cell>> {
+    fn read_arguments(&mut self) -> Option<Vec<Cell>> {
         let mut values = Vec::new();
         loop {
             let start = self.rest;
-            if let Some(first) = position(self.word()).filter(|_| self.take(':')) {
-                let last = position(self.word()).filter(|last| last.0 == first.0)?;
+            if let Some(first) = position(self.read_word()).filter(|_| self.take(':')) {
+                let last = position(self.read_word()).filter(|last| last.0 == first.0)?;
                 for column in first.1..=last.1 {
                     values.push(
                         self.cell((first.0, column)).filter(|_| values.len() < MAX_RANGE_CELLS)?,
@@ -118,7 +118,7 @@ impl<'a> Parser<'a> {
                 }
             } else {
                 self.rest = start;
-                values.push(self.expression()?);
+                values.push(self.read_expression()?);
             }
 
             if !self.take(',') {
@@ -128,18 +128,18 @@ impl<'a> Parser<'a> {
     }
 }
 
-fn call(function: &str, values: &[Cell]) -> Option<Cell> {
+fn call_function(function: &str, values: &[Cell]) -> Option<Cell> {
     match (function, values) {
         ("", [value]) => Some(value.clone()),
         ("SUM", _) => values
             .iter()
-            .try_fold(0_i128, |sum, value| sum.checked_add(millionths(value)?))
+            .try_fold(0_i128, |sum, value| sum.checked_add(to_millionths(value)?))
             .map(from_millionths),
         ("CONCATENATE" | "CONCAT", _) => {
             Some(Cell::text(values.iter().map(|value| value.text.as_str()).collect::<String>()))
         }
         ("ROUND", [value, digits]) => {
-            let value = millionths(value)?;
+            let value = to_millionths(value)?;
             let step = ONE.checked_div(10_i128.checked_pow(digits.text.parse().ok()?)?)?;
             let half = step.div_euclid(2).checked_mul(value.signum())?;
             value.checked_add(half)?.checked_div(step)?.checked_mul(step).map(from_millionths)
@@ -149,7 +149,7 @@ fn call(function: &str, values: &[Cell]) -> Option<Cell> {
 }
 
 /// The number in a cell; 0 for an empty one.
-fn millionths(cell: &Cell) -> Option<i128> {
+fn to_millionths(cell: &Cell) -> Option<i128> {
     let (whole, fraction) = cell.text.split_once('.').unwrap_or((&cell.text, ""));
     format!("{whole}{fraction:0<6.6}").parse().ok()
 }

@@ -36,7 +36,7 @@ pub(super) enum Package {
 
 /// Rebuilds the archive with only its XML parts, so that calamine sees only scanned data.
 pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, ImportRefusal> {
-    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(refusal)?;
+    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(to_refusal)?;
     if archive.len() > MAX_PARTS {
         return Err(ImportRefusal::TooLarge(Bound::Parts));
     }
@@ -54,7 +54,7 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
     let mut is_other = false;
 
     for index in 0..archive.len() {
-        let part = archive.by_index(index).map_err(refusal)?;
+        let part = archive.by_index(index).map_err(to_refusal)?;
         // Some exporters write names as Windows does.
         let name = part
             .name()
@@ -71,13 +71,15 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
         // Parts may overlap in the file, and would each be copied.
         scan.budget.charge(usize::try_from(part.compressed_size()).unwrap_or(usize::MAX))?;
         scan.read_part(part)?;
-        selected.raw_copy_file(archive.by_index_raw(index).map_err(refusal)?).map_err(refusal)?;
+        selected
+            .raw_copy_file(archive.by_index_raw(index).map_err(to_refusal)?)
+            .map_err(to_refusal)?;
     }
     for Copies { longest, count } in [scan.styles, scan.paths] {
         scan.budget.charge(longest.saturating_mul(count))?;
     }
 
-    let parts = selected.finish().map_err(refusal)?.into_inner();
+    let parts = selected.finish().map_err(to_refusal)?.into_inner();
     if is_workbook {
         Ok(Package::Workbook(parts))
     } else if is_document {
@@ -89,7 +91,7 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
     }
 }
 
-fn refusal(error: ZipError) -> ImportRefusal {
+fn to_refusal(error: ZipError) -> ImportRefusal {
     match error {
         ZipError::UnsupportedArchive(what) if what.contains("assword") => ImportRefusal::Password,
         _ => ImportRefusal::Damaged,

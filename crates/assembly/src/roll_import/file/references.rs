@@ -16,7 +16,7 @@ pub(super) fn check_tag(tag: &[u8]) -> Result<(), ImportRefusal> {
         .next()
     {
         Some(b"r" | b"ref") => is_range_safe(value(after)),
-        Some(b"uniqueCount") => number(value(after))
+        Some(b"uniqueCount") => parse_number(value(after))
             .is_some_and(|count| usize::try_from(count).is_ok_and(|count| count <= MAX_CELLS)),
         _ => true,
     };
@@ -48,13 +48,13 @@ fn row_and_column(text: &[u8]) -> Option<(u32, u32)> {
     let (letters, rest) =
         text.split_at_checked(text.iter().take_while(|byte| byte.is_ascii_alphabetic()).count())?;
     let add = |sum: u32, letter: &u8| sum.checked_mul(26)?.checked_add(u32::from(letter & 0x1f));
-    let row = number(rest)?;
+    let row = parse_number(rest)?;
     let column = letters.iter().try_fold(0, add)?;
     (row.max(column) < 1 << 30).then_some((row, column))
 }
 
 /// The number at the beginning of a text. `None` if it overflows.
-fn number(text: &[u8]) -> Option<u32> {
+fn parse_number(text: &[u8]) -> Option<u32> {
     text.iter()
         .map_while(|byte| char::from(*byte).to_digit(10))
         .try_fold(0_u32, |sum, digit| sum.checked_mul(10)?.checked_add(digit))

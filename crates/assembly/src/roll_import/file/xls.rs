@@ -116,13 +116,13 @@ impl Globals {
                 // A chart inside the sheet has cells of its own.
                 _ if depth > 1 => {}
                 LABEL_SST | LABEL | RICH_LABEL | NUMBER | RK | BOOL_ERR | FORMULA => {
-                    last = position(&mut record)?;
+                    last = read_position(&mut record)?;
                     grid.put(last, self.read_cell(kind, &mut record)?, budget)?;
                 }
                 // The result of the formula before it.
                 STRING => grid.put(last, Cell::text(record.text()?), budget)?,
                 MUL_RK => {
-                    let (row, first) = position(&mut record)?;
+                    let (row, first) = read_position(&mut record)?;
                     // The record's last two bytes are too short for a cell, which ends the loop.
                     for (column, cell) in
                         (first..).zip(std::iter::from_fn(|| self.read_cell(RK, &mut record).ok()))
@@ -180,7 +180,7 @@ impl Globals {
     }
 }
 
-fn position(record: &mut Record<'_>) -> Result<Position, ImportRefusal> {
+fn read_position(record: &mut Record<'_>) -> Result<Position, ImportRefusal> {
     Ok((record.u16()?.into(), record.u16()?.into()))
 }
 

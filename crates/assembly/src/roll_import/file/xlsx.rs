@@ -17,7 +17,8 @@ use crate::roll_import::sheet::{
 use crate::roll_import::value::decimal;
 
 pub(super) fn read(bytes: &[u8], mut budget: Budget) -> Result<Book, ImportRefusal> {
-    let mut workbook: Xlsx<_> = Xlsx::new(Cursor::new(bytes)).map_err(|error| refusal(&error))?;
+    let mut workbook: Xlsx<_> =
+        Xlsx::new(Cursor::new(bytes)).map_err(|error| to_refusal(&error))?;
     let sheets = workbook
         .sheets_metadata()
         .iter()
@@ -30,20 +31,20 @@ pub(super) fn read(bytes: &[u8], mut budget: Budget) -> Result<Book, ImportRefus
     }
 
     let visible =
-        visible.into_iter().map(|metadata| sheet(&mut workbook, metadata.name, &mut budget));
+        visible.into_iter().map(|metadata| read_sheet(&mut workbook, metadata.name, &mut budget));
     let hidden =
         hidden.into_iter().take(MAX_SHEETS).map(|metadata| Ok(Sheet::hidden(metadata.name)));
     Ok(Book { sheets: visible.chain(hidden).collect::<Result<_, _>>()? })
 }
 
-fn refusal(error: &XlsxError) -> ImportRefusal {
+fn to_refusal(error: &XlsxError) -> ImportRefusal {
     match error {
         XlsxError::Password => ImportRefusal::Password,
         _ => ImportRefusal::Damaged,
     }
 }
 
-fn sheet(
+fn read_sheet(
     workbook: &mut Xlsx<Cursor<&[u8]>>,
     name: String,
     budget: &mut Budget,
@@ -52,11 +53,11 @@ fn sheet(
     let mut grid = Grid::default();
     let mut formulas = Formulas::new();
 
-    let mut reader = workbook.worksheet_cells_reader(&name).map_err(|error| refusal(&error))?;
+    let mut reader = workbook.worksheet_cells_reader(&name).map_err(|error| to_refusal(&error))?;
     while let Some(found) =
-        reader.next_cell_with_formula_metadata().map_err(|error| refusal(&error))?
+        reader.next_cell_with_formula_metadata().map_err(|error| to_refusal(&error))?
     {
-        let cell = cell(&found.value, from_1904);
+        let cell = convert_cell(&found.value, from_1904);
         // Exporters leave the result out, or write 0 for it.
         match found.formula.filter(|_| found.value == DataRef::Empty || cell.text == "0") {
             Some(formula) => {
@@ -81,7 +82,7 @@ fn sheet(
     Ok(Sheet { name, lines: grid.into_lines(), unread: Unread { hidden: false, formulas } })
 }
 
-fn cell(value: &DataRef<'_>, from_1904: bool) -> Cell {
+fn convert_cell(value: &DataRef<'_>, from_1904: bool) -> Cell {
     match value {
         DataRef::Empty | DataRef::Error(_) => Cell::default(),
         DataRef::String(text) => Cell::text(text.clone()),

@@ -76,7 +76,9 @@ pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, limit: usize) -> Vec
             let mut table =
                 if blocks.len() == 1 { whole.clone() } else { whole.block(sheet, block) };
             for title in titles {
-                table.section.apply_title(Section::of_line(&cut(title, block)).unwrap_or_default());
+                table.section.apply_title(
+                    Section::of_line(&extract_columns(title, block)).unwrap_or_default(),
+                );
             }
             tables.push(table);
         }
@@ -86,14 +88,14 @@ pub(super) fn find_tables(sheet: &Sheet, mapping: &Mapping, limit: usize) -> Vec
 
 impl Table {
     fn block(&self, sheet: &Sheet, block: &[usize]) -> Self {
-        let lines = self.lines.of(sheet).iter().map(|line| cut(line, block)).collect();
+        let lines = self.lines.of(sheet).iter().map(|line| extract_columns(line, block)).collect();
         let columns = block.iter().filter_map(|index| self.columns.get(*index)).cloned().collect();
         Self { columns, lines: Lines::Copied(Arc::new(lines)), ..self.clone() }
     }
 }
 
 /// Extracts these columns from a line. A title on its own line applies to every block.
-fn cut(line: &Line, block: &[usize]) -> Line {
+fn extract_columns(line: &Line, block: &[usize]) -> Line {
     let mut filled = line.cells.iter().filter(|cell| !cell.is_blank());
     let cells = match (filled.next(), filled.next()) {
         (Some(title), None) if Section::of_line(line).is_some() => vec![title.clone()],
@@ -201,7 +203,7 @@ fn header_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Header> 
     let line = lines.get(index).filter(|line| can_be_headings(line))?;
     let head = |count, headings| Header { lines: index..index.saturating_add(count), headings };
     let upper = single_line_headings(line);
-    let own_score = score(&upper, mapping);
+    let own_score = score_headings(&upper, mapping);
 
     let is_title = upper.iter().any(|text| text.contains(':'))
         || Section::of_line(line).is_some_and(|title| !title.building.is_empty());
@@ -211,8 +213,8 @@ fn header_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Header> 
         let lower = single_line_headings(below);
         let both = two_line_headings(line, below);
         let is_row = lower.iter().any(|text| text.parse::<u32>().is_ok());
-        let both_score = score(&both, mapping);
-        if !is_row && both_score > own_score && both_score >= score(&lower, mapping) {
+        let both_score = score_headings(&both, mapping);
+        if !is_row && both_score > own_score && both_score >= score_headings(&lower, mapping) {
             return Some(head(2, both));
         }
     }
@@ -287,7 +289,7 @@ fn two_line_headings(above: &Line, line: &Line) -> Vec<String> {
 }
 
 /// Counts the recognised headings, or returns 0 if they do not describe units or owners.
-fn score(headings: &[String], mapping: &Mapping) -> usize {
+fn score_headings(headings: &[String], mapping: &Mapping) -> usize {
     let mut fields = BTreeSet::new();
     let mut understood = 0_usize;
     let mut exact = false;

@@ -66,7 +66,7 @@ pub(in crate::roll_import) fn area(text: &str) -> Area {
         return Area::Missing;
     }
 
-    let Some((centi, exact)) = hundredths(whole, fraction) else { return Area::TooLarge };
+    let Some((centi, exact)) = parse_hundredths(whole, fraction) else { return Area::TooLarge };
     match centi {
         _ if negative => Area::NotPositive,
         0 => Area::NotPositive,
@@ -83,7 +83,7 @@ pub(in crate::roll_import) fn has_decimal_comma(text: &str) -> bool {
     })
 }
 
-fn hundredths(whole: &str, fraction: &str) -> Option<(u64, bool)> {
+fn parse_hundredths(whole: &str, fraction: &str) -> Option<(u64, bool)> {
     let kept: String = fraction.chars().chain(['0', '0']).take(2).collect();
     let rest = fraction.get(2..).unwrap_or_default();
     let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };

@@ -92,20 +92,23 @@ pub(in crate::roll_import) fn identity(
         return Number::LostDigits;
     }
 
-    let of_person =
-        || card(&number).map(|(number, born)| good(IdentityKind::Person, number, Some(born)));
+    let of_person = || {
+        parse_id_card(&number)
+            .map(|(number, born)| valid_number(IdentityKind::Person, number, Some(born)))
+    };
     let of_organisation = || {
         is_organisation_code(&number)
-            .then(|| good(IdentityKind::Organisation, number.clone(), None))
+            .then(|| valid_number(IdentityKind::Organisation, number.clone(), None))
     };
     let of_other = || {
         let named = document == Some(Document::Other) && is_other(&number);
-        (named || is_permit(&number)).then(|| good(IdentityKind::Person, number.clone(), None))
+        (named || is_permit(&number))
+            .then(|| valid_number(IdentityKind::Person, number.clone(), None))
     };
     let of_licence = || {
         let named = document == Some(Document::Organisation) || organisation;
         (named && (is_licence_number(&number) || is_old_organisation_code(&number)))
-            .then(|| good(IdentityKind::Organisation, number.clone(), None))
+            .then(|| valid_number(IdentityKind::Organisation, number.clone(), None))
     };
 
     let first = if document == Some(Document::Organisation) || organisation {
@@ -120,7 +123,7 @@ pub(in crate::roll_import) fn identity(
             number.chars().partition(|character| super::owner::is_han(*character));
         let rest = rest.trim_matches(['(', ')', '[', ']', ':']);
         let stated_type = self::document(&words).or(document);
-        let certain = card(rest).is_some()
+        let certain = parse_id_card(rest).is_some()
             || is_organisation_code(rest)
             || is_permit(rest)
             || stated_type == Some(Document::Other);
@@ -147,7 +150,7 @@ pub(in crate::roll_import) fn is_hidden(text: &str) -> bool {
         || text.contains("***")
 }
 
-const fn good(kind: IdentityKind, number: String, born: Option<Date>) -> Number {
+const fn valid_number(kind: IdentityKind, number: String, born: Option<Date>) -> Number {
     Number::Good { kind, number, born }
 }
 
@@ -169,7 +172,7 @@ pub(in crate::roll_import) fn written(text: &str) -> String {
 }
 
 /// Parses an ID card number and its date of birth, converting 15 digits to 18 (GB 11643-1999).
-fn card(number: &str) -> Option<(String, Date)> {
+fn parse_id_card(number: &str) -> Option<(String, Date)> {
     if !number.bytes().all(|byte| byte.is_ascii_digit() || byte == b'X') {
         return None;
     }
@@ -194,7 +197,7 @@ fn card(number: &str) -> Option<(String, Date)> {
 
 /// Whether the text is a valid 18-digit ID card number.
 pub(in crate::roll_import) fn is_card(text: &str) -> bool {
-    text.len() == 18 && card(text).is_some()
+    text.len() == 18 && parse_id_card(text).is_some()
 }
 
 /// ISO 7064 MOD 11-2 over 17 digits.

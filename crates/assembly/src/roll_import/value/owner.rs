@@ -318,7 +318,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
 
     let text = without_notes(&text);
     if is_organisation(&text) && !text.contains(['、', ';', '/']) {
-        return Owners::Named(vec![organisation(&text)]);
+        return Owners::Named(vec![normalise_organisation(&text)]);
     }
 
     let (text, others) = strip_joint_suffix(&text);
@@ -326,8 +326,8 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
     match names.as_slice() {
         [] => Owners::Missing,
         [one] if others => Owners::Unclear { one: joined(one), several: Vec::new() },
-        [one] if bracketed(one).is_some() => {
-            let [first, second] = bracketed(one).unwrap_or_default().map(joined);
+        [one] if split_at_brackets(one).is_some() => {
+            let [first, second] = split_at_brackets(one).unwrap_or_default().map(joined);
             Owners::Unclear { one: first.clone(), several: vec![first, second] }
         }
         _ if names.iter().any(|name| {
@@ -337,7 +337,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
         {
             Owners::Placeholder { developer: false }
         }
-        [one] => single(one),
+        [one] => parse_single_owner(one),
         _ => Owners::Named(names.iter().map(|name| joined(name)).collect()),
     }
 }
@@ -378,7 +378,7 @@ fn strip_joint_suffix(text: &str) -> (&str, bool) {
 }
 
 /// Splits `张三(李四)` into two names, if both are plausible.
-fn bracketed(name: &str) -> Option<[&str; 2]> {
+fn split_at_brackets(name: &str) -> Option<[&str; 2]> {
     let (first, rest) = name.split_once('(')?;
     let second = rest.strip_suffix(')')?;
     let is_name = |text: &str| {
@@ -420,12 +420,16 @@ fn split_at_separators(text: &str) -> Vec<String> {
         .map(str::trim)
         .filter(|name| !name.is_empty());
     names
-        .map(|name| if is_organisation(name) { organisation(name) } else { name.to_owned() })
+        .map(
+            |name| {
+                if is_organisation(name) { normalise_organisation(name) } else { name.to_owned() }
+            },
+        )
         .collect()
 }
 
 /// Parses text that is either one name or several joined by an ambiguous separator.
-fn single(text: &str) -> Owners {
+fn parse_single_owner(text: &str) -> Owners {
     let joined = joined(text);
     let han = joined.chars().all(|character| is_han(character) || character == '·');
     if !han || text.chars().count() < 4 {
@@ -474,7 +478,7 @@ fn joined(name: &str) -> String {
 }
 
 /// Normalises a company name, using full-width brackets as the register does.
-fn organisation(name: &str) -> String {
+fn normalise_organisation(name: &str) -> String {
     let name =
         STATUS.iter().fold(joined(name), |name, status| name.replace(&format!("({status})"), ""));
     name.replace('(', "（").replace(')', "）")

@@ -318,7 +318,8 @@ pub(super) fn build_adopted_rules(
         }
     }
 
-    // A vote can adopt rules without electing a committee, so there may be no director to sign.
+    // A vote can adopt rules without electing a committee, so there may be no committee chair to
+    // sign.
     let poll = source.poll;
     let has_director =
         poll.has_elected_members() || poll.origin.convener == Convener::OwnersCommittee;
