@@ -16,7 +16,7 @@ use crate::base::{column, fields, token};
 use crate::{Context, Error, Refusal, Result};
 
 text_enum! {
-    /// The state of an invitation, as the staff see it.
+    /// The state of an invitation, as staff see it.
     pub enum InvitationState { Open, Used, Withdrawn, Expired }
 }
 

@@ -56,7 +56,7 @@ pub enum Right {
     SeeMandates,
     /// See and download the documents filed with the office. Each download is logged.
     SeeFiling,
-    /// See whether messages were delivered, but not their phone numbers or texts.
+    /// See whether messages were delivered, but not their phone numbers or content.
     SeeMessages,
     /// Send a test message to one's own phone.
     TryMessages,
@@ -96,7 +96,8 @@ pub enum Right {
     SeeErasures,
     /// Put erasure on hold because of a dispute, and end the hold.
     HoldErasure,
-    /// Take a public text down. Some texts need a caller who is not on the committee.
+    /// Take down public content. Some content can only be taken down by someone who is not on the
+    /// committee.
     TakeDown,
     /// Read the copies of what was taken down. Each access is logged.
     ReadTakenDown,

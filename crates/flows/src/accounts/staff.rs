@@ -105,8 +105,8 @@ pub fn remove(
 ) -> Result<()> {
     let member = find_membership(ctx, access, account, role)?;
 
-    // A director who stands again has to step down first, and should not need the operator for
-    // that.
+    // A director who stands for re-election has to step down first, and should not need the
+    // operator for that.
     let steps_down = role == Role::Chair
         && account == access.caller().account
         && membership::count(ctx.conn, access.community(), role)? > 1;

@@ -1,5 +1,5 @@
-//! Reads and writes JSON columns. The `column` argument names the column (`table.column`) for error
-//! messages. For sealed columns, see [`Vault`](super::vault::Vault).
+//! Reads and writes JSON columns. The `column` argument identifies the column (`table.column`) for
+//! error messages. For sealed columns, see [`Vault`](super::vault::Vault).
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;

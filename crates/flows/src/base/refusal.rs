@@ -197,7 +197,8 @@ refusals! {
             "invitation_of_other_kind",
             [
                 "这个链接不是这个用途：新人的链接用来建账号，其他链接用您原来的账号打开",
-                "This link cannot be used that way. Invitations for new staff create an account. For any other link, use your existing account"
+                "This link cannot be used that way. If you were invited as a new staff member, \
+                 create an account. For any other link, use your existing account"
             ]
         ),
         /// Another account has this login.
@@ -302,7 +303,8 @@ refusals! {
             "event_stands",
             [
                 "这项变动不能撤销：它是表决的结果，或者这位委员之后还有别的变动（请先撤销后面的）",
-                "This change cannot be undone. Either the owners voted for it, or you need to undo a later change for this member first"
+                "This change cannot be undone. Either the owners voted for it, or you need to \
+                 first undo a later change to this member's record"
             ]
         ),
         /// Nobody could sign in as chair after the hand-over.
@@ -311,7 +313,8 @@ refusals! {
             "no_successor",
             [
                 "现在交接就没有人能管理小区了。请先邀请主任（任期已满的，邀请临时负责人），等对方设好账号再交接",
-                "Handing over now would leave nobody in charge. Invite the director (or a caretaker, if the term has ended) and wait for them to join"
+                "Handing over now would leave nobody in charge. Invite the committee chair (or a \
+                 caretaker, if the term has ended) and wait for them to join"
             ]
         ),
         /// Only a supervisor can appoint a caretaker, and only when the committee cannot act.
@@ -329,7 +332,10 @@ refusals! {
             "chair_invites",
             [
                 "业委会正常履职时，主任和已有账号的委员要由负责人邀请，负责人的席位只能由本人交给别的账号。负责人联系不上的，请找网站的运营方",
-                "While the committee is active, only the chair can invite the director or members who already have an account. A chair's own seat can only be transferred by that chair. If you cannot reach them, ask the operator"
+                "While the committee is active, only someone with the chair role can invite the \
+                 committee chair, or invite a member who already has an account. A chair's own \
+                 seat can only be transferred by that chair. If you cannot reach them, ask the \
+                 operator"
             ]
         ),
         /// The caller made the proposal, or is not on the side that has to confirm it.
@@ -365,7 +371,7 @@ refusals! {
             "term_poll_runs",
             [
                 "这样的表决已经有一个在进行了。请接着办那一个，或者先取消它",
-                "A vote of this kind is already under way. Continue with it, or cancel it first"
+                "A poll of this kind is already under way. Continue with it, or cancel it first"
             ]
         ),
         /// Only canvassers can have assigned buildings.
@@ -380,7 +386,7 @@ refusals! {
         ImportEnded => (
             409,
             "import_ended",
-            ["这次导入已经结束，请重新上传", "This import has ended. Upload the file again"]
+            ["这次导入已经结束，请重新上传", "This import has already been completed or discarded. Upload the file again"]
         ),
         /// The community has too many open imports.
         TooManyImports => (
@@ -484,7 +490,8 @@ refusals! {
             "nominee_not_in_doubt",
             [
                 "按最新的名册，这份报名没有这个问题。请刷新页面；房子已经卖了的，请先更正名册",
-                "The latest roll shows no such problem with this nomination. Reload the page, or correct the roll first if the flat was sold"
+                "The latest roll does not show this problem for the nominee. Reload the page, or \
+                 correct the roll first if the flat was sold"
             ]
         ),
         /// The given entry of the roll does not exist, or cannot be the nominee.
@@ -549,7 +556,8 @@ refusals! {
             "forms_full",
             [
                 "等待核对的报名表太多。请换一个网络再交，或者带身份证找工作人员填纸质报名表",
-                "Too many forms are waiting. Try another network, or take your ID card to the staff and fill in a paper form"
+                "Too many nomination forms are waiting for review. Try a different internet \
+                 connection, or take your ID card to a staff member and fill in a paper form"
             ]
         ),
         /// Only an unchecked form can be dismissed.
@@ -558,7 +566,8 @@ refusals! {
             "form_checked",
             [
                 "这份报名已经进入审查，不能退回；不符合条件的，请选“不通过”",
-                "This is already a nomination, so it cannot be dismissed. Reject it if the nominee does not qualify"
+                "This form has already become a nomination, so it cannot be dismissed. Reject it \
+                 if the nominee does not qualify"
             ]
         ),
         /// The nominee has not accepted yet.
@@ -617,7 +626,8 @@ refusals! {
             "order_in_doubt",
             [
                 "有的姓名按笔画分不出先后，请写明顺序和理由，或者抽签",
-                "Some names cannot be sorted by strokes. Give an order and a reason, or draw lots"
+                "Some names cannot be sorted by stroke count. Set the order yourself and give a \
+                 reason, or draw lots"
             ]
         ),
         /// The order omits or repeats candidates, or it moves a candidate whose position is fixed
@@ -627,7 +637,8 @@ refusals! {
             "order_wrong",
             [
                 "顺序里要每人一次，只有分不出先后的人可以调换",
-                "List every candidate once. You can only reorder names that cannot be sorted by strokes"
+                "List every candidate once. You can only reorder names that cannot be sorted by \
+                 stroke count"
             ]
         ),
         /// This step needs a draw that includes all candidates and has a seed, or a draw that is
@@ -637,7 +648,8 @@ refusals! {
             "draw_missing",
             [
                 "还没有抽签，或者抽签以后多了候选人；请先公告抽签并填入种子",
-                "Lots have not been drawn for the current candidates. Announce a draw and enter its number first"
+                "Lots have not been drawn for the current candidates. Announce a draw and enter \
+                 its random number first"
             ]
         ),
         /// The seed of the draw is not available yet.
@@ -646,7 +658,8 @@ refusals! {
             "draw_too_early",
             [
                 "种子公布的时间还没有到；请到公告的时间再填",
-                "The number for the draw is not available yet. Enter it at the announced time"
+                "The random number for the draw is not available yet. Enter it at the announced \
+                 time"
             ]
         ),
         /// A random draw with all candidates was already announced.
@@ -714,7 +727,8 @@ refusals! {
             "no_such_notice",
             [
                 "要更正的公告不是这次表决的，或者还没有定稿；没有定稿的可以直接改",
-                "You can only issue a correction for a final notice in this vote. If it is still a draft, edit it directly"
+                "You can only issue a correction for a final notice in this poll. If it is still \
+                 a draft, edit it directly"
             ]
         ),
         /// No claim has this number and secret.
@@ -738,7 +752,9 @@ refusals! {
             "own_phone_needed",
             [
                 "报名要用您本人的手机验证，刚才的验证码发给了共有人。请先在小区页“换手机号”登记您的号码，或者带身份证找工作人员报名",
-                "To stand, you need a code sent to your own phone, but this one went to a co-owner. Register your number on the community's page first, or take your ID card to the staff"
+                "To stand for election, you need a code sent to your own phone, but this one went \
+                 to a co-owner. Register your phone number on the community's page first, or take \
+                 your ID card to a staff member"
             ]
         ),
         /// The nominee's phone number on the roll was changed recently and differs from the one in
@@ -788,7 +804,8 @@ refusals! {
             "claim_needs_no_review",
             [
                 "这份登记不用复核、已经复核过，或者投票已经截止；请刷新后查看",
-                "This registration needs no review, was already reviewed, or voting has ended. Reload to see its state"
+                "Either this registration does not need another review, or voting has ended. \
+                 Reload to see its status"
             ]
         ),
         /// The community has too many undecided claims.
@@ -797,7 +814,7 @@ refusals! {
             "claims_full",
             [
                 "等待处理的登记太多，请直接联系工作人员",
-                "Too many registrations are waiting for review. Please contact the staff"
+                "Too many registrations are waiting for review. Please contact a staff member"
             ]
         ),
         /// The files attached to the community's undecided claims have used up the storage quota.
@@ -806,7 +823,8 @@ refusals! {
             "claim_files_full",
             [
                 "这个小区等待审核的材料太多，这一份没有保存。您的登记还在，请把材料直接交给工作人员",
-                "Your registration was received, but this file was not saved because too many are waiting for review. Please take your documents to the staff"
+                "Your registration was received, but this file was not saved because too many are \
+                 waiting for review. Please take your documents to a staff member"
             ]
         ),
         /// The file's type is not accepted here.
@@ -848,7 +866,9 @@ refusals! {
             "storage_quota",
             [
                 "这个小区存的文件已经到了额度，这一份没有保存。请管理系统的人在“系统”页调高文件额度，再传一次；业主也可以把材料直接交给工作人员",
-                "The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to the staff"
+                "The file was not saved because this community's storage is full. Ask the \
+                 operator to raise the limit under “System”, then try again. Owners can also take \
+                 documents to a staff member"
             ]
         ),
         /// The remaining disk space is reserved for voting. The error code is the same as for a
@@ -980,7 +1000,7 @@ refusals! {
             "nothing_to_elect",
             [
                 "表决事项里没有选举；要报名参选，先得有选举业委会的事项",
-                "This vote does not include an election. Add one before taking nominations"
+                "This poll does not include an election. Add one before taking nominations"
             ]
         ),
         /// There is no tie to decide.
@@ -1041,7 +1061,8 @@ refusals! {
             "no_run_off",
             [
                 "这次表决没有第二轮：只有第一轮参与够了、又没有方案得到足够同意时才有。要再表决，请新建一次表决",
-                "A run-off is only possible if the first round had enough turnout and no option won a majority. To vote again, create a new vote"
+                "A run-off is only possible if the first round had enough turnout and no option \
+                 won a majority. To ask the owners again, create a new poll"
             ]
         ),
         /// The run-off exists already.
@@ -1056,7 +1077,8 @@ refusals! {
             "run_off_fixed",
             [
                 "第二轮的方案和表决范围由第一轮决定，不能增减或修改；标题和说明可以改",
-                "A run-off's options and scope come from the first round. You can only change titles and descriptions"
+                "A run-off's options and eligible voters are the same as in the first round. You \
+                 can only change titles and descriptions"
             ]
         ),
         /// Only the tied candidates take part in a re-vote.
@@ -1122,7 +1144,8 @@ refusals! {
             "roll_counts_otherwise",
             [
                 "这一版名册的车位计算方式与本次表决的规则不同，请按规则重新导入",
-                "The roll and this vote's rules count parking spaces differently. Import the roll again using those rules"
+                "The roll and this poll's rules count parking spaces differently. Import the roll \
+                 again using those rules"
             ]
         ),
         /// Some voters have right holders in common, and no decision has been made about them yet.
@@ -1158,7 +1181,8 @@ refusals! {
             "candidate_serves",
             [
                 "本次表决的候选人不能做计票人或三长；请指定别人",
-                "A candidate cannot be a teller or canvasser in the same vote. Choose someone else"
+                "A candidate cannot be a teller or canvasser in the same poll. Choose someone \
+                 else"
             ]
         ),
         /// The subject of the objection has not been published.
@@ -1176,7 +1200,8 @@ refusals! {
             "objections_over",
             [
                 "异议期已过；请直接联系工作人员，或者向街道、社区反映",
-                "The objection period has ended. Please contact the staff or the subdistrict office"
+                "The objection period has ended. Please contact a staff member or the subdistrict \
+                 office"
             ]
         ),
         TooManyObjections => (
@@ -1184,7 +1209,7 @@ refusals! {
             "too_many_objections",
             [
                 "待答复的异议太多，请直接联系工作人员",
-                "Too many objections are waiting for an answer. Please contact the staff"
+                "Too many objections are waiting for an answer. Please contact a staff member"
             ]
         ),
         /// Too many issues are waiting to be assigned.
@@ -1202,7 +1227,8 @@ refusals! {
             "issue_photos_full",
             [
                 "这个小区等待受理的照片太多，这一张没有保存。您提的问题还在，请把照片直接交给工作人员",
-                "Your issue was received, but this photo was not saved because too many are waiting for review. Please take it to the staff"
+                "Your issue was received, but this photo was not saved because too many are \
+                 waiting for review. Please take it to a staff member"
             ]
         ),
         /// The issue has no summary and no responsible party yet.
@@ -1256,7 +1282,8 @@ refusals! {
             "roll_taken_down",
             [
                 "名册公示期已满，名册不再公开展示；要查自己家的一行，请联系工作人员",
-                "The roll is no longer on display. Ask the staff if you want to see your own entry"
+                "The roll is no longer on display. Ask a staff member if you want to see your own \
+                 entry"
             ]
         ),
         /// The list of participants is no longer public.
@@ -1265,7 +1292,8 @@ refusals! {
             "participants_taken_down",
             [
                 "结果公示期已满，参加名单不再公开展示；要查自己家的一行，请联系工作人员",
-                "The list of who voted is no longer on display. Ask the staff if you want to see your own entry"
+                "The list of who voted is no longer on display. Ask a staff member if you want to \
+                 see your own entry"
             ]
         ),
         /// The candidates' details are no longer public. Only their names are.
@@ -1283,7 +1311,9 @@ refusals! {
             "record_not_public",
             [
                 "选举档案的公开期已满。业主可以在公开页的“文件下载”里验证身份后下载，或者向小区的工作人员索取；结果和结果证书仍然公开",
-                "The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask the staff"
+                "The record is no longer public, but the result and certificate still are. Owners \
+                 can verify their identity under “Downloads” on the public page to download the \
+                 record, or ask a staff member"
             ]
         ),
         /// The record is still public, so no code is needed.
@@ -1310,7 +1340,8 @@ refusals! {
             "supervisors_hold",
             [
                 "这是街道、社区暂停的，只有街道、社区能修改或恢复",
-                "A supervisor placed this hold. Only a supervisor can change or lift it"
+                "A supervisor placed this hold on erasing data. Only a supervisor can change or \
+                 lift it"
             ]
         ),
         /// The deletion of a rehearsal cannot be postponed by a hold, even during a dispute.
@@ -1331,7 +1362,7 @@ refusals! {
             "code_too_soon",
             [
                 "验证码刚刚发过，请稍等再要；收不到请联系工作人员",
-                "A code has just been sent. If it does not arrive soon, ask the staff"
+                "A code has just been sent. If it does not arrive soon, ask a staff member"
             ]
         ),
         /// This phone is shared by several people and has reached the carriers' limit on the number
@@ -1344,7 +1375,8 @@ refusals! {
             "phone_busy",
             [
                 "这部手机收到的验证码太多，短信公司暂时不再发；着急的话，请联系工作人员",
-                "Too many codes have been sent to this phone. Try again later, or ask the staff if it is urgent"
+                "Too many codes have been sent to this phone. Try again later, or ask a staff \
+                 member if it is urgent"
             ]
         ),
         /// The community or the service has used up today's SMS quota.
@@ -1356,7 +1388,8 @@ refusals! {
             "sms_budget_spent",
             [
                 "今天的短信额度用完了，验证码没有发出。请联系工作人员，请管理系统的人调高额度；也可以明天再试",
-                "No code was sent because today's SMS limit has been reached. Ask the staff to have it raised, or try again tomorrow"
+                "No code was sent because today's SMS limit has been reached. Ask a staff member \
+                 to have it raised, or try again tomorrow"
             ]
         ),
         /// Today's quota of codes for manually entered numbers is used up. For compatibility, the
@@ -1403,7 +1436,7 @@ refusals! {
             "code_sent_twice",
             [
                 "验证码已经发过两次；收不到请联系工作人员",
-                "The code has already been sent twice. If it has not arrived, ask the staff"
+                "The code has already been sent twice. If it has not arrived, ask a staff member"
             ]
         ),
         CodeWrong => (
@@ -1481,7 +1514,7 @@ refusals! {
         CannotExtend => (
             409,
             "cannot_extend",
-            ["不能这样延长投票", "This extension is not allowed"]
+            ["不能这样延长投票", "Voting cannot be extended as requested"]
         ),
         /// Voting has not ended yet.
         NotEndedYet => (
@@ -1529,7 +1562,8 @@ refusals! {
             "restored",
             [
                 "服务器出过故障，正在核对记录，暂时不能投票，也不能登记信封；请稍后再试。纸质选票可以先交给工作人员保管",
-                "Voting and envelope entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with the staff"
+                "Voting and envelope entry are paused while records are checked after a server \
+                 failure. Try again later, or leave a paper ballot with a staff member"
             ]
         ),
         /// The database is empty, but the backup folder contains backups of another database.
@@ -1598,7 +1632,8 @@ refusals! {
             "slip_void",
             [
                 "这张投票通知单已经换发，不能再用；请用新的通知单，没有收到请联系工作人员",
-                "This slip was replaced. Use the new one, or ask the staff if you have not received it"
+                "This slip was replaced. Use the new one, or ask a staff member if you have not \
+                 received it"
             ]
         ),
         /// No slip with this serial was sent by SMS.
@@ -1666,7 +1701,8 @@ refusals! {
             "sent_by_authority",
             [
                 "这次表决的投票资格码不在本系统里；请资格码制作方把通知单寄给外地业主",
-                "The credential authority issues the slips for this vote. Ask it to send them to owners who are away"
+                "The credential authority issues the slips for this poll. Ask that person to send \
+                 slips to owners who are away"
             ]
         ),
         /// The entered characters do not match the last four characters of the ID number.
@@ -1683,7 +1719,8 @@ refusals! {
             "voter_has_no_phone",
             [
                 "本次表决的名册上没有您的手机号；请工作人员看证件确认",
-                "Your phone number is not on the roll for this vote. Show your ID to a staff member instead"
+                "Your phone number is not on the roll for this poll. Show your ID to a staff \
+                 member instead"
             ]
         ),
         /// The rule set does not accept this way of identifying voters.
@@ -1692,7 +1729,8 @@ refusals! {
             "level_not_allowed",
             [
                 "本次表决不能用这种方式确认身份；请用投票页面上列出的方式，或者请工作人员当面确认",
-                "This ID method is not accepted for this vote. Choose one on the voting page, or ask the staff"
+                "This ID method is not accepted for this poll. Choose one on the voting page, or \
+                 ask a staff member"
             ]
         ),
         /// Only a witness can identify this voter, because the voter is a company, the developer,
@@ -1762,7 +1800,8 @@ refusals! {
             "witness_password_reset",
             [
                 "经手过这户通知单的人给您重设过密码（或者您给他重设过），所以您不能核验这一户。请另一位工作人员来",
-                "A password reset links your account to someone who has handled this slip, so you cannot check this owner. Ask a colleague"
+                "You cannot check this owner's identity, because your account is connected by a \
+                 password reset to someone who handled their slip. Ask a colleague"
             ]
         ),
         /// No request for an in-person check is waiting under this serial or secret.
@@ -1789,7 +1828,8 @@ refusals! {
             "checks_not_offered",
             [
                 "这次表决现在不能用事先核验。请在投票时找工作人员看证件，或者用纸质选票",
-                "Advance checks are not available for this poll. Show staff your ID when you vote, or vote on paper"
+                "Advance identity checks are not available for this poll. Show staff your ID when \
+                 you vote, or vote on paper"
             ]
         ),
         /// None of the tokens comes from a valid in-person check of this voter.
@@ -1798,7 +1838,8 @@ refusals! {
             "check_missing",
             [
                 "这部手机上没有这一户业主的有效核验。请带身份证找工作人员核验",
-                "This phone has no valid check for an owner of this flat. Take your ID card to a member of staff"
+                "No owner of this flat has a valid identity check saved on this phone. Take your \
+                 ID card to a member of staff"
             ]
         ),
         /// The witness has handled the slip, or has a conflict of interest in this poll.
@@ -1807,7 +1848,8 @@ refusals! {
             "check_witness_barred",
             [
                 "给您核验的人可能经手过您的通知单，或者这次表决需要回避。请找另一位工作人员再核验一次",
-                "The person who checked you may have handled your slip, or has a conflict of interest. Ask another member of staff to check you"
+                "The person who checked your ID may have handled your slip, or has a conflict of \
+                 interest. Ask another member of staff to check your ID"
             ]
         ),
         /// This voter has too many delivery records.
@@ -1825,7 +1867,8 @@ refusals! {
             "nobody_unreachable",
             [
                 "没有需要公告送达的住户；请先上门，记下“没人在家”或者“拒收”",
-                "No flats need delivery by public notice yet. Visit them first, and record any where nobody is home or the slip is refused"
+                "No flats need to be notified by public notice yet. Visit the flats first, and \
+                 record each visit where nobody is home or the slip is refused"
             ]
         ),
         /// A reminder was already sent, or it would arrive after voting ends.
@@ -1862,7 +1905,8 @@ refusals! {
             "requests_closed",
             [
                 "现在不能申请：通知单还没有做好，或者投票已经结束；有问题请联系工作人员",
-                "Requests are closed because the slips are not ready yet or voting has ended. Ask the staff for help"
+                "Requests are closed because the slips are not ready yet or voting has ended. Ask \
+                 a staff member for help"
             ]
         ),
         /// No voter of the poll has a unit at this address.
@@ -1871,7 +1915,8 @@ refusals! {
             "home_unknown",
             [
                 "这次表决的名册上没有这个房号；请核对楼栋、单元和房号，没有填错就请联系工作人员",
-                "This flat is not on the roll for this vote. Check the building, stairwell and flat number. If they are correct, ask the staff"
+                "This flat is not on the roll for this poll. Check the building, stairwell and \
+                 flat number. If they are correct, ask a staff member"
             ]
         ),
         /// The owner token is expired or invalid.
@@ -1979,7 +2024,9 @@ refusals! {
             "signature_entered_again",
             [
                 "这个手机号在联名发起前不久改过，发起人已经按签字重新登记，不能再用它撤回；要撤回，请找发起人去掉，或者告诉街道",
-                "You cannot withdraw by phone, because this number changed shortly before the petition started and the initiator has re-entered the signature. Ask the initiator or the subdistrict office"
+                "You cannot withdraw by phone, because this phone number changed shortly before \
+                 the petition started and the initiator has re-entered the signature. Ask the \
+                 initiator or the subdistrict office"
             ]
         ),
         /// The owner has withdrawn by phone, so the initiator cannot enter a signature for them.
@@ -1997,14 +2044,15 @@ refusals! {
             "list_frozen",
             [
                 "已经发布，不能再改；要改内容，请取消后另起一份",
-                "This has been published and cannot be changed. Cancel it and create a new one"
+                "This consultation has been published and cannot be changed. Cancel it and create \
+                 a new one"
             ]
         ),
         /// The list is a draft, or its notice period has not ended.
         ListNotOpen => (
             409,
             "list_not_open",
-            ["还没有开始，请到了开始时间再来", "This has not opened yet. Please come back after the start time"]
+            ["还没有开始，请到了开始时间再来", "This consultation has not opened yet. Please come back after the start time"]
         ),
         /// The list is closed or cancelled, or the response was signed after the deadline.
         ListEnded => (
@@ -2021,7 +2069,8 @@ refusals! {
             "list_still_runs",
             [
                 "还没到截止时间，还有业主没有答复，不能提前结束",
-                "You can only close this before the deadline if every owner has responded"
+                "You can only close this consultation before the deadline if every owner has \
+                 responded"
             ]
         ),
         /// Cost shares exist only for a recorded vote that is in progress or has passed.
@@ -2030,7 +2079,8 @@ refusals! {
             "list_without_cost",
             [
                 "只有已经发布、正在进行或者已经通过的记名表决，才能分摊费用",
-                "Costs can only be shared for a recorded vote that is in progress or has passed"
+                "Costs can only be split between flats for a recorded vote that is in progress or \
+                 has passed"
             ]
         ),
         /// The results table is not available until the list is closed.
@@ -2039,7 +2089,8 @@ refusals! {
             "list_not_closed",
             [
                 "结束以后才有汇总表和证据文件",
-                "The summary table and evidence file will be available once this closes"
+                "The summary table and evidence file will be available once this consultation \
+                 closes"
             ]
         ),
         ListWithoutEvidence => (
@@ -2113,7 +2164,8 @@ refusals! {
             [
                 format!("这一户已经登记了 {MAX_LINES_PER_VOTER} 次，不能再加；请联系工作人员"),
                 format!(
-                    "This home has reached the limit of {MAX_LINES_PER_VOTER} responses. Please contact the staff"
+                    "This home has reached the limit of {MAX_LINES_PER_VOTER} responses. Please \
+                     contact a staff member"
                 )
             ]
         ),
@@ -2132,7 +2184,7 @@ refusals! {
             "outside_extent",
             [
                 "这个房号不在这次的表决范围里，不用投票",
-                "This flat is not included in this vote"
+                "This flat is not included in this poll"
             ]
         ),
         /// Part of the poll's scope has no voters on the roll.
@@ -2141,7 +2193,8 @@ refusals! {
             "extent_empty",
             [
                 "表决范围里有的楼栋或单元，现在的名册上没有；请在表决事项里重新选择范围",
-                "A building or stairwell chosen for this vote is no longer on the roll. Edit the questions and choose again who can vote"
+                "A building or stairwell chosen for this poll is no longer on the roll. Edit the \
+                 questions and choose again who can vote"
             ]
         ),
         /// The poll has no cost to split, or there is no roll to split it over.
@@ -2150,7 +2203,9 @@ refusals! {
             "no_shares",
             [
                 "没有分摊表：要先导入名册，并给维修资金或改建的事项填上金额；附了约定分摊表的不另计算",
-                "To calculate cost shares, import the roll and enter an amount for the repair or rebuilding. Shares are not calculated if an agreed split is attached"
+                "To calculate cost shares, import the roll and enter an amount for the repair or \
+                 rebuilding. Shares are not calculated if you attach an agreement on how to split \
+                 the cost"
             ]
         ),
         /// The final cost can be split only after the proposal has passed and the result is final.
@@ -2159,7 +2214,8 @@ refusals! {
             "cost_not_carried",
             [
                 "这一项没有通过，或者结果还没有生效，不能按结算金额分摊",
-                "The final cost can only be shared once the item has passed and the result is final"
+                "The final cost can only be split between flats once the item has passed and the \
+                 result is final"
             ]
         ),
         /// A reminder was sent to this stairwell (单元) less than three days ago.
@@ -2168,7 +2224,8 @@ refusals! {
             "stair_reminded",
             [
                 "这个单元三天内已经提醒过；请过几天再发，或者张贴投票提醒",
-                "This stairwell was reminded in the last three days. Wait, or put up a notice"
+                "The owners in this stairwell were reminded in the last three days. Wait, or put \
+                 up a notice"
             ]
         ),
         /// The delivery record is already marked as wrong.
@@ -2252,7 +2309,8 @@ refusals! {
             "receipt_false",
             [
                 "这不是本次表决的回执，或者不完整；请打开投票后保存的回执文件",
-                "This receipt is incomplete or belongs to another vote. Open the file that you saved after voting"
+                "This receipt is incomplete or belongs to another poll. Open the file that you \
+                 saved after voting"
             ]
         ),
         /// The receipt's ballot is in the log, so it was not lost.
@@ -2270,7 +2328,8 @@ refusals! {
             "opening_prepared",
             [
                 "开票前的材料已经锁定，不能再改；确实要改，只能取消这次表决重新开始",
-                "The voting setup is locked. To change it, you must cancel this vote and start again"
+                "The voting setup is locked. To change it, you must cancel this poll and start \
+                 again"
             ]
         ),
         /// The trustees have already submitted messages for the key ceremony.
@@ -2323,7 +2382,8 @@ refusals! {
             "team_member_twice",
             [
                 "这个账号已经是三人之一；三个人要各用自己的账号",
-                "This account is already on the team. Each of the three needs their own"
+                "This account is already on the team. Each of the three team members needs their \
+                 own account"
             ]
         ),
         /// This combination of holder count and threshold is invalid for a joint key.
@@ -2341,7 +2401,8 @@ refusals! {
             "step_too_early",
             [
                 "还没有到这一轮，先等其他保管人",
-                "This round has not started. Wait for the other trustees to finish"
+                "This round of key creation has not started. Wait for the other trustees to \
+                 finish"
             ]
         ),
         /// There is nothing for the trustees to check and sign yet.
@@ -2408,7 +2469,8 @@ refusals! {
             "made_by_service",
             [
                 "这次表决的投票资格码由本系统制作，不用导入",
-                "This service generates the credentials for this vote, so there is nothing to import"
+                "This service generates the credentials for this poll, so there is nothing to \
+                 import"
             ]
         ),
         /// An authority generates this poll's credentials and prints the slips.
@@ -2417,7 +2479,7 @@ refusals! {
             "made_by_authority",
             [
                 "这次表决的通知单由资格码制作方打印",
-                "The credential authority prints the slips for this vote"
+                "The credential authority prints the slips for this poll"
             ]
         ),
         /// Some voters have no credential yet.
@@ -2448,7 +2510,7 @@ refusals! {
         ExtensionNotAllowed => (
             422,
             "extension_not_allowed",
-            ["规则不允许这样延期", "The rules do not allow this extension"]
+            ["规则不允许这样延期", "The rules do not allow this extension of the voting period"]
         ),
         /// The caller was not appointed for this poll.
         NotServing => (
@@ -2456,7 +2518,8 @@ refusals! {
             "not_serving",
             [
                 "您不是本次表决指定的人员。请负责人在“人员与设置 → 计票和上门人员”里指定，您再刷新这一页",
-                "You are not assigned to this vote. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page"
+                "You are not assigned to this poll. Ask the chair to add you under “Staff and \
+                 settings → Tellers and canvassers”, then reload this page"
             ]
         ),
         /// No paper has this serial.
@@ -2465,7 +2528,8 @@ refusals! {
             "paper_unknown",
             [
                 "这次表决没有这个编号的纸质选票；请核对信封上的编号，看看是不是另一次表决的",
-                "No paper ballot in this vote has that number. Check whether the envelope belongs to another vote"
+                "No paper ballot in this poll has that number. Check whether the envelope belongs \
+                 to another vote"
             ]
         ),
         /// The voter already has a paper, or the paper belongs to another voter.
@@ -2644,7 +2708,9 @@ refusals! {
             "box_empty",
             [
                 "这个票箱登记的信封已经到了两人确认的个数。请看是不是选错了票箱；数少了的，请两人换个名称再确认一次",
-                "All the envelopes that the tellers counted in this box have been recorded. Check that you chose the right box, or confirm the extra ones under another box name"
+                "All the envelopes that the tellers counted in this box have been recorded. Check \
+                 that you chose the right box, or record the extra envelopes under another box \
+                 name"
             ]
         ),
         /// The paper was issued after its box was sealed.
@@ -2662,7 +2728,7 @@ refusals! {
             "boxes_not_opened",
             [
                 "请先登记开箱，再计票",
-                "Record the opening of the ballot boxes before you count"
+                "Record the opening of the ballot boxes before you count the ballots"
             ]
         ),
         /// These documents are kept as evidence and can no longer change.
@@ -2729,7 +2795,8 @@ refusals! {
             "minutes_signed",
             [
                 "会议记录已经签字上传。要改的话，请先删除上传的文件，改完重新打印、签字",
-                "The signed minutes are uploaded. To change them, delete the scans, then print and sign again"
+                "The signed minutes have already been uploaded. To change them, delete the scans, \
+                 then print and sign again"
             ]
         ),
         /// Resolutions that have passed need the signed minutes.
@@ -2956,7 +3023,8 @@ fn describe_step(refusal: CourseRefusal) -> Description {
     let title = match refusal {
         R::WrongPhase(_) => [
             "表决现在的阶段不能做这一步；请看“进度”上的下一步",
-            "This cannot be done at the present stage of the vote. See its next step under “Progress”",
+            "This cannot be done at the present stage of the poll. See its next step under \
+             “Progress”",
         ],
         _ => ["这一步现在还不能做", "This step cannot be taken now"],
     };

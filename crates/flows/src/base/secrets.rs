@@ -242,7 +242,7 @@ impl Secrets {
     }
 }
 
-/// Generates new secrets as text. `id` names the keys, for example by date.
+/// Generates new secrets as text. `id` labels the keys, for example by date.
 pub fn generate(rng: &mut ChaCha20Rng, id: &str, is_test: bool) -> Zeroizing<String> {
     let mut text = Zeroizing::new(String::with_capacity(1024));
     text.push_str(

@@ -383,7 +383,7 @@ pub fn send_test_message(
 }
 
 /// Returns a page of the community's messages, ordered by id. It shows their states, but no phone
-/// numbers or texts.
+/// numbers or message content.
 pub fn page(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -45,7 +45,7 @@ pub fn load_stage(ctx: &mut Context<'_>, poll: &str) -> Result<TourStage> {
 #[serde(rename_all = "snake_case")]
 pub enum CandidacyStep {
     Register,
-    /// The registration is waiting for the staff.
+    /// The registration is waiting for staff.
     Approve,
     Nominate,
     Review,

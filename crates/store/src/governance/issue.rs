@@ -43,7 +43,7 @@ pub struct Issue {
     pub list_id: Option<String>,
     /// The issue's number. Each community counts from 1, in order of arrival.
     pub number: i64,
-    /// Row version, incremented on every update by the staff and every addition.
+    /// Row version, incremented on every update by staff and every addition.
     pub version: i64,
     /// When the issue was submitted.
     pub at: Millis,
@@ -160,8 +160,8 @@ pub fn load_backlog(
     })
 }
 
-/// Counts the issues that were due before `today`. An objection that the staff have accepted is
-/// never overdue, even if it is unresolved.
+/// Counts the issues that were due before `today`. An objection that staff have accepted is never
+/// overdue, even if it is unresolved.
 pub fn load_overdue_backlog(
     conn: &mut Connection,
     community: &str,
@@ -178,7 +178,7 @@ pub fn load_overdue_backlog(
     Ok(rows.select((count_star(), min(issues::at))).first(conn)?)
 }
 
-/// The newest issues with this masked name that the staff have not accepted yet.
+/// The newest issues with this masked name that staff have not accepted yet.
 pub fn list_newest_waiting(
     conn: &mut Connection,
     community: &str,
@@ -192,7 +192,7 @@ pub fn list_newest_waiting(
     Ok(rows.limit(limit).select(Issue::as_select()).load(conn)?)
 }
 
-/// The size in bytes of each photo that belongs to an issue which the staff have not accepted yet.
+/// The size in bytes of each photo that belongs to an issue which staff have not accepted yet.
 pub fn list_waiting_photo_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
     let waiting_issues = issues::table
         .filter(issues::community_id.eq(community))
@@ -203,7 +203,7 @@ pub fn list_waiting_photo_sizes(conn: &mut Connection, community: &str) -> Resul
     Ok(rows.select(files::bytes).load(conn)?)
 }
 
-/// Saves the columns that the staff can change, and increments the version. The community must be
+/// Saves the columns that staff can change, and increments the version. The community must be
 /// locked.
 pub fn save(conn: &mut Connection, issue: &Issue) -> Result<()> {
     let change = (

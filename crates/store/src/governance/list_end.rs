@@ -11,7 +11,7 @@ pub struct EndRow {
     pub id: String,
     /// Leaf 0, as JSON.
     pub opening: String,
-    /// The hash of each line by its number, as JSON.
+    /// The hash of each response by its number, as JSON.
     pub hashes: String,
     pub note: String,
     /// The board entry that announces this tally.

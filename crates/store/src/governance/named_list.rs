@@ -53,20 +53,20 @@ pub struct ListRow {
 pub struct LineRow {
     pub id: String,
     pub list_id: String,
-    /// The line's number in its list, from 1, in order of arrival.
+    /// The response's number in its list, from 1, in order of arrival.
     pub number: i64,
-    /// The voter's key at the time when the line arrived.
+    /// The voter's key at the time when the response arrived.
     pub voter: String,
     /// The voter's names, flats and answers, as encrypted JSON.
     pub content: String,
-    /// The staff account that entered the line. `None` if an owner or a petition's initiator sent
-    /// it.
+    /// The staff account that entered the response. `None` if an owner or a petition's initiator
+    /// sent it.
     pub entered_by: Option<String>,
     pub signed_at: Millis,
     pub recorded_at: Millis,
 }
 
-/// A comment on a draft. It has the same id and number as the line that contains its text.
+/// A comment on a draft. It has the same id and number as the response that contains its text.
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = list_comments, treat_none_as_default_value = false)]
 pub struct CommentRow {
@@ -127,7 +127,7 @@ pub fn save(conn: &mut Connection, list: &ListRow) -> Result<()> {
     Ok(())
 }
 
-/// Deletes a list. It must have no lines: it is a draft, or its lines were erased.
+/// Deletes a list. It must have no responses: it is a draft, or its responses were erased.
 pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
     diesel::delete(named_lists::table.find(id)).execute(conn)?;
     Ok(())
@@ -200,7 +200,7 @@ pub fn find_line_by_number(
     Ok(row.select(LineRow::as_select()).first(conn).optional()?)
 }
 
-/// The lines that were stored under these voters' keys, in the order of arrival.
+/// The responses that were stored under these voters' keys, in the order of arrival.
 pub fn list_lines_of_voters(
     conn: &mut Connection,
     list: &str,
@@ -218,13 +218,13 @@ pub fn list_lines_of_voters(
     Ok(lines)
 }
 
-/// All lines of a list, in the order of arrival.
+/// All responses of a list, in the order of arrival.
 pub fn list_lines_in_order(conn: &mut Connection, list: &str) -> Result<Vec<LineRow>> {
     let rows = list_lines::table.filter(list_lines::list_id.eq(list));
     Ok(rows.order(list_lines::number).select(LineRow::as_select()).load(conn)?)
 }
 
-/// The id and the encrypted evidence of each line of a list.
+/// The id and the encrypted evidence of each response of a list.
 pub fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, String)>> {
     Ok(list_lines::table
         .filter(list_lines::list_id.eq(list))
@@ -232,7 +232,7 @@ pub fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, S
         .load(conn)?)
 }
 
-/// Like [`list_evidence`], for the lines with these ids.
+/// Like [`list_evidence`], for the responses with these ids.
 pub fn list_evidence_of_lines(
     conn: &mut Connection,
     ids: &[&str],
@@ -303,7 +303,7 @@ pub fn find_table(conn: &mut Connection, list: &str) -> Result<Option<String>> {
     Ok(list_tables::table.find(list).select(list_tables::sealed).first(conn).optional()?)
 }
 
-/// Deletes a list's lines, its table, and the comments that were never published.
+/// Deletes a list's responses, its table, and the comments that were never published.
 pub fn erase_names(conn: &mut Connection, list: &str) -> Result<()> {
     let unanswered_comments = list_comments::table
         .filter(list_comments::list_id.eq(list))

@@ -31,7 +31,7 @@ pub enum Topic {
     /// A decision on something that the recipient submitted.
     #[serde(untagged)]
     Decision(Decision),
-    /// Something that the staff did and that the recipient should check.
+    /// Something that staff did and that the recipient should check.
     #[serde(untagged)]
     Alert(Alert),
 }

@@ -17,7 +17,7 @@ macro_rules! actions {
         }
 
         impl $name {
-            /// The text that the staff see in the log.
+            /// The text that staff see in the log.
             $vis const fn label(self) -> Text {
                 match self {
                     $(Self::$variant => $label,)+
@@ -187,7 +187,7 @@ actions! {
         /// Somebody searched by name in a list that shows only masked names.
         LookedForName => ("looked.for_name", ["按姓名查找业主", "Searched for an owner by name"]),
         /// Somebody confirmed a system time that the service found implausible.
-        ClockConfirmed => ("clock.confirmed", ["确认系统的时间", "Time confirmed"]),
+        ClockConfirmed => ("clock.confirmed", ["确认系统的时间", "Server time confirmed"]),
         /// A staff member sent a test message.
         MessageTried => ("message.tried", ["给自己发测试短信", "Test message sent"]),
         /// An operator entered a year's public holidays.
@@ -204,7 +204,7 @@ actions! {
         /// A saved word replacement for roll imports was deleted.
         WordForgotten => (
             "roll.word_forgotten",
-            ["收回对名册用词的解释", "Saved definition of a roll term removed"]
+            ["收回对名册用词的解释", "Saved definition of a word in roll files removed"]
         ),
         /// A decision was made about a row of an import.
         RowDecided => ("roll.row_decided", ["处理名册文件的一行", "Roll file row resolved"]),
@@ -298,7 +298,7 @@ actions! {
         VoterAttested => ("voting.voter_attested", ["确认业主身份", "Voter's identity confirmed"]),
         OwnerChecked => (
             "voting.owner_checked",
-            ["事先当面核验了一位业主", "Owner checked in advance"]
+            ["事先当面核验了一位业主", "Owner's identity checked in advance"]
         ),
         CheckDeclined => (
             "voting.check_declined",
@@ -374,7 +374,7 @@ actions! {
             ["公布抽签办法", "Draw for candidate order announced"]
         ),
         /// The seed of a random draw was entered.
-        DrawSeeded => ("candidates.draw_seeded", ["填写抽签号码", "Number for the draw entered"]),
+        DrawSeeded => ("candidates.draw_seeded", ["填写抽签号码", "Random number for the draw entered"]),
         LookedAtNomination => ("looked.nomination", ["查看报名表", "Viewed a nomination"]),
         /// Somebody got the list of nominations with the nominees' names.
         LookedAtNominees => (
@@ -388,7 +388,7 @@ actions! {
             "looked.staff_contact",
             ["查看同事的电话", "Viewed a colleague's phone number"]
         ),
-        PollBegun => ("poll.begun", ["新建表决", "Vote created"]),
+        PollBegun => ("poll.begun", ["新建表决", "Poll created"]),
         /// A poll's questions were changed.
         PollChanged => ("poll.changed", ["修改表决事项", "Questions changed"]),
         PollContactSet => ("poll.contact_set", ["填写联系方式", "Contact details set"]),
@@ -409,7 +409,7 @@ actions! {
             ["撤换监票、计票或送票人员", "Teller or canvasser dismissed"]
         ),
         /// A poll moved to another state, forward or back.
-        PollMoved => ("poll.moved", ["表决进入下一步或退回", "Vote moved to another step"]),
+        PollMoved => ("poll.moved", ["表决进入下一步或退回", "Poll moved to another stage"]),
         /// The trustees of a poll were appointed, and each got a link.
         TrusteesNamed => ("trustees.named", ["指定钥匙保管人", "Trustees appointed"]),
         /// A trustee got a new link.
@@ -421,7 +421,7 @@ actions! {
             "trustees.complete",
             ["开票钥匙已经做好", "Encryption key created"]
         ),
-        VotersFrozen => ("voters.frozen", ["锁定名册", "Roll locked for the vote"]),
+        VotersFrozen => ("voters.frozen", ["锁定名册", "Roll locked for the poll"]),
         /// The voter list was exported for the authority that generates the credentials.
         VotersExported => (
             "voters.exported",
@@ -467,7 +467,7 @@ actions! {
         /// The voters of a stairwell were reminded by SMS.
         StairReminded => (
             "slips.stair_reminded",
-            ["给一个单元发投票提醒", "Stairwell reminded to vote"]
+            ["给一个单元发投票提醒", "Owners in a stairwell reminded to vote"]
         ),
         /// A request for a paper ballot or a new slip was marked as done.
         RequestDone => (
@@ -591,7 +591,7 @@ actions! {
             ["删除没有确认的补录", "Discarded an unconfirmed entry"]
         ),
         /// The opening of the ballot boxes was recorded.
-        BoxesOpened => ("papers.boxes_opened", ["登记开箱", "Recorded the opening of the boxes"]),
+        BoxesOpened => ("papers.boxes_opened", ["登记开箱", "Recorded the opening of the ballot boxes"]),
         /// Paper ballots were issued for use with ballot boxes, which are emptied after voting.
         BoxesInUse => (
             "papers.boxes_in_use",
@@ -691,7 +691,7 @@ actions! {
         /// An issue led to a meeting, a named list or a poll.
         IssueLinked => (
             "issue.linked",
-            ["把问题转为会议、调查或表决", "Issue led to a meeting, survey or vote"]
+            ["把问题转为会议、调查或表决", "Issue led to a meeting, survey or poll"]
         ),
         /// Somebody viewed an issue's text, author or photos.
         LookedAtIssue => ("looked.issue", ["查看问题原文", "Viewed an issue"]),
@@ -708,7 +708,7 @@ actions! {
         /// A supervisor viewed when and how a flat's ballots were submitted.
         LookedAtCasts => (
             "looked.casts",
-            ["查看一户的投票时间和方式", "Viewed when and how a flat voted"]
+            ["查看一户的投票时间和方式", "Viewed a flat's voting time and method"]
         ),
     }
 }

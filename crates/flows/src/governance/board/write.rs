@@ -62,7 +62,7 @@ pub struct FinalCost {
     pub poll: String,
     pub item: u16,
     pub amount: u64,
-    /// Whether the staff confirm a sum above the approved one, which could otherwise be a typing
+    /// Whether staff confirm a sum above the approved one, which could otherwise be a typing
     /// mistake.
     pub may_exceed_vote: bool,
 }
@@ -267,7 +267,7 @@ fn check_accounts(
     if entry.accounts.is_some() != (entry.kind == EntryKind::Accounts) {
         let messages = [
             "公共收益的账目要填四个数，别的公告不填",
-            "Enter all four figures for accounts. Leave them out for other notices",
+            "Enter all four figures for a financial report. Leave them out for other notices",
         ];
         return Err(invalid_field("accounts", "accounts_kind", messages));
     }

@@ -118,7 +118,7 @@ pub(super) fn list_decision_duties(
         .rfind(is_about_rules)
         .filter(|rules| facts.rules_posted_at < Some(rules.at));
     if let Some(rules) = unposted_rules {
-        // One poll can adopt both texts.
+        // One poll can adopt both sets of rules.
         open_duties.extend(
             rules.to_duty(day, Duty::PostRules)?.map(|duty| OpenDuty { about: None, ..duty }),
         );

@@ -153,7 +153,7 @@ fn derive_duties(
     open_duties.extend(decisions::list_decision_duties(day, facts, ticks)?);
 
     if let Some(stored_term) = stored_term {
-        // A committee no longer needs a director once its successors are elected.
+        // A committee no longer needs a chair once its successors are elected.
         let has_successor =
             facts.polls.iter().any(|poll| poll.is_running() && poll.has_elected_committee());
         let is_needed = |open_duty: &OpenDuty| {

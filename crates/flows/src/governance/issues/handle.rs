@@ -1,4 +1,4 @@
-//! Lets the staff and the property company read, assign and answer issues.
+//! Lets staff and the property company read, assign and answer issues.
 
 use jiff::civil::Date;
 use serde_json::Value;
@@ -225,8 +225,8 @@ fn notify_reporter(ctx: &mut Context<'_>, row: &Issue, statement: &Statement) ->
     Ok(())
 }
 
-/// Publishes a reply to a locked issue, and tells the reporter. If the staff reply to a closed
-/// issue without `closes`, the issue is reopened, unless it was withdrawn.
+/// Publishes a reply to a locked issue, and tells the reporter. If staff reply to a closed issue
+/// without `closes`, the issue is reopened, unless it was withdrawn.
 pub fn add_reply(
     ctx: &mut Context<'_>,
     access: &IssueAccess,

@@ -30,7 +30,7 @@ text_enum! {
 text_enum! {
     /// The progress of a linked meeting, list or poll.
     pub enum LinkStage {
-        /// The target is a draft, which only the staff can see.
+        /// The target is a draft, which only staff can see.
         Preparing,
         Running,
         Ended,
@@ -82,7 +82,7 @@ fn find_meeting_target(
     Ok(Some(LinkTarget { stage, entry: row.notice_entry.or(row.agenda_entry) }))
 }
 
-/// Returns `None` for a petition, because the staff must not learn that it exists.
+/// Returns `None` for a petition, because staff must not learn that it exists.
 fn find_list_stage(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<LinkStage>> {
     let row =
         named_list::by_id(ctx.conn, community, id)?.filter(|row| row.purpose != Purpose::Petition);
@@ -104,7 +104,7 @@ fn find_poll_stage(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<O
     }))
 }
 
-/// Fails with [`Error::NotFound`] unless the staff can see this list.
+/// Fails with [`Error::NotFound`] unless staff can see this list.
 pub fn check_list_exists(ctx: &mut Context<'_>, community: &str, list: &str) -> Result<()> {
     find_list_stage(ctx, community, list)?.map(drop).ok_or(Error::NotFound)
 }

@@ -50,12 +50,12 @@ pub struct PublishedReply {
     pub at: Millis,
     /// The party that gave the reply.
     pub party: Party,
-    /// Whether the staff entered the reply on behalf of another party (代录).
+    /// Whether staff entered the reply on behalf of another party (代录).
     pub is_relayed: bool,
     /// The role of the staff member who entered the reply. Older replies do not record it.
     #[serde(default)]
     pub relayed_by: Option<Enterer>,
-    /// `None` if the staff took the text down.
+    /// `None` if staff took the text down.
     pub text: Option<String>,
     /// Whether this reply closed the issue.
     pub closes: bool,
@@ -98,7 +98,7 @@ pub struct IssueProgress {
     pub is_overdue: bool,
     /// Whether the issue would be overdue under its original deadline.
     pub is_past_first_due: bool,
-    /// The deadline that the issue had when it was raised, if the staff have changed it.
+    /// The deadline that the issue had when it was raised, if staff have changed it.
     pub first_due: Option<String>,
     pub added_at: Option<Millis>,
     pub withdrawn_at: Option<Millis>,
@@ -113,7 +113,7 @@ pub struct IssueProgress {
 pub struct IssueCount {
     /// The issues that are not closed. For objections, this means unresolved.
     pub open: i64,
-    /// The issues that the staff have not accepted yet. `open` includes them.
+    /// The issues that staff have not accepted yet. `open` includes them.
     pub waiting: i64,
     pub closed: i64,
     /// The number of withdrawn objections to a list. `closed` includes them.
@@ -190,8 +190,8 @@ pub fn list_public_page(
     )?)
 }
 
-/// One page of issues for the staff or the property company, with the counts. Without `list`, the
-/// staff also get the objections to all lists.
+/// One page of issues for staff or the property company, with the counts. Without `list`, staff
+/// also get the objections to all lists.
 pub fn list_staff_page(
     ctx: &mut Context<'_>,
     access: &IssueAccess,

@@ -55,7 +55,7 @@ fn parse_comments(rows: Vec<CommentRow>) -> Result<Vec<Comment>> {
     rows.into_iter().map(Comment::from_row).collect()
 }
 
-/// The comments in these lines, with their original text.
+/// The comments in these responses, with their original text.
 pub(super) fn load_of_lines(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -93,7 +93,7 @@ fn load_originals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment
     Ok(comments)
 }
 
-/// Returns the original comments for the staff, and records the access in the audit log.
+/// Returns the original comments for staff, and records the access in the audit log.
 pub fn load_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

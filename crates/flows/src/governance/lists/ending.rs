@@ -73,7 +73,7 @@ pub(super) fn close_if_due(ctx: &mut Context<'_>, list: &mut NamedList) -> Resul
 
     match Tally::load(ctx, list) {
         Ok(tally) => finish(ctx, None, list, &tally, Ending::ByItself),
-        // Earlier releases let lists stay open until their lines were erased.
+        // Earlier releases let consultations stay open until their responses were erased.
         Err(Error::Refused(Refusal::Erased)) => {
             list.row.entry_ends_at = Some(ctx.now);
             mark_cancelled(ctx, list, ERASED_REASON.to_owned())?;

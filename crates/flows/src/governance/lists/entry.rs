@@ -1,4 +1,4 @@
-//! Lets the staff enter responses (lines) for owners: at the door, from paper, or from a proxy.
+//! Lets staff enter responses (lines) for owners: at the door, from paper, or from a proxy.
 //! Canvassers are limited to their own buildings.
 
 use std::collections::HashMap;
@@ -35,7 +35,7 @@ pub struct Household {
     pub withdrawn: Option<Way>,
 }
 
-/// The result of entering a line.
+/// The result of entering a response.
 pub struct LineEntryOutcome {
     /// Whether the response counts. It does not if the owner signed another one later.
     pub counts: bool,
@@ -141,9 +141,9 @@ fn build_households(
     Ok(voters.iter().map(to_household).collect())
 }
 
-/// Enters a line for the voter with this key, and notifies the owner by SMS. The list must be
-/// locked. A correction overrides the voter's latest line only if the staff copied that line from
-/// paper; a choice that the owner made on a screen cannot be a typing error.
+/// Enters a response for the voter with this key, and notifies the owner by SMS. The consultation
+/// must be locked. A correction overrides the voter's latest response only if staff copied that
+/// response from paper; a choice that the owner made on a screen cannot be a typing error.
 pub fn enter_line(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -54,7 +54,7 @@ pub(crate) fn count_lapsing_lines(
     Ok(u64::try_from(lapsing)?)
 }
 
-/// The numbers of the lines that count.
+/// The numbers of the responses that count.
 fn list_counting_lines(
     list: &NamedList,
     electorate: &Electorate,

@@ -67,8 +67,8 @@ pub(super) fn hash_line(leaf: &LineLeaf) -> Result<Digest> {
     Ok(leaf.hash().or_corrupt("list_lines.content")?)
 }
 
-/// Builds one leaf for each line, in ascending order of number. `evidence_by_line` is keyed by line
-/// id.
+/// Builds one leaf for each response, in ascending order of number. `evidence_by_line` is keyed by
+/// response id.
 pub(super) fn build_leaves<'l>(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -84,8 +84,8 @@ pub(super) fn build_leaves<'l>(
 
     let mut leaves = BTreeMap::new();
     for (row, content) in lines {
-        // Lines from earlier releases have no salt. Derive one from the line's random id, so that
-        // no row has to be rewritten.
+        // Responses from earlier releases have no salt. Derive one from the response's random id,
+        // so that no row has to be rewritten.
         let salt = content
             .salt
             .clone()

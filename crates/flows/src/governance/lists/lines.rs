@@ -44,7 +44,7 @@ pub struct Response {
     pub is_withdrawal: bool,
 }
 
-/// The proof that a line entered by somebody else really comes from the owner.
+/// The proof that a response entered by somebody else really comes from the owner.
 #[derive(Default, Serialize, Deserialize)]
 pub struct Evidence {
     /// The signature drawn on the screen, as an SVG path in a 600 × 300 box.
@@ -55,7 +55,7 @@ pub struct Evidence {
     pub agent: Option<String>,
 }
 
-/// The right holder who sent a line from a phone.
+/// The right holder who sent a response from a phone.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Sender {
     /// The right holder's lookup key.
@@ -63,7 +63,8 @@ pub struct Sender {
     pub(super) name: String,
     /// A keyed digest of the phone number.
     pub(super) phone: String,
-    /// Whether the phone number gained access to these flats only after the list was published.
+    /// Whether the phone number gained access to these flats only after the consultation was
+    /// published.
     pub(super) is_number_changed: bool,
     /// Whether the owner responded from a remembered browser, without entering a code.
     #[serde(default)]
@@ -77,7 +78,7 @@ pub struct PetitionNote {
     pub unit: UnitAddress,
     /// The name as it was typed.
     pub name: String,
-    /// The line came from a number that the staff changed shortly before the petition.
+    /// The response came from a phone number that staff changed shortly before the petition.
     pub is_from_changed_number: bool,
     /// Whether the initiator re-entered the signature after a recently changed number withdrew it.
     pub is_entered_again: bool,
@@ -92,16 +93,17 @@ pub struct NewLine {
     pub at: Millis,
     pub statement: Response,
     pub evidence: Evidence,
-    /// The staff account that entered the line.
+    /// The staff account that entered the response.
     pub entered_by: Option<String>,
-    /// The number of the same voter's earlier line, if this line corrects a typing error in it.
+    /// The number of the same voter's earlier response, if this response corrects a typing error in
+    /// it.
     pub corrects: Option<i64>,
     pub sender: Option<Sender>,
     pub petition_note: Option<PetitionNote>,
 }
 
-/// The encrypted part of a line. It copies the voter's names and flats from the roll, so that the
-/// line stays readable after a flat is sold.
+/// The encrypted part of a response. It copies the voter's names and flats from the roll, so that
+/// the response stays readable after a flat is sold.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct LineContent {
     pub units: Vec<UnitAddress>,
@@ -113,7 +115,8 @@ pub struct LineContent {
     /// The lookup keys of the right holders.
     #[serde(default)]
     pub(super) holders: Vec<String>,
-    /// Prevents guessing the line from its public hash. Lines from earlier releases have no salt.
+    /// Prevents guessing the response from its public hash. Responses from earlier releases have no
+    /// salt.
     #[serde(default)]
     pub(super) salt: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -150,7 +153,7 @@ impl LineContent {
     }
 }
 
-/// A decrypted line, matched to a voter, with its status: counted, replaced or lapsed.
+/// A decrypted response, matched to a voter, with its status: counted, replaced or lapsed.
 #[derive(Clone)]
 pub struct RankedLine {
     pub row: LineRow,
@@ -175,8 +178,8 @@ impl RankedLine {
         };
         Line {
             signer: self.voter.map_or(Signer::Gone(&self.row.voter), Signer::Voter),
-            // The date itself may be the typing error, so treat this line as older than all the
-            // voter's other lines.
+            // The date itself may be the typing error, so treat this response as older than all the
+            // voter's other responses.
             signed_at: if self.is_mistyped { Millis::MIN } else { self.row.signed_at },
             number: self.row.number,
             answers: (!statement.is_withdrawal).then_some(statement.answers.as_slice()),
@@ -184,20 +187,20 @@ impl RankedLine {
         }
     }
 
-    /// Whether this is the voter's latest line.
+    /// Whether this is the voter's latest response.
     pub(crate) fn is_latest(&self) -> bool {
         self.status != Status::Replaced
     }
 }
 
-/// The id of a stored line, and whether this call created it.
+/// The id of a stored response, and whether this call created it.
 pub struct AppendOutcome {
     pub id: String,
     pub is_new: bool,
 }
 
-/// Appends a line to a locked list. Sending an existing line again succeeds and changes nothing,
-/// even after the list has ended.
+/// Appends a response to a locked list. Sending an existing response again succeeds and changes
+/// nothing, even after the list has ended.
 pub(crate) fn append_line(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -373,14 +376,15 @@ pub(super) fn decrypt_content(ctx: &Context<'_>, row: &LineRow) -> Result<LineCo
     Ok(ctx.vault.open_json(StorageLocation(LINE_COLUMN, &row.id), &row.content)?)
 }
 
-/// A decrypted line that is not matched to a voter yet.
+/// A decrypted response that is not matched to a voter yet.
 pub(super) type OpenedLine = (LineRow, LineContent);
 
 fn decrypt_lines(ctx: &Context<'_>, rows: Vec<LineRow>) -> Result<Vec<OpenedLine>> {
     rows.into_iter().map(|row| decrypt_content(ctx, &row).map(|content| (row, content))).collect()
 }
 
-/// Decrypts all lines of a list, in order of arrival. The caller must have checked the permission.
+/// Decrypts all responses of a list, in order of arrival. The caller must have checked the
+/// permission.
 pub(super) fn open_lines(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<OpenedLine>> {
     let rows = named_list::list_lines_in_order(ctx.conn, &list.row.id)?;
     decrypt_lines(ctx, rows)
@@ -428,7 +432,7 @@ pub(super) fn load_lines_of_voter(
         open_lines(ctx, list)?
     } else {
         let own_lines = open_lines_of_units(ctx, list, voter, &voter.units)?;
-        // If a line covers two flats that now belong to different voters, it may have been
+        // If a response covers two flats that now belong to different voters, it may have been
         // corrected in the other voter's name.
         let mut units: Vec<UnitAddress> =
             own_lines.iter().flat_map(|(_, content)| &content.units).cloned().collect();
@@ -519,7 +523,7 @@ pub(super) fn rank_lines(
     lines
 }
 
-/// Adds up the lines that count. The totals have no verdict.
+/// Adds up the responses that count. The totals have no verdict.
 pub(crate) fn count_totals(
     list: &NamedList,
     electorate: &Electorate,
@@ -549,13 +553,14 @@ pub fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Result<To
     count_totals(list, &electorate, &ranked_lines)
 }
 
-/// Returns the evidence of each line, by line id. The caller must have checked the permission.
+/// Returns the evidence of each response, by response id. The caller must have checked the
+/// permission.
 pub fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<String, Evidence>> {
     let rows = named_list::list_evidence(ctx.conn, &list.row.id)?;
     decrypt_evidence(ctx, rows)
 }
 
-/// Like [`load_evidence`], for the few lines with these ids.
+/// Like [`load_evidence`], for the few responses with these ids.
 pub(super) fn load_evidence_of_lines(
     ctx: &mut Context<'_>,
     ids: &[&str],
@@ -577,17 +582,17 @@ fn decrypt_evidence(
     Ok(evidence_by_line)
 }
 
-/// A line with the details that the staff can see.
+/// A response with the details that staff can see.
 pub struct LineDetails {
     pub line: RankedLine,
     /// The voter's current key.
     pub voter_key: String,
     pub evidence: Evidence,
-    /// The name of the staff member who entered the line.
+    /// The name of the staff member who entered the response.
     pub entered_by_name: Option<String>,
 }
 
-/// Returns all lines with names and evidence, and records the access in the audit log.
+/// Returns all responses with names and evidence, and records the access in the audit log.
 pub fn load_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -605,7 +610,7 @@ pub fn load_and_log_access(
     let mut evidence_by_line = load_evidence(ctx, list)?;
     let mut details: Vec<LineDetails> = Vec::new();
     for mut line in lines {
-        // A line that belongs to two voters is shown once.
+        // A response that belongs to two voters is shown once.
         if let Some(shown) =
             details.last_mut().filter(|shown| shown.line.row.number == line.row.number)
         {

@@ -221,7 +221,7 @@ fn require_visible(list: NamedList, is_visible: fn(&ListRow) -> bool) -> Result<
     if is_visible(&list.row) { Ok(list) } else { Err(Error::NotFound) }
 }
 
-/// Loads a list for the staff.
+/// Loads a consultation for staff.
 pub fn load_for_staff(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -20,8 +20,8 @@ use crate::{Context, Error, Refusal, Result};
 pub struct Participation {
     pub units: Vec<UnitAddress>,
     pub area: u64,
-    /// The voter's latest line, whoever entered it. Always `None` for a list that collects
-    /// comments.
+    /// The voter's latest response, whoever entered it. Always `None` for a consultation that
+    /// collects comments.
     pub last: Option<RankedLine>,
     pub comments: Vec<Comment>,
     /// One receipt for each of the voter's responses, regardless of who entered it.
@@ -81,7 +81,8 @@ pub(crate) fn load_participation(
     }
 }
 
-/// Appends the owner's line to a public list. `id` is the random id from the owner's phone.
+/// Appends the owner's response to a public consultation. `id` is the random id from the owner's
+/// phone.
 pub fn submit_response(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -194,7 +195,7 @@ fn held_at_publication(
     Ok(has_held_any)
 }
 
-/// Whether the owner was on the roll for the line's flats when it was recorded.
+/// Whether the owner was on the roll for the response's flats when it was recorded.
 fn was_owner_at(line: &RankedLine, owner: &Owner) -> bool {
     let content = &line.content;
 
@@ -223,7 +224,8 @@ fn build_participation(
     let (position, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
     let mut own_lines = lines::load_lines_of_voter(ctx, list, electorate, position)?;
     if status == VoterStatus::LeftOut {
-        // The lines are ranked again, or a later response would hide the former owner's own.
+        // The responses are ranked again. Otherwise, a later response would hide the former owner's
+        // response.
         let visible = own_lines
             .into_iter()
             .filter(|line| was_owner_at(line, owner))

@@ -1,5 +1,5 @@
-//! Signed receipts (回执) for the lines of lists and petitions. They are not stored: the same row
-//! always gives the same receipt.
+//! Signed receipts (回执) for the responses of consultations and petitions. They are not stored: the
+//! same row always gives the same receipt.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -32,7 +32,7 @@ pub struct ReceiptPlace {
     pub list: NamedList,
     /// The hash of leaf 0.
     pub opening: Digest,
-    /// `None` if there is no line of that number.
+    /// `None` if there is no response with that number.
     pub line: Option<Digest>,
     /// Whether another response from the same voter has replaced it. Only known while the list is
     /// open.
@@ -50,9 +50,9 @@ fn load_leaves(
     leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)
 }
 
-/// Signs receipts for a few lines, oldest first. `may_read` takes a line's number and returns
-/// whether the caller may read it. A list that ended without a signed tally issues no receipts,
-/// because there is nothing to check them against.
+/// Signs receipts for a few responses, oldest first. `may_read` takes a response's number and
+/// returns whether the caller may read it. A list that ended without a signed tally issues no
+/// receipts, because there is nothing to check them against.
 pub fn issue_receipts(
     ctx: &mut Context<'_>,
     list: &NamedList,
@@ -87,8 +87,9 @@ pub fn issue_receipts(
     Ok(receipts)
 }
 
-/// Looks up the line for a base64url-encoded receipt. The receipt must carry the community's
-/// signature, so that outsiders cannot learn how many lines a list has, or that a petition exists.
+/// Looks up the response for a base64url-encoded receipt. The receipt must carry the community's
+/// signature, so that outsiders cannot learn how many responses a list has, or that a petition
+/// exists.
 pub fn find_place(
     ctx: &mut Context<'_>,
     community: &str,
@@ -121,7 +122,7 @@ pub fn find_place(
             .first()
             .map(leaves::hash_line)
             .transpose()?;
-        // After a restore, the number may belong to a neighbour's line.
+        // After a restore, the number may belong to a neighbour's response.
         if line == Some(receipt.hash) {
             is_replaced = Some(is_line_replaced(ctx, &list, &row, &content)?);
         }
@@ -156,7 +157,7 @@ fn is_line_replaced(
         }
     }
 
-    // A line that belongs to two voters is replaced only if it is replaced for both.
+    // A response that belongs to two voters is replaced only if it is replaced for both.
     ranked_lines.retain(|line| line.row.number == row.number);
     Ok(!ranked_lines.is_empty() && !ranked_lines.iter().any(RankedLine::is_latest))
 }

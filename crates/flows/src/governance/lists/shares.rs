@@ -32,7 +32,7 @@ const PAYERS_COLUMN: &str = "list_shares.payers";
 const MAX_AMOUNT: u64 = 1_000_000_000_000;
 /// The largest weight, where 100 means one share. It is large enough to use areas as weights.
 const MAX_WEIGHT: u64 = 1_000_000;
-/// The `answers` of a line that votes in favour (同意).
+/// The `answers` of a response that votes in favour (同意).
 const IN_FAVOUR: [Answer; 1] = [Answer::One(0)];
 
 /// The published part of the cost shares.
@@ -264,7 +264,7 @@ fn check_payers(payers: &[Payer], electorate: &Electorate) -> Result<()> {
     if payers.is_empty() {
         let messages = [
             "请至少勾选一户出资，份数要大于 0",
-            "Tick at least one flat that pays, with a weight above 0",
+            "Tick at least one flat that will share the cost, and give it a weight above 0",
         ];
         return Err(fields::invalid_field("payers", "empty", messages));
     }

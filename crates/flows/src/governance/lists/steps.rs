@@ -115,7 +115,7 @@ pub(crate) fn store_final_result(
     store_counted_result(ctx, list, electorate, &ranked_lines)
 }
 
-/// Like [`store_final_result`], for lines that are already loaded.
+/// Like [`store_final_result`], for responses that are already loaded.
 pub(super) fn store_counted_result(
     ctx: &mut Context<'_>,
     list: &mut NamedList,

@@ -28,15 +28,15 @@ pub(crate) fn log_action(
 
 const LINE_ENTERED: Topic = Topic::Decision(Decision::LineEntered);
 
-/// Whether the SMS about an entered line can be sent now. Its text exists only from template set 3
-/// on, which the SMS provider may not have approved yet.
+/// Whether the SMS about an entered response can be sent now. Its text exists only from template
+/// set 3 on, which the SMS provider may not have approved yet.
 pub fn can_notify_owners(ctx: &mut Context<'_>) -> Result<bool> {
     Ok(ctx.sms.includes(LINE_ENTERED)
         && !sms_holds::list(ctx.conn, ctx.now)?.iter().any(|hold| hold.covers(LINE_ENTERED)))
 }
 
-/// Sends an SMS to each of a voter's right holders, saying that somebody entered a line for them,
-/// so that they can notice a forgery. Returns whether any SMS was queued.
+/// Sends an SMS to each of a voter's right holders, saying that somebody entered a response for
+/// them, so that they can notice a forgery. Returns whether any SMS was queued.
 pub(crate) fn notify_owner(
     ctx: &mut Context<'_>,
     list: &NamedList,

@@ -50,9 +50,10 @@ fn sum_voters<'v>(voters: impl IntoIterator<Item = &'v ListVoter>) -> Result<Wei
     Ok(sum.ok_or(Fault::Impossible("a roll that is too large to count"))?)
 }
 
-/// The roll version that applies to a list now. A running list uses the newest roll, so that a
-/// buyer can respond and a seller's line stops counting. From its deadline on, it keeps the roll of
-/// that moment. A petition keeps its original roll, because the staff can change the newest one.
+/// The roll version that applies to a consultation now. An open consultation uses the newest roll,
+/// so that a buyer can respond and a seller's response stops counting. From its deadline on, it
+/// keeps the roll of that moment. A petition keeps its original roll, because staff can change the
+/// newest one.
 fn find_current_version(ctx: &mut Context<'_>, list: &NamedList) -> Result<String> {
     list.check_not_erased(ctx)?;
     let row = &list.row;
@@ -263,7 +264,7 @@ impl Electorate {
         Some((position, self.voters.get(position)?))
     }
 
-    /// Finds the indexes of the voters for whom a line counts.
+    /// Finds the indexes of the voters for whom a response counts.
     pub(super) fn find_signers(
         &self,
         key: &str,

@@ -123,7 +123,8 @@ fn parse_request_date(text: &str, first_day: Date, meeting_day: Date) -> Result<
     text.parse().ok().filter(|day| (first_day..=meeting_day).contains(day)).ok_or_else(|| {
         let messages = [
             "提议的日期要在本届任期内，不能晚于开会日期",
-            "The request date must be within the term and no later than the meeting",
+            "The date of the request must be within the committee's term and no later than the \
+             meeting",
         ];
         invalid_field("demanded_on", "outside_term", messages)
     })

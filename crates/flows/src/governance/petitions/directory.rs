@@ -27,7 +27,7 @@ const HOLDERS_PER_PART: usize = 64;
 pub(super) struct Numbers {
     /// The phone numbers, by the right holder's lookup key.
     phones: BTreeMap<String, Zeroizing<String>>,
-    /// The right holders whose number the staff changed within [`phone_changes::MARKED_FOR_MS`]
+    /// The right holders whose phone number staff changed within [`phone_changes::MARKED_FOR_MS`]
     /// before the petition.
     #[serde(default)]
     changed_holders: BTreeSet<String>,

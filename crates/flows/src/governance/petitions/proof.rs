@@ -46,7 +46,8 @@ impl Claimant {
             let messages = [
                 format!("这比全小区的面积（{whole} 平方米）还大；请看房产证，别漏了小数点"),
                 format!(
-                    "This is more than the whole community ({whole} m²). Check the title deed and the decimal point"
+                    "This is more than the area of the whole community ({whole} m²). Check the \
+                     title deed and the decimal point"
                 ),
             ];
             return Err(Error::field("/area", "unknown", messages));

@@ -26,14 +26,14 @@ use crate::governance::petitions::tally::SignatureTally;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::{Context, Fault, Refusal, Result};
 
-/// Maximum number of lines in a petition without a roll. With a roll, the number of voters already
-/// limits them.
+/// Maximum number of signatures and withdrawals in a petition without a roll. With a roll, the
+/// number of voters already limits them.
 const MAX_LINES_WITHOUT_ROLL: i64 = 20_000;
 /// Limits the responses from a changed number. Four slots are reserved for a paper signature, its
 /// withdrawal by that number, its re-entry, and a co-owner's withdrawal.
 const MAX_LINES_FOR_CHANGED_NUMBER: usize = MAX_LINES_PER_VOTER - 4;
 
-/// The note for a line, with the flat and name that were typed for it.
+/// The note for a signature or withdrawal, with the flat and name that were typed for it.
 pub(super) fn build_note(identity: &ClaimedIdentity, is_from_changed_number: bool) -> PetitionNote {
     let unit = flat::read_declared(&identity.unit);
     let name = typed::name(&identity.name);
@@ -48,14 +48,14 @@ pub fn is_entered_again(line: &RankedLine) -> bool {
     line.content.petition_note.as_ref().is_some_and(|note| note.is_entered_again)
 }
 
-/// All lines, in order of arrival. The signers' keys never change in a petition, so no roll is
-/// needed.
+/// All signatures and withdrawals, in order of arrival. The signers' keys never change in a
+/// petition, so no roll is needed.
 fn list_lines(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<RankedLine>> {
     petition.check_not_erased()?;
     lines::load_ranked_lines(ctx, &petition.list, &Electorate::new(None, Vec::new(), Weight::ZERO))
 }
 
-/// The latest line of each signer, in order of arrival.
+/// The latest signature or withdrawal of each signer, in order of arrival.
 pub(super) fn list_latest_lines(
     ctx: &mut Context<'_>,
     petition: &Petition,
@@ -65,7 +65,7 @@ pub(super) fn list_latest_lines(
     Ok(lines)
 }
 
-/// One signer's lines, in order of arrival.
+/// One signer's signatures and withdrawals, in order of arrival.
 fn list_own_lines(
     ctx: &mut Context<'_>,
     petition: &Petition,
@@ -168,7 +168,7 @@ pub fn count_signers(ctx: &mut Context<'_>, petition: &Petition) -> Result<Weigh
     }
 }
 
-/// Builds a voter from the data stored in a line.
+/// Builds a voter from the data stored in a signature or withdrawal.
 pub(super) fn to_voter(line: &RankedLine) -> ListVoter {
     ListVoter {
         key: line.row.voter.clone(),

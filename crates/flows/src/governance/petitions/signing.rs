@@ -54,7 +54,7 @@ impl Signer {
 }
 
 /// A petition has its own passes. The community's general pass is not accepted, because its code
-/// goes to a phone number that the staff can change.
+/// goes to a phone number that staff can change.
 fn pass_scope(petition: &Petition) -> String {
     format!("petition|{}", petition.row.id)
 }

@@ -13,7 +13,7 @@ use crate::{Context, Result};
 /// An elected person's details. Unknown values are `None`.
 #[derive(Default)]
 pub struct ElectedPerson {
-    /// Known once the committee has chosen its director.
+    /// Known once the committee has chosen its chair.
     pub office: Option<Office>,
     pub unit: Option<UnitAddress>,
     pub sex: Option<Sex>,

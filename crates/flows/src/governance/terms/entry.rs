@@ -46,7 +46,7 @@ pub struct NewTerm {
 fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result<()> {
     if add_years(today, 1).is_none_or(|limit| starts_on > limit) {
         let messages =
-            ["任期的第一天太远了，请核对年份", "The first day is too far ahead. Check the year"];
+            ["任期的第一天太远了，请核对年份", "The term starts too far in the future. Check the year"];
         return Err(Error::field("/starts_on", "future", messages));
     }
 
@@ -149,7 +149,7 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
         return Err(Error::field(
             "/members",
             "directors",
-            ["主任只能有一位", "There can be only one director"],
+            ["主任只能有一位", "There can be only one committee chair"],
         ));
     }
     fields::check_all(&[

@@ -60,8 +60,7 @@ fn post_announcement(
         Planner::new(rules.rules()).last_day(today, Period { count: days, unit: DayUnit::Days });
     let until = until.or_fault("a day beyond the calendar")?;
 
-    // An entry can be corrected only once, and the staff may already have corrected this one
-    // manually.
+    // An entry can be corrected only once, and staff may already have corrected this one manually.
     let corrects = match corrects {
         Some(id) => board::find_correction(ctx, &id)?.is_none().then_some(id),
         None => None,

@@ -116,7 +116,8 @@ pub(super) fn save_decision(
     files::set_expiry(ctx, Owner(Kind::Claim, &claim.id), decision.erase_at)
 }
 
-/// Rejects a claim. `reason` names a [`RejectionReason`]; `answer` is free text for the claimant.
+/// Rejects a claim. `reason` is the name of a [`RejectionReason`]; `answer` is free text for the
+/// claimant.
 pub fn reject(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -28,7 +28,7 @@ const NEW_NUMBER_PERIOD_MS: Millis = 30 * DAY_MS;
 /// A number that no longer gets an owner's codes.
 pub(super) struct OldNumber {
     pub(super) number: Zeroizing<String>,
-    /// When the staff entered it; `None` if it came with the first roll.
+    /// When staff entered it; `None` if it came with the first roll.
     pub(super) since: Option<Millis>,
 }
 

@@ -20,7 +20,8 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
     ],
     [
         "通知单：挂失的又能投票了，补发的不能用，请重新补发。",
-        "Slips: lost slips work again, and their replacements do not. Replace them again.",
+        "Slips: slips that were reported lost are valid again, and their replacements no longer \
+         work. Issue new replacements.",
     ],
     [
         "人员：移除的人又有了权限，请重新移除；改过密码的，请再改一次。",
@@ -28,7 +29,8 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
     ],
     [
         "异议：“我没投过”和其他异议不见了，请通知业主重新提出。",
-        "Objections: “I did not vote” and others are gone. Ask owners to raise them again.",
+        "Objections: recent objections were lost, including “I did not vote” reports. Ask owners \
+         to raise them again.",
     ],
     [
         "信封、委托、作废的选票、业主登记、名册更正：请重新登记。",
@@ -64,7 +66,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 title: ["还没有负责人：请发出邀请", "Invite a chair for this community"],
                 hint: [
                     "负责人带着大家办完整个表决",
-                    "The chair leads the group through the whole vote",
+                    "The chair leads the group through the whole poll",
                 ],
                 button: ["去邀请", "Invite"],
                 screen: Screen::Estate("people"),
@@ -212,7 +214,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             CHAIR,
             Stakes::Usual,
             Wording {
-                title: ["还没有表决：请新建业主大会", "Set up your first vote"],
+                title: ["还没有表决：请新建业主大会", "Set up your first poll"],
                 hint: [
                     "有现成的事项可用，公告以前都可以改",
                     "Start from the suggested questions. You can change them until the meeting is announced",
@@ -238,7 +240,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::High,
             Wording {
                 title: ["{} 份报名等待审查", "Nominations to review: {}"],
-                hint: ["每份要两个人审查", "Each needs two reviews"],
+                hint: ["每份要两个人审查", "Each nomination needs two reviews"],
                 button: ["去审查", "Review"],
                 screen: Screen::Poll("nominations"),
             },
@@ -251,7 +253,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 title: ["给 {} 户送投票通知单", "Homes that still need their slip: {}"],
                 hint: [
                     "业主要凭它投票。先打印，再送上门",
-                    "Owners need it to vote. Print the slips, then deliver them",
+                    "Owners need a slip to vote. Print the slips, then deliver them",
                 ],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("deliveries"),
@@ -283,7 +285,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "{} 户要纸质选票或要人帮忙",
                     "Homes that asked for a paper ballot or help: {}",
                 ],
-                hint: ["业主在工作人员上门时提出的", "They asked during a home visit"],
+                hint: ["业主在工作人员上门时提出的", "The owners made these requests during a home visit"],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("deliveries"),
             },
@@ -349,7 +351,8 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 ],
                 hint: [
                     "请马上告诉系统管理员。这段时间请安排工作人员当面确认，或者用纸质选票",
-                    "Tell the operator now. Meanwhile confirm voters in person, or use paper",
+                    "Tell the operator now. Until it is fixed, check voters' ID in person or use \
+                     paper ballots",
                 ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("messages"),
@@ -417,7 +420,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 ],
                 hint: [
                     "删除以后不能恢复；有诉讼或投诉的，请暂停删除",
-                    "This cannot be undone. Put it on hold if there is a dispute",
+                    "This cannot be undone. Put the erasure on hold if there is a dispute",
                 ],
                 button: ["去查看", "View"],
                 screen: Screen::Estate("retention"),

@@ -42,7 +42,7 @@ const BEGIN_AGAIN: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["上一次表决已经取消：请重新发起", "Restart the cancelled vote"],
+        title: ["上一次表决已经取消：请重新发起", "Restart the cancelled poll"],
         hint: ["原来的事项不用重写", "You can reuse its questions"],
         button: ["去重新发起", "Start again"],
         screen: Screen::Poll(""),
@@ -66,7 +66,7 @@ pub(super) fn list_recent(
     )?)
 }
 
-/// Directs a community with no remaining poll to the cancelled one, whose texts a new poll can
+/// Directs a community with no remaining poll to the cancelled one, whose wording a new poll can
 /// reuse.
 pub(super) fn describe_new_attempt(cancellation: &Cancellation) -> Task {
     Task { poll: Some(cancellation.poll.clone()), ..BEGIN_AGAIN.build() }

@@ -26,7 +26,7 @@ pub(super) fn fill_day([zh, en]: Text, day: Date, today: Date) -> Text<String> {
     [zh.replace("{}", &day_zh), en.replace("{}", &day_en)]
 }
 
-/// Returns a suffix for a period's end date that names the holiday that extended it.
+/// Returns a suffix for a period's end date that says which holiday extended the period.
 pub(super) fn describe_holiday(
     calendar: &Calendar,
     start: Date,

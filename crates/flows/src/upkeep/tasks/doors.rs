@@ -70,7 +70,8 @@ pub(super) fn warn_of_shortfall(
     Ok(Some([
         format!("{so_far_zh}参与的业主离三分之二还差 {zh}。不够也要计票、公布，以后才能重新表决。"),
         format!(
-            "Turnout is {en} short of two thirds{so_far_en}. You must still count and publish the result before you can hold another vote."
+            "Turnout is {en} short of two thirds{so_far_en}. You must still count and publish the \
+             result before you can hold another poll."
         ),
     ]))
 }
@@ -130,7 +131,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     {
         let hint = [
             "有补发的通知单，答应了业主送到的时间，请先送",
-            "Deliver replacement slips first, as they were promised by a set time",
+            "Deliver replacement slips first, because those owners were promised a delivery time",
         ];
         let promised_day = polls::local_day(poll, promised_at)?;
         Task {

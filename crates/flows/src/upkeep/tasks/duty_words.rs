@@ -44,7 +44,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Poll("filing"),
         },
         Duty::FirstMeeting => Wording {
-            title: ["开会推选主任、副主任", "Meet to choose the director and deputies"],
+            title: ["开会推选主任、副主任", "Meet to choose the committee chair and deputy chairs"],
             hint: ["推选以后登记在这里", "Enter them here afterwards"],
             button: ["去登记", "Enter"],
             screen: TERM,
@@ -92,7 +92,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             title: ["开始业委会换届", "Start the election of the next committee"],
             hint: [
                 "请报告街道，成立换届小组",
-                "Tell the subdistrict office, which forms the renewal group",
+                "Tell the subdistrict office, which forms the group that organises the election",
             ],
             button: ["发起换届", "Start"],
             screen: TERM,
@@ -107,7 +107,8 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             title: ["把会议议程告知居委会", "Send the agenda to the residents' committee"],
             hint: [
                 "要在开会以前听取它的建议；会开过以后，这一条就不再列出",
-                "Ask for its suggestions beforehand. This task disappears after the meeting date",
+                "Ask the residents' committee for suggestions beforehand. This task disappears \
+                 after the meeting date",
             ],
             button: MARK_AS_DONE,
             screen: Screen::Estate("meetings/ID"),
@@ -138,7 +139,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "请业主表决续聘或另选物业",
                 "Hold a vote on keeping or replacing the property company",
             ],
-            hint: ["续聘、另选都要由业主决定", "The owners must decide either way"],
+            hint: ["续聘、另选都要由业主决定", "The owners must vote even if the company is to stay"],
             button: ["发起表决", "Start"],
             screen: Screen::Estate("polls/new"),
         },
@@ -147,7 +148,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "按业主的联名组建筹备组",
                 "Form the preparatory group requested by the petition",
             ],
-            hint: ["由街道组建", "The subdistrict office forms it"],
+            hint: ["由街道组建", "The subdistrict office is responsible for forming this group"],
             button: ["去查看", "View"],
             screen: Screen::Estate("petitions"),
         },
@@ -158,7 +159,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Estate("petitions"),
         },
         Duty::PostAccounts => Wording {
-            title: ["公布公共收益的账目", "Post the common income accounts"],
+            title: ["公布公共收益的账目", "Post the accounts for income from common areas"],
             hint: ["收入、支出和结余", "Income, spending and balance"],
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=accounts"),
@@ -170,7 +171,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Estate("issues"),
         },
         Duty::EnterOffices => Wording {
-            title: ["登记主任、副主任", "Enter the director and deputies"],
+            title: ["登记主任、副主任", "Enter the committee chair and deputy chairs"],
             hint: [
                 "把首次会议推选的人填进系统，业主就能看到；不用再开会",
                 "Enter the people chosen at the first meeting so that owners can see them. You do not need another meeting",
@@ -182,7 +183,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             title: ["签订并公布物业服务合同", "Sign and post the property management contract"],
             hint: [
                 "按业主的决定签订，再发到公告栏",
-                "Sign it as the owners decided, then post it on the board",
+                "Sign the contract that the owners approved, then post it on the notice board",
             ],
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=service_contract"),
@@ -207,7 +208,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::ChooseCompany => Wording {
             title: ["请业主表决选聘哪家物业", "Hold a vote to choose a property company"],
-            hint: ["上一次表决还没有定下聘哪一家", "No company was chosen in the last vote"],
+            hint: ["上一次表决还没有定下聘哪一家", "No company was chosen in the last poll"],
             button: ["发起表决", "Start"],
             screen: Screen::Estate("polls/new"),
         },
@@ -231,7 +232,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::PostSettlement => Wording {
             title: ["完工以后，公布维修资金的结算", "Post the final cost once the work is done"],
-            hint: ["实际花了多少，各户分摊多少", "Include the total and each flat's share"],
+            hint: ["实际花了多少，各户分摊多少", "Include the total and each flat's share of the cost"],
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=fund"),
         },
@@ -275,7 +276,7 @@ pub const fn label_duty(duty: Duty) -> Text {
     match duty {
         Duty::PostResult => ["公布结果", "publish the result"],
         Duty::FileResult | Duty::ReportDecision => ["备案", "filing"],
-        Duty::FirstMeeting => ["推选主任", "choose the director"],
+        Duty::FirstMeeting => ["推选主任", "choose the committee chair"],
         Duty::HandOver => ["业委会交接", "handover"],
         Duty::ReturnPapers => ["交回资料", "return documents"],
         Duty::FillSeat => ["补足委员", "fill seats"],
@@ -292,7 +293,7 @@ pub const fn label_duty(duty: Duty) -> Text {
         Duty::AnswerPetition => ["答复联名", "answer a petition"],
         Duty::PostAccounts => ["公布账目", "post accounts"],
         Duty::AnswerIssue => ["答复业主", "answer an owner"],
-        Duty::EnterOffices => ["登记主任", "enter the director"],
+        Duty::EnterOffices => ["登记主任", "enter the committee chair"],
         Duty::SignContract => ["物业合同", "property contract"],
         Duty::ChangeCompanyAccount => ["物业账号", "property company account"],
         Duty::NotifyCompany => ["通知物业", "give notice"],

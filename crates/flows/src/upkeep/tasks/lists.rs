@@ -31,7 +31,7 @@ const REMIND_OWNERS: Template = Template {
         title: ["《{}》快截止了", "Closing soon: {}"],
         hint: [
             "看看填的人够不够；不够的，请提醒业主",
-            "See whether enough have answered, and remind the owners if not",
+            "See whether enough owners have responded, and send a reminder if not",
         ],
         button: ["看进展", "See the turnout"],
         screen: Screen::Estate("lists/ID"),
@@ -44,10 +44,11 @@ const ENTER_LATE_RESPONSES: Template = Template {
     roles: GROUP,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["《{}》已经截止，还可以补录", "Open for late entry: {}"],
+        title: ["《{}》已经截止，还可以补录", "Paper responses can still be entered: {}"],
         hint: [
             "截止后 48 小时内登记完纸上的签名，到时自动结束",
-            "Enter all signatures within 48 hours of the deadline. It then closes automatically",
+            "Enter all signatures within 48 hours of the deadline. The consultation then closes \
+             automatically",
         ],
         button: ["去查看", "View"],
         screen: Screen::Estate("lists/ID"),

@@ -16,18 +16,19 @@ use crate::voting::polls::Poll;
 const fn describe_blocked_step(phase: Phase) -> Option<Text> {
     Some(match phase {
         Phase::RollPublished => {
-            ["答复完，才能进入下一步", "Answer them before you take the next step"]
+            ["答复完，才能进入下一步", "Answer the objections before you take the next step"]
         }
         Phase::Nominating | Phase::CandidatesPublished => {
-            ["答复完，才能发布会议公告", "Answer them before you announce the meeting"]
+            ["答复完，才能发布会议公告", "Answer the objections before you announce the meeting"]
         }
         Phase::Announced | Phase::Open | Phase::Closed => [
             "投票和计票照常进行；答复完，再公布结果",
-            "Voting and counting can continue, but answer them before you publish the result",
+            "Voting and counting can continue, but answer the objections before you publish the \
+             result",
         ],
-        Phase::Counted => ["答复完，再公布结果", "Answer them before you publish the result"],
+        Phase::Counted => ["答复完，再公布结果", "Answer the objections before you publish the result"],
         Phase::Published => {
-            ["答复完，结果才能生效", "The result cannot become final until they are answered"]
+            ["答复完，结果才能生效", "The result cannot become final until the objections are answered"]
         }
         Phase::Draft | Phase::Final | Phase::Filed | Phase::Cancelled => return None,
     })

@@ -15,18 +15,19 @@ pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
     let hint = match task.kind {
         TaskKind::Todo(Todo::NameTrustees) => [
             "只用纸质选票，一位就够；出结果时要用他的钥匙",
-            "One is enough for a paper-only poll. Their key is needed for the result",
+            "One trustee is enough for a paper-only poll. Their key is needed for the result",
         ],
         TaskKind::Todo(Todo::MakeKeys | Todo::MakeOwnKey) => [
             "做好了才能开始投票，出结果时还要用它",
-            "Voting cannot begin without it, and it is needed again for the result",
+            "Voting cannot begin without the key. The key is needed again to produce the result",
         ],
         TaskKind::Todo(Todo::LockVoters) => {
-            ["锁定以后才能印发纸质选票", "Paper ballots can be issued after that"]
+            ["锁定以后才能印发纸质选票", "Paper ballots can be issued once this step is done"]
         }
         TaskKind::Todo(Todo::PrintPapers) => [
             "每户一张，还没有印。请计票人用自己的账号登录来印",
-            "Every home needs one, and none have been printed yet. A teller must sign in to print them",
+            "Every home needs a paper ballot, and none have been printed yet. A teller must sign \
+             in to print them",
         ],
         TaskKind::Backlog(BacklogKind::VoterRequests) => {
             let count = task.count;
@@ -54,7 +55,7 @@ pub(super) fn adapt_delivery(task: Task, poll: &Poll, count: usize) -> Option<Ta
     ];
     let hint = [
         "计票人印好以后送上门，再到“收票台”登记交给了业主",
-        "Tellers print and deliver them, then record each handover at the envelope desk",
+        "Tellers print and deliver the ballots, then record each handover at the envelope desk",
     ];
     (poll.phase() != Phase::Closed).then(|| Task { title, hint: hint.map(str::to_owned), ..task })
 }

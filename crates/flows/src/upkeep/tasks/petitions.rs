@@ -215,7 +215,8 @@ pub(super) fn describe_delay_warning(
     } else {
         [
             "这是业主联名要求的表决，开始投票的期限是{}；即使取消，也必须重新发起。",
-            "A petition requires this vote to start by {}. If you cancel it, you must start a new one.",
+            "A petition requires this poll to start by {}. If you cancel it, you must start a new \
+             one.",
         ]
     };
     Some(days::fill_day(words, limit, history.today))
@@ -237,7 +238,8 @@ pub(super) fn describe_supervision(
 
         let words = [
             "请督促业委会新建表决、公布业主名册，这一步的期限是{}",
-            "Urge the committee to set up the vote and publish the roll. The deadline for that is {}",
+            "Urge the committee to set up the poll and publish the roll. The deadline for that is \
+             {}",
         ];
         let hint = days::fill_day(words, plan.step_day, plan.today);
         return Ok(plan.apply_deadline(Task { hint, ..task }, true));
@@ -263,7 +265,7 @@ fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
             "The community has set up “{poll_title}”. Check that it matches the petition, and urge the committee to start voting. Then open the community's “Today” page and mark this as done under “Details”"
         ),
     ];
-    let title = ["核对小区按联名发起的表决", "Check the vote set up in response to the petition"]
+    let title = ["核对小区按联名发起的表决", "Check the poll set up in response to the petition"]
         .map(str::to_owned);
     Task { title, hint, ..describe_duty(open_duty, None) }
 }
@@ -282,17 +284,17 @@ pub(super) fn build_start_poll_task(
     let hint = if plan.today <= plan.step_day {
         let words = [
             "最晚{}，要新建好表决，公布业主名册并贴出公示",
-            "Set up the vote, then publish and post the roll by {}",
+            "Set up the poll, then publish and post the roll by {}",
         ];
         days::fill_day(words, plan.step_day, plan.today)
     } else {
-        ["先新建表决，再公布名册", "First set up the vote, then publish the roll"]
+        ["先新建表决，再公布名册", "First set up the poll, then publish the roll"]
             .map(str::to_owned)
     };
 
     let task = Task {
         kind: TaskKind::Todo(Todo::BeginForPetition),
-        title: ["按业主的联名发起表决", "Start the vote requested by the petition"]
+        title: ["按业主的联名发起表决", "Start the poll requested by the petition"]
             .map(str::to_owned),
         hint,
         button: ["去发起", "Start"],

@@ -60,7 +60,7 @@ pub(super) const IMPORT_AGAIN: Template = Template {
         title: ["重新导入业主名册", "Import the roll again"],
         hint: [
             "名册里车位面积的算法和这次表决的规则不同",
-            "The roll and this vote's rules count parking spaces differently",
+            "The roll and this poll's rules count parking spaces differently",
         ],
         button: ["去导入", "Import"],
         screen: Screen::Estate("roll/import"),
@@ -74,7 +74,7 @@ pub(super) const DECIDE_OVERLAPS: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["定下 {} 组房屋怎么算票", "Decide how these flats vote: {}"],
-        hint: ["它们的业主有一部分相同", "They have some owners in common"],
+        hint: ["它们的业主有一部分相同", "These flats have some owners in common"],
         button: ["去核对", "Review"],
         screen: Screen::Estate("roll/overlaps"),
     },
@@ -160,7 +160,7 @@ pub(super) const OPEN_NOMINATION: Template = Template {
         title: ["开始审查报名", "Start reviewing nominations"],
         hint: [
             "公布候选人以前，业主仍可以报名",
-            "Owners can still stand until the list is published",
+            "Owners can still stand for election until the candidate list is published",
         ],
         button: ["去开始", "Start"],
         screen: Screen::Poll(""),
@@ -248,7 +248,7 @@ pub(super) const MAKE_CREDENTIALS: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["导入制作方交回的文件", "Import the credential authority's file"],
-        hint: ["办好了，才能开始投票", "Voting cannot start without it"],
+        hint: ["办好了，才能开始投票", "Voting cannot start without this file"],
         button: ["去导入", "Import"],
         screen: Screen::Poll("opening"),
     },
@@ -276,7 +276,7 @@ pub(super) const CANCEL_LAPSED: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Vote,
     wording: Wording {
-        title: ["取消没有开始投票的表决", "Cancel the vote that never began"],
+        title: ["取消没有开始投票的表决", "Cancel the poll that never began"],
         hint: [
             "投票时间已经过了。在“退回或取消”里取消，以后可以重新发起",
             "The voting dates have passed. Cancel it under “Go back or cancel”. You can restart it later",
@@ -335,7 +335,7 @@ pub(super) const NAME_TELLERS: Template = Template {
     roles: CHAIR,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["为这次表决选两位计票人", "Choose two tellers for this vote"],
+        title: ["为这次表决选两位计票人", "Choose two tellers for this poll"],
         hint: [
             "他们清点纸质选票，和钥匙保管人不是一回事",
             "Tellers count the paper ballots. This is a different job from the trustees'",
@@ -354,7 +354,7 @@ pub(super) const PRINT_PAPERS: Template = Template {
         title: ["印好纸质选票", "Print the paper ballots"],
         hint: [
             "给不用手机的业主；还一张都没有印",
-            "Owners without a phone need them, and none have been printed yet",
+            "Owners without a phone need paper ballots, and none have been printed yet",
         ],
         button: ["去打印", "Print"],
         screen: Screen::Poll("papers"),
@@ -390,7 +390,7 @@ pub(super) const ASK_FOR_PAPERS: Template = Template {
         title: ["请计票人印好纸质选票", "Have the tellers print paper ballots"],
         hint: [
             "只有计票人能印，请他们用自己的账号登录",
-            "Only tellers can print them, using their own accounts",
+            "Only tellers can print paper ballots, using their own accounts",
         ],
         button: ["看计票人是谁", "See who they are"],
         screen: Screen::Poll("staff"),
@@ -406,7 +406,7 @@ pub(super) const REMIND_VOTERS: Template = Template {
         title: ["还差 {}，请安排上门提醒", "Turnout is {} short: arrange visits"],
         hint: [
             "到截止时不够三分之二，就不能形成有效决定",
-            "The vote is only valid if turnout reaches two thirds",
+            "The poll is only valid if turnout reaches two thirds",
         ],
         button: ["安排上门", "Arrange visits"],
         screen: Screen::Poll("deliveries"),
@@ -511,7 +511,7 @@ pub(super) const UPLOAD_OFFICERS: Template = Template {
     wording: Wording {
         title: [
             "上传写明主任、副主任的《当选名单》",
-            "Upload the list that names the director and deputies",
+            "Upload the list that names the committee chair and deputy chairs",
         ],
         hint: ["备案要用，签字以后拍照上传", "A signed copy is required for filing"],
         button: ["去上传", "Upload"],
@@ -526,7 +526,7 @@ pub(super) const PHOTOGRAPH_BOXES: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["上传开箱照片", "Upload photos of the ballot boxes being opened"],
-        hint: ["备案要用", "They are required for filing"],
+        hint: ["备案要用", "The photos are required for filing"],
         button: ["去上传", "Upload"],
         screen: Screen::Poll("count"),
     },
@@ -541,7 +541,7 @@ pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
         title: ["上传开箱照片", "Upload photos of the ballot boxes being opened"],
         hint: [
             "备案要用；没有的，请向计票人要",
-            "They are required for filing. Ask the tellers for them",
+            "The photos are required for filing. Ask the tellers for them",
         ],
         button: ["去上传", "Upload"],
         screen: Screen::Poll("filing"),
@@ -572,7 +572,8 @@ pub(super) const REVIEW_FILING: Template = Template {
         title: ["小区记下已经递交备案材料，请答复", "Reply to the community's filing"],
         hint: [
             "没有收到的，请告诉小区；您的答复由小区记下",
-            "Tell the community if you have not received it. Its staff will record your reply",
+            "Tell the community if you have not received the filing. Its staff will record your \
+             reply",
         ],
         button: ["看材料", "See the documents"],
         screen: Screen::Poll("filing"),

@@ -41,7 +41,7 @@ const DELIVERIES_FIRST: Text = [
 
 const NOTICE_TOO_LATE: Text = [
     "该贴的时候已经过了；现在补上只是留档",
-    "The posting date has passed. Doing this now only completes the record",
+    "The posting date has passed. You can still do this so that your records are complete",
 ];
 
 const LATE_POSTING_NOTE: Text = [

@@ -137,7 +137,7 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
     let has_candidates = poll.phase() == Phase::CandidatesPublished;
     if has_candidates && nominations::differs_from_published(ctx, poll)? {
         let hint =
-            ["名单公布以后有了变化，要重新公布", "The list has changed since it was published"]
+            ["名单公布以后有了变化，要重新公布", "The candidate list has changed since it was published"]
                 .map(str::to_owned);
         // The published list is wrong, so only the remaining reviews take priority over this task.
         let stakes =
@@ -185,7 +185,8 @@ fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<
     if nominations::has_copied_nominations(ctx, facts.poll)? {
         let words = [
             "有的报名是从上一次带过来的，请先问问他们是不是还参选。",
-            "Some nominations were carried over from the last vote. Check that those people still want to stand.",
+            "Some nominations were carried over from the last poll. Check that those people still \
+             want to stand.",
         ];
         task.details.push(words.map(str::to_owned));
     }
@@ -373,7 +374,7 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
     {
         task.hint = [
             "他们清点纸质选票。先邀请两位加入，再把他们选进这次表决",
-            "Tellers count the paper ballots. Invite two people, then assign them to this vote",
+            "Tellers count the paper ballots. Invite two people, then assign them to this poll",
         ]
         .map(str::to_owned);
     }
@@ -424,7 +425,8 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
     if poll.has_decided_nothing() {
         let words = [
             "没有形成决定，结果也要公布；公布以后可以重新表决。",
-            "No decision was reached. You must still publish the result before you can hold another vote.",
+            "No decision was reached. You must still publish the result before you can hold \
+             another poll.",
         ];
         task.details.push(words.map(str::to_owned));
     } else if poll.election().is_some_and(|election| election.scope == Scope::Whole)
@@ -432,7 +434,8 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
     {
         let words = [
             "公布以后，当选的委员还要开会推选主任；那个期限按计票的日子算，请早点公布。",
-            "The elected committee must then meet and choose its director. The deadline for that runs from the count, so publish soon.",
+            "The elected committee must then meet and choose its chair. The time allowed for that \
+             meeting starts on the day of the count, so publish the result soon.",
         ];
         task.details.push(words.map(str::to_owned));
     }
@@ -447,7 +450,7 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
     if poll.has_elected_nobody() {
         let words = [
             "没有选出委员，备案的是表决决定的其他事项。",
-            "Nobody was elected, so only the vote's other decisions are filed.",
+            "Nobody was elected, so only the poll's other decisions are filed.",
         ];
         task.details.push(words.map(str::to_owned));
     }

@@ -112,9 +112,9 @@ const fn describe_phase(phase: Phase) -> [Text; 3] {
             ["结果还没有生效", "The result is not final yet"],
         ],
         Phase::Final => undated(["已生效", "final"], ["结果已经生效", "The result is final"]),
-        Phase::Filed => undated(["已备案", "filed"], ["这次表决已经办完", "This vote is finished"]),
+        Phase::Filed => undated(["已备案", "filed"], ["这次表决已经办完", "This poll is finished"]),
         Phase::Cancelled => {
-            undated(["已取消", "cancelled"], ["这次表决已经取消", "This vote was cancelled"])
+            undated(["已取消", "cancelled"], ["这次表决已经取消", "This poll was cancelled"])
         }
     }
 }

@@ -19,7 +19,7 @@ const ADD_SEATS: Template = Template {
     wording: Wording {
         title: [
             "又有空缺：请把应选人数改成 {} 人",
-            "More seats are vacant: change the by-election to fill {}",
+            "More seats are vacant: change the by-election so that the number of seats is {}",
         ],
         hint: [
             "发布会议公告以后就不能改了，剩下的空缺要再补选一次",

@@ -20,7 +20,7 @@ const NAME_TEAM: Template = Template {
     roles: CHAIR,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["定下由哪三个人来办", "Name the team of three"],
+        title: ["定下由哪三个人来办", "Choose the team of three"],
         hint: [
             "您和两位同事。定一次，后面各步都照这个分工",
             "Choose two colleagues to work with you on all the later steps",
@@ -123,7 +123,8 @@ pub(super) fn warn_before_announcing(
     {
         let words = [
             "还没有钥匙保管人。请先在“本次分工”或“投票准备”里定好，会议公告才会写上他们的姓名。",
-            "There are no trustees yet. Name them first, under Team or Prepare for voting, so that the meeting notice lists them.",
+            "There are no trustees yet. Appoint them first, under Team or Prepare for voting, so \
+             that the meeting notice lists them.",
         ];
         task.details.push(words.map(str::to_owned));
     }

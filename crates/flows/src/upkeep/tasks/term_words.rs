@@ -16,8 +16,8 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
     roles: TERM_MANAGERS,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["邀请主任{}加入工作台", "Invite the director, {}"],
-        hint: ["主任设好账号才能交接", "The director needs an account before you can hand over"],
+        title: ["邀请主任{}加入工作台", "Invite the committee chair, {}"],
+        hint: ["主任设好账号才能交接", "The committee chair needs an account before you can hand over"],
         button: ["邀请主任", "Invite"],
         screen: Screen::Estate("term"),
     },
@@ -28,7 +28,7 @@ pub(super) const REMIND_DIRECTOR: Template = Template {
     wording: Wording {
         title: [
             "已经邀请主任{}，还没有加入",
-            "The director, {}, has been invited but has not joined",
+            "The committee chair, {}, has been invited but has not joined",
         ],
         hint: [
             "请提醒主任打开链接；链接丢了或者过期了，再重发一个",
@@ -62,7 +62,7 @@ pub(super) const CHOOSE_DEPUTY: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["副主任空缺：请推选一位", "Choose a new deputy director"],
+        title: ["副主任空缺：请推选一位", "Choose a new deputy chair"],
         hint: [
             "由业委会开会推选，选好以后在这里记下",
             "Choose one at a committee meeting, then record it here",

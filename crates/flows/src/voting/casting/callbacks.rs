@@ -48,7 +48,8 @@ pub(super) fn add(
     if callbacks.len() >= MAX_CALLBACKS {
         let messages = [
             "这一户已经留了好几个电话；请直接打电话给工作人员",
-            "Several phone numbers have already been left for this flat. Please call the staff",
+            "Several phone numbers have already been left for this flat. Please call a staff \
+             member",
         ];
         return Err(fields::invalid_field("phone", "taken", messages));
     }

@@ -64,7 +64,7 @@ pub(crate) fn load_expected_owners(
     let names = if content.is_owner_unknown() {
         late_owners::list_names(ctx, &voter.poll_id, &address)?
     } else if content.developer == Some(DeveloperHolding::Undelivered) {
-        // The roll names the buyer, who has no vote yet.
+        // The roll lists the buyer, who has no vote yet.
         Vec::new()
     } else {
         let known_owners = content.owners.into_iter().filter(|owner| !owner.is_unknown());

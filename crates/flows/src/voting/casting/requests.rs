@@ -99,7 +99,7 @@ impl From<RequestKind> for RequestDetails {
     }
 }
 
-/// A request that the staff have not handled yet.
+/// A request that staff have not handled yet.
 pub struct PendingRequest {
     pub id: String,
     /// The voter's number.
@@ -223,7 +223,7 @@ fn save_request(
     if details.way == Way::Sms && !find_offer(ctx, &locked_poll)?.has_slip_by_sms {
         let messages = [
             "这次表决不能用短信发通知单；请改用邮寄或委托",
-            "Slips cannot be sent by SMS for this vote. Choose postal delivery or a proxy",
+            "Slips cannot be sent by SMS for this poll. Choose postal delivery or a proxy",
         ];
         return Err(fields::invalid_field("way", "unknown", messages));
     }

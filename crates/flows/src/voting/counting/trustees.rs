@@ -174,7 +174,8 @@ pub fn submit_signature(
     if signed.statement != submission.input.statement.to_string() {
         let messages = [
             "签的是另一份声明；请马上告诉其他保管人和监督人",
-            "it signs another statement: tell the other trustees and the supervisor at once",
+            "it is a signature for a different statement: tell the other trustees and the \
+             supervisor at once",
         ];
         return Err(submission.submission_error(FIELD, "other_statement", messages));
     }

@@ -217,8 +217,8 @@ fn record_delivery_if_missing(
     visit: &Visit,
 ) -> Result<Option<String>> {
     let Some(method) = visit.outcome.delivery() else { return Ok(None) };
-    // In a paper-only poll, a slip delivery would make the flat look served, even though its ballot
-    // only counts once a teller records it.
+    // In a paper-only poll, a slip delivery would make the flat appear to have its ballot, even
+    // though its ballot only counts once a teller records it.
     poll.check_uses_slips()?;
 
     let mut slips = slip::list_by_voter(ctx.conn, &visit.poll_id, visit.number)?.into_iter();

@@ -1,5 +1,5 @@
-//! Filing a result (备案): the checklist, the minutes, and the communication between the staff and
-//! the filing office.
+//! Filing a result (备案): the checklist, the minutes, and the communication between staff and the
+//! filing office.
 
 pub mod figures;
 

@@ -100,7 +100,8 @@ fn missing_order_error() -> Error {
     ];
     let messages = [
         "有的姓名按笔画分不出先后，请写明顺序和理由，或者抽签",
-        "Some names cannot be sorted by strokes. Give an order and a reason, or draw lots",
+        "Some names cannot be sorted by stroke count. Set the order yourself and give a reason, \
+         or draw lots",
     ];
 
     let explanation = Explanation { messages: messages.map(str::to_owned), latest: None, fields };

@@ -286,7 +286,7 @@ fn to_field_error(fault: &PaperFault) -> InvalidField {
             let field = field.replace('[', "/").replace(']', "");
             let messages = [
                 "这么多人不可能是这个面积，请再加一遍",
-                "this area is not possible for this number of voters; add it up again",
+                "this area is not possible for this number of voters; add up the areas again",
             ];
             (format!("/questions/{question}/{field}"), "impossible", messages)
         }
@@ -305,7 +305,7 @@ fn to_field_error(fault: &PaperFault) -> InvalidField {
         _ => (
             "/questions".into(),
             "shape",
-            ["不是这次表决的问题和选项", "these questions and answers do not match this vote"],
+            ["不是这次表决的问题和选项", "these questions and answers do not match this poll"],
         ),
     };
     InvalidField { pointer, code, messages: messages.map(str::to_owned) }

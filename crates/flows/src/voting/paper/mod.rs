@@ -118,8 +118,8 @@ fn decrypt_serial(ctx: &Context<'_>, paper: &Paper) -> Result<Serial> {
     Ok(text.parse().or_fault("invalid serial of a paper")?)
 }
 
-/// The lines of `ballots.jsonl` for logged papers, in log order. Each names the teller who
-/// identified the voter.
+/// The lines of `ballots.jsonl` for logged papers, in log order. Each line identifies the teller
+/// who identified the voter.
 pub(crate) fn load_ballot_lines(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Line>> {
     let mut lines = Vec::new();
     for row in paper::all(ctx.conn, poll)? {

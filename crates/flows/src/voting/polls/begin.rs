@@ -241,7 +241,7 @@ fn set_content(
     let elections =
         poll.items.iter().enumerate().filter(|(_, item)| matches!(item, AgendaItem::Committee(_)));
     if let Some((second, _)) = elections.into_iter().nth(1) {
-        let messages = ["一次表决只能有一个选举事项", "a vote can include only one election"];
+        let messages = ["一次表决只能有一个选举事项", "a poll can include only one election"];
         return Err(Error::field(format!("/items/{second}"), "second_election", messages));
     }
 

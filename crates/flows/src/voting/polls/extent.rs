@@ -157,7 +157,8 @@ pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) 
     let messages = [
         format!("这次只由{label}的业主表决。您填的房号不在这个范围里，不用投票，不是名册漏登"),
         format!(
-            "Only owners in {label_en} can take part in this vote, so this flat is not included. This is not a mistake in the roll"
+            "Only owners in {label_en} can take part in this poll, so this flat is not included. \
+             This is not a mistake in the roll"
         ),
     ];
     Err(Error::Explained(

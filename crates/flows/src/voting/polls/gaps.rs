@@ -84,7 +84,7 @@ fn find_placeholder(pointer: &str, text: &str) -> Option<InvalidField> {
         rest.chars().take_while(|character| *character != '】').take(MAX_NAME_LEN).collect();
     let messages = [
         format!("“{name}”还没有填写。这次表决已经公开，请填好再保存"),
-        format!("“{name}” is not filled in. This vote is public, so fill it in before you save"),
+        format!("“{name}” is not filled in. This poll is public, so fill it in before you save"),
     ];
     Some(InvalidField { pointer: pointer.to_owned(), code: "gap", messages })
 }

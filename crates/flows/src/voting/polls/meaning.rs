@@ -22,7 +22,7 @@ pub(super) fn merge(
         if meaning.share_basis == Some(ShareBasis::Agreement) && list_annexes(item).is_empty() {
             let messages = [
                 "请把业主约定的分摊表加为这一项的附件，或者改为按面积分摊",
-                "Attach the agreed shares to this item, or divide the cost by area",
+                "Attach the agreed cost shares to this item, or divide the cost by area",
             ];
             let pointer = format!("/items/{position}/meaning/share_basis");
             return Err(Error::field(pointer, "agreement_missing", messages));

@@ -20,7 +20,7 @@ use crate::{FieldFault, Result, ResultExt as _};
 /// A candidate who was removed from the ballot.
 #[derive(Debug)]
 pub struct RemovedCandidate {
-    /// The published document that names the candidate and the reason.
+    /// The published document that states the candidate and the reason.
     pub strike: Strike,
     /// The time of the removal.
     pub at: Millis,
