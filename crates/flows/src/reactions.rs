@@ -56,13 +56,13 @@ pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &str, by: &st
 
 /// Counts the responses to open lists that would become invalid if `roll` were accepted. This
 /// function does not write.
-pub(super) fn count_lapsing_lines(
+pub(super) fn count_lapsing_responses(
     ctx: &mut Context<'_>,
     community: &str,
     roll: &Roll,
     holder_keys: &[String],
 ) -> Result<u64> {
-    lapses::count_lapsing_lines(ctx, community, roll, holder_keys)
+    lapses::count_lapsing_responses(ctx, community, roll, holder_keys)
 }
 
 /// Also signs the owner out of the petitions that were started with their phone number.

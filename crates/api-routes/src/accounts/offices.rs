@@ -380,7 +380,10 @@ fn list_offices_above(call: Call, path: PathParams<CommunityPath>) -> PendingAns
         reply::json(
             200,
             &OfficesAbove {
-                offices: offices::list_above(ctx, &access)?.iter().map(OfficeView::from).collect(),
+                offices: offices::list_supervising_offices(ctx, &access)?
+                    .iter()
+                    .map(OfficeView::from)
+                    .collect(),
             },
         )
     })

@@ -196,7 +196,7 @@ fn take_text_down(
             &Request { subject, id, part, scope, ground, reason },
         )?;
 
-        let still_named = files::list_still_named(ctx, access.community(), annexes)?;
+        let still_named = files::list_still_referenced(ctx, access.community(), annexes)?;
         reply::json(200, &TakeDownDone { still_named: convert_all(&still_named) })
     })
 }

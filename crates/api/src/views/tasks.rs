@@ -100,7 +100,7 @@ impl EstateTask {
             urgency: task.rate_urgency(today),
             when: task.describe_time(today).map(BilingualText::from),
             days_left: task.count_days_left(today),
-            only_tick: task.is_only_ticked(),
+            only_tick: task.is_completed_manually(),
             kind: task.kind.as_str(),
             area: task.area,
             title: task.title.into(),

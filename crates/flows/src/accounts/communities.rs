@@ -113,7 +113,7 @@ pub fn create_in_office(
     input: CommunityInput,
 ) -> Result<Community> {
     if access.office().kind != OfficeKind::Street {
-        return Err(offices::refuse_non_street());
+        return Err(offices::require_subdistrict_office());
     }
     insert(ctx, access.caller(), Some(access.office().id.clone()), input)
 }

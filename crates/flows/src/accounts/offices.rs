@@ -175,7 +175,10 @@ pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &str)
 }
 
 /// The offices whose staff supervise a community: its subdistrict office, then its district.
-pub fn list_above(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<Office>> {
+pub fn list_supervising_offices(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<Vec<Office>> {
     let Some(street) = communities::get(ctx, access)?.office_id else { return Ok(Vec::new()) };
     let street = office::by_id(ctx.conn, &street)?.ok_or(Error::NotFound)?;
     let district =
@@ -184,12 +187,12 @@ pub fn list_above(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec
 }
 
 /// Whether a community's subdistrict office or its district has any staff.
-pub(crate) fn has_staff_above(ctx: &mut Context<'_>, estate: &str) -> Result<bool> {
-    has_other_staff_above(ctx, estate, None)
+pub(crate) fn has_supervising_staff(ctx: &mut Context<'_>, estate: &str) -> Result<bool> {
+    has_other_supervising_staff(ctx, estate, None)
 }
 
-/// Like [`has_staff_above`], but does not count the account `except`.
-pub(crate) fn has_other_staff_above(
+/// Like [`has_supervising_staff`], but does not count the account `except`.
+pub(crate) fn has_other_supervising_staff(
     ctx: &mut Context<'_>,
     estate: &str,
     except: Option<&str>,
@@ -224,7 +227,7 @@ pub fn assign_community(
             ));
         }
         if office::by_id(ctx.conn, id)?.is_none_or(|row| row.kind != OfficeKind::Street) {
-            return Err(refuse_non_street());
+            return Err(require_subdistrict_office());
         }
     }
 
@@ -242,7 +245,7 @@ pub fn assign_community(
     )
 }
 
-pub(crate) fn refuse_non_street() -> Error {
+pub(crate) fn require_subdistrict_office() -> Error {
     fields::invalid_field(
         "office",
         "unknown",

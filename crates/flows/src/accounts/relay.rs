@@ -95,7 +95,11 @@ fn is_in_office(ctx: &mut Context<'_>, current: &StoredTerm) -> Result<bool> {
 
 /// Returns the name with which a body signs an entry. If the community is assigned to a subdistrict
 /// office, that office signs with its actual name.
-pub fn name_signer(ctx: &mut Context<'_>, estate: &Community, signer: Convener) -> Result<String> {
+pub fn resolve_signer_name(
+    ctx: &mut Context<'_>,
+    estate: &Community,
+    signer: Convener,
+) -> Result<String> {
     let street = estate.office_id.as_deref().filter(|_| signer == Convener::StreetOffice);
     Ok(match street.map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten() {
         Some(street) if street.name.ends_with("街道") => format!("{}办事处", street.name),

@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn roles_that_run_the_election_bar_candidacy() {
+    fn staff_who_run_the_election_cannot_be_candidates() {
         let roles = [Role::Member, Role::Auditor, Role::Canvasser];
         assert_eq!(roles_barring_candidacy(&roles), [Role::Member, Role::Canvasser]);
         assert!(roles_barring_candidacy(&[Role::Supervisor, Role::Auditor]).is_empty());

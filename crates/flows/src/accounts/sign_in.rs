@@ -118,9 +118,11 @@ pub fn open_demo_session(ctx: &mut Context<'_>, login: &str) -> Result<SessionTo
     session::open(ctx, &account.id, None)
 }
 
-/// Returns the account if the password was right and has not changed since, and resets the login's
-/// counter. Otherwise logs the failure. Locks the account until the transaction ends, or a session
-/// opened during a password change would stay valid after it.
+/// Returns the account and resets its attempt counter if the password was correct and has not
+/// changed since.
+///
+/// Otherwise logs the failure. The account row stays locked until the transaction ends, so that a
+/// new session cannot survive a concurrent password change.
 pub(super) fn conclude<'a>(
     ctx: &mut Context<'_>,
     sign_in: &'a SignInAttempt,

@@ -12,9 +12,11 @@ pub const DEFAULT_CACHE_BYTES: u64 = 256 << 20;
 /// With a larger estimate, `quick_cache` would split the capacity into shards that are too small
 /// for a large community.
 const ESTIMATED_ENTRIES: usize = 32;
-/// A full cache keeps a new value only if it is used again soon, so hundreds of polls requested in
-/// turn would never displace last month's. To prevent that, every nth load counts as two uses
-/// ("bimodal insertion": Qureshi et al., ISCA 2007).
+/// A full cache keeps a new value only if it is used again soon.
+///
+/// If hundreds of active polls are requested in turn, they would never evict old entries. To
+/// prevent that, every nth load counts as two uses ("bimodal insertion": Qureshi et al., ISCA
+/// 2007).
 const LOADS_PER_PROMOTION: u64 = 4;
 
 /// A value that can be kept in a [`Cache`].

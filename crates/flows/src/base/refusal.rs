@@ -2529,7 +2529,7 @@ refusals! {
             [
                 "这次表决没有这个编号的纸质选票；请核对信封上的编号，看看是不是另一次表决的",
                 "No paper ballot in this poll has that number. Check whether the envelope belongs \
-                 to another vote"
+                 to another poll"
             ]
         ),
         /// The voter already has a paper, or the paper belongs to another voter.

@@ -133,7 +133,7 @@ fn digest_holder(ctx: &Context<'_>, community: &str, holder: &str, phone_holder:
     ctx.vault.keyed_digest("raiser", &[community, holder, phone_holder])
 }
 
-fn digest_typed(ctx: &Context<'_>, community: &str, name: &str, number: &str) -> String {
+fn digest_name_and_number(ctx: &Context<'_>, community: &str, name: &str, number: &str) -> String {
     let name = Zeroizing::new(typed::name(&name.chars().take(40).collect::<String>()));
     ctx.vault.keyed_digest("typed_raiser", &[community, name.as_str(), number])
 }
@@ -148,7 +148,7 @@ pub(crate) fn link_statement(
 ) -> Result<()> {
     let digest = match (&sender.sign_in, find_mobile(&sender.contact).map(Zeroizing::new)) {
         (Some(sign_in), _) => digest_holder(ctx, community, &sign_in.holder, &sign_in.phone_holder),
-        (None, Some(number)) => digest_typed(ctx, community, &sender.name, &number),
+        (None, Some(number)) => digest_name_and_number(ctx, community, &sender.name, &number),
         (None, None) => return Ok(()),
     };
     Ok(raiser::add(ctx.conn, community, kind, id, &digest)?)
@@ -156,7 +156,7 @@ pub(crate) fn link_statement(
 
 fn list_digests(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<String>> {
     let typed = find_number(ctx, community, owner)?
-        .map(|number| digest_typed(ctx, community, &owner.name, &number));
+        .map(|number| digest_name_and_number(ctx, community, &owner.name, &number));
     Ok(typed
         .into_iter()
         .chain([digest_holder(ctx, community, &owner.holder, owner.phone_holder())])

@@ -258,7 +258,7 @@ pub(crate) fn delete_old(ctx: &mut Context<'_>) -> Result<()> {
 ///
 /// Any remaining problem will reappear with the next messages. Delivery results are kept, because
 /// acceptance does not prove delivery.
-pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
+pub fn record_successful_test(ctx: &mut Context<'_>) -> Result<()> {
     sms_holds::lift_all(ctx)?;
     sms_result::delete_failed_attempts(ctx.conn)?;
     sms_signature::request_check(ctx)

@@ -78,8 +78,8 @@ pub fn forget_sms_failure(ctx: &mut Context<'_>) -> Result<()> {
 }
 
 /// Clears the recorded failures after a successful test message.
-pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
-    sms_health::record_good_test(ctx)?;
+pub fn record_successful_test(ctx: &mut Context<'_>) -> Result<()> {
+    sms_health::record_successful_test(ctx)?;
     forget_sms_failure(ctx)
 }
 

@@ -16,9 +16,11 @@ pub fn is_doubted(ctx: &mut Context<'_>) -> Result<bool> {
     Ok(clock::detect_runtime_jump(ctx.conn, ctx.now)?.is_some())
 }
 
-/// A wrong time would close every community's polls, so confirming it is the operator's job.
-/// However, staff who use a service without a public address are sitting at its machine. They may
-/// confirm any gap that restarting the service would accept anyway.
+/// A wrong clock could close every community's polls, so normally only the operator may confirm the
+/// time.
+///
+/// If the service has no public address, staff must be working on the server itself. They may then
+/// confirm any clock jump that a restart would accept anyway.
 pub fn may_confirm(ctx: &mut Context<'_>, caller: &Caller) -> Result<bool> {
     if caller.is_operator {
         return Ok(true);

@@ -135,7 +135,7 @@ pub(crate) fn check_uploaded(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 
 /// Validates the number, titles and files of the attachments on a consultation or board entry.
 /// `pointer` is the JSON pointer to their array.
-pub(crate) fn check_named(
+pub(crate) fn validate_attachments(
     ctx: &mut Context<'_>,
     community: &str,
     annexes: &[Annex],

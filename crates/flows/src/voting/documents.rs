@@ -134,7 +134,7 @@ pub(crate) fn has_files(ctx: &mut Context<'_>, poll: &str, folder: &str) -> Resu
 }
 
 /// Returns the (poll, folder) pairs that contain a file, using at most one query.
-pub(crate) fn list_filled<'f>(
+pub(crate) fn list_folders_with_files<'f>(
     ctx: &mut Context<'_>,
     folders: impl Iterator<Item = (&'f str, &'f str)>,
 ) -> Result<HashSet<(&'f str, &'f str)>> {

@@ -59,12 +59,12 @@ pub(crate) fn add<T: MemoContent>(
 
 /// Loads several polls' memos of one kind in a single query. Returns (poll id, memo id, content)
 /// tuples, oldest first.
-pub(crate) fn read_of_polls<T: MemoContent>(
+pub(crate) fn read_for_polls<T: MemoContent>(
     ctx: &mut Context<'_>,
     polls: &[&str],
 ) -> Result<Vec<(String, String, T)>> {
     let mut memos = Vec::new();
-    for row in memo::list_of_polls(ctx.conn, polls, T::KIND)? {
+    for row in memo::list_for_polls(ctx.conn, polls, T::KIND)? {
         let content =
             ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
         memos.push((row.poll_id, row.id, content));

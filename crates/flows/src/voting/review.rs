@@ -234,7 +234,7 @@ fn find_trustee_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Conce
 /// still be changed.
 fn find_title_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
     let is_ambiguous = poll.phase() < Phase::Announced
-        && store::voting::poll::has_running_namesake(ctx.conn, &poll.row)?;
+        && store::voting::poll::has_active_poll_with_same_title(ctx.conn, &poll.row)?;
     Ok(is_ambiguous.then_some(Concern::for_step(WarnedStep::Announce, Finding::SameTitle)))
 }
 

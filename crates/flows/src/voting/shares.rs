@@ -137,7 +137,7 @@ pub fn find_public_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ar
 }
 
 /// Returns the cost of an approved proposal or winning option, once the result is final.
-pub(crate) fn find_carried_cost(
+pub(crate) fn find_approved_cost(
     ctx: &mut Context<'_>,
     poll: &Poll,
     item: usize,
@@ -161,7 +161,7 @@ pub(crate) fn find_carried_cost(
 
 /// Lists all costs approved in a community's polls, newest poll first, each with its poll's id and
 /// title.
-pub fn list_carried_costs(
+pub fn list_approved_costs(
     ctx: &mut Context<'_>,
     community: &str,
 ) -> Result<Vec<(String, String, Cost)>> {
@@ -169,7 +169,7 @@ pub fn list_carried_costs(
     for poll in polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?.iter().rev() {
         for item in 0..poll.items.len() {
             carried.extend(
-                find_carried_cost(ctx, poll, item)?
+                find_approved_cost(ctx, poll, item)?
                     .map(|cost| (poll.row.id.clone(), poll.title_with_extent(), cost)),
             );
         }
@@ -185,7 +185,7 @@ pub fn split_final_sum(
     item: usize,
     amount: u64,
 ) -> Result<Arc<ShareTable>> {
-    let cost = find_carried_cost(ctx, poll, item)?.ok_or(Refusal::CostNotCarried)?;
+    let cost = find_approved_cost(ctx, poll, item)?.ok_or(Refusal::CostNotCarried)?;
     if !(1..=cost.amount).contains(&amount) {
         let limit = Yuan(cost.amount);
         let messages = [
@@ -210,7 +210,7 @@ pub(crate) fn split_any_final_sum(
     item: usize,
     amount: u64,
 ) -> Result<Arc<ShareTable>> {
-    let mut cost = find_carried_cost(ctx, poll, item)?.ok_or(Refusal::CostNotCarried)?;
+    let mut cost = find_approved_cost(ctx, poll, item)?.ok_or(Refusal::CostNotCarried)?;
     let version = poll.row.roll_version_id.as_deref().ok_or(Refusal::CostNotCarried)?;
     if !(1..=MAX_FIGURE).contains(&amount) {
         let messages = [

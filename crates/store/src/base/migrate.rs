@@ -284,7 +284,7 @@ mod tests {
 
     /// Rows are inserted with `None` as NULL, so such a default would never apply.
     #[test]
-    fn no_column_that_may_be_null_has_a_default() {
+    fn nullable_columns_have_no_default() {
         let lines = MIGRATIONS
             .iter()
             .flat_map(|(.., text)| text.lines())
@@ -315,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_run_does_nothing_and_a_foreign_database_is_refused() {
+    fn migrating_twice_changes_nothing_and_an_unrecognised_database_is_refused() {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         assert_eq!(migrate(&mut conn).unwrap().len(), MIGRATIONS.len());
         assert!(migrate(&mut conn).unwrap().is_empty());

@@ -33,14 +33,14 @@ pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
 }
 
 /// Sets the time of every undated marker to `now`.
-pub fn date_all(conn: &mut Connection, now: Millis) -> Result<()> {
+pub fn set_missing_times(conn: &mut Connection, now: Millis) -> Result<()> {
     diesel::update(board_marks::table.filter(board_marks::at.is_null()))
         .set(board_marks::at.eq(now))
         .execute(conn)?;
     Ok(())
 }
 
-/// Like [`date_all`], but for one community.
+/// Like [`set_missing_times`], but for one community.
 pub fn date_in_community(conn: &mut Connection, community: &str, now: Millis) -> Result<()> {
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))

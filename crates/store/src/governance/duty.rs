@@ -122,7 +122,7 @@ pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Ve
 }
 
 /// The published and the closed recorded votes about the property company or the community's rules.
-pub fn list_signed_votes(conn: &mut Connection, communities: &[&str]) -> Result<Vec<ListRow>> {
+pub fn list_recorded_votes(conn: &mut Connection, communities: &[&str]) -> Result<Vec<ListRow>> {
     let [procedure, management] = ABOUT_RULES;
     let content = named_lists::content;
     let rows = named_lists::table

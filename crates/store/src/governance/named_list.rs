@@ -158,7 +158,7 @@ pub fn load_overdue_backlog(
     Ok(rows.select((count_star(), min(named_lists::closes_at))).first(conn)?)
 }
 
-pub fn add_line(conn: &mut Connection, line: &LineRow, sealed_evidence: &str) -> Result<()> {
+pub fn add_response(conn: &mut Connection, line: &LineRow, sealed_evidence: &str) -> Result<()> {
     let values = (
         list_lines::id.eq(&line.id),
         list_lines::list_id.eq(&line.list_id),
@@ -174,7 +174,7 @@ pub fn add_line(conn: &mut Connection, line: &LineRow, sealed_evidence: &str) ->
     Ok(())
 }
 
-pub fn has_line(conn: &mut Connection, id: &str) -> Result<bool> {
+pub fn has_response(conn: &mut Connection, id: &str) -> Result<bool> {
     Ok(list_lines::table.find(id).count().get_result::<i64>(conn)? > 0)
 }
 
@@ -189,7 +189,7 @@ pub fn find_line(conn: &mut Connection, list: &str, id: &str) -> Result<Option<L
     Ok(row.select(LineRow::as_select()).first(conn).optional()?)
 }
 
-pub fn find_line_by_number(
+pub fn find_response_by_number(
     conn: &mut Connection,
     list: &str,
     number: i64,
@@ -201,7 +201,7 @@ pub fn find_line_by_number(
 }
 
 /// The responses that were stored under these voters' keys, in the order of arrival.
-pub fn list_lines_of_voters(
+pub fn list_responses_by_voters(
     conn: &mut Connection,
     list: &str,
     voters: &[&str],
@@ -219,7 +219,7 @@ pub fn list_lines_of_voters(
 }
 
 /// All responses of a list, in the order of arrival.
-pub fn list_lines_in_order(conn: &mut Connection, list: &str) -> Result<Vec<LineRow>> {
+pub fn list_responses_in_order(conn: &mut Connection, list: &str) -> Result<Vec<LineRow>> {
     let rows = list_lines::table.filter(list_lines::list_id.eq(list));
     Ok(rows.order(list_lines::number).select(LineRow::as_select()).load(conn)?)
 }
@@ -233,7 +233,7 @@ pub fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, S
 }
 
 /// Like [`list_evidence`], for the responses with these ids.
-pub fn list_evidence_of_lines(
+pub fn list_response_evidence(
     conn: &mut Connection,
     ids: &[&str],
 ) -> Result<Vec<(String, String)>> {

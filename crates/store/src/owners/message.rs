@@ -37,8 +37,10 @@ pub enum Topic {
 }
 
 impl Topic {
-    /// Staff never see or count codes. All codes to a phone share its limits, so staff could
-    /// request some for a flat and learn from the rows whether it had asked for a voting code.
+    /// Verification codes are left out of the message lists and counts that staff see.
+    ///
+    /// All codes sent to a phone share one rate limit. Staff could otherwise request codes for a
+    /// flat, see how many were sent, and infer whether its owner had requested a voting code.
     pub(crate) const HIDDEN_FROM_STAFF: Self = Self::Standard(Kind::Code);
 
     pub const fn purpose(self) -> quiet::Purpose {

@@ -313,7 +313,7 @@ fn count_by_building(
 }
 
 /// Caches a version's unit counts for [`buildings`]. Call it after writing all the units.
-pub fn keep_buildings(conn: &mut Connection, community: &str, number: i64) -> Result<()> {
+pub fn cache_building_counts(conn: &mut Connection, community: &str, number: i64) -> Result<()> {
     let counts = serde_json::json!(count_by_building(conn, community, number)?).to_string();
     let version =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));

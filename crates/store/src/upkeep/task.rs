@@ -153,7 +153,7 @@ pub fn list_public_cancellations(
 
 /// Returns the content, time and poll news of the board entries that staff posted at or after
 /// `since`, oldest first. Entries that were taken down are excluded.
-pub fn list_typed_entries(
+pub fn list_manual_entries(
     conn: &mut Connection,
     community: &str,
     since: Millis,
@@ -174,7 +174,7 @@ pub fn list_typed_entries(
 
 /// Returns the published lists that are still open, earliest deadline first. Petitions are
 /// excluded.
-pub fn list_running_lists(
+pub fn list_open_consultations(
     conn: &mut Connection,
     community: &str,
     now: Millis,
@@ -192,7 +192,7 @@ pub fn list_running_lists(
 
 /// Returns the lists that are open for late entry or closed at or after `since`. Petitions are
 /// excluded.
-pub fn list_lists_past_deadline(
+pub fn list_consultations_past_deadline(
     conn: &mut Connection,
     community: &str,
     now: Millis,

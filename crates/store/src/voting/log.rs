@@ -274,7 +274,7 @@ pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
 }
 
 /// Like [`lock`], but skips logs that another transaction has locked instead of waiting.
-pub fn lock_free(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
+pub fn lock_available(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
     // In SQLite, a write transaction already locks the whole database.
     let Connection::Postgres(inner) = conn else { return by_polls(conn, polls) };
     let rows = logs::table.filter(logs::poll_id.eq_any(polls)).select(Log::as_select());

@@ -36,7 +36,7 @@ pub fn list(conn: &mut Connection, poll: &str, kind: MemoKind) -> Result<Vec<Mem
 }
 
 /// Like [`list`], but for several polls.
-pub fn list_of_polls(conn: &mut Connection, polls: &[&str], kind: MemoKind) -> Result<Vec<Memo>> {
+pub fn list_for_polls(conn: &mut Connection, polls: &[&str], kind: MemoKind) -> Result<Vec<Memo>> {
     let rows = memos::table.filter(memos::poll_id.eq_any(polls)).filter(memos::kind.eq(kind));
     Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
 }

@@ -77,7 +77,7 @@ pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<String>> 
 
 /// Whether another poll of the community has the same title, and is public and not yet final or
 /// cancelled.
-pub fn has_running_namesake(conn: &mut Connection, poll: &Poll) -> Result<bool> {
+pub fn has_active_poll_with_same_title(conn: &mut Connection, poll: &Poll) -> Result<bool> {
     let rows = polls::table
         .filter(polls::community_id.eq(&poll.community_id))
         .filter(polls::id.ne(&poll.id));

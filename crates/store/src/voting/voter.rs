@@ -167,7 +167,7 @@ pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Voter>> {
     Ok(rows.select(Voter::as_select()).load(conn)?)
 }
 
-pub fn list_by_stair(
+pub fn list_by_stairwell(
     conn: &mut Connection,
     poll: &str,
     building: &str,

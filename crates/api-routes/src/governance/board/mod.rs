@@ -325,7 +325,7 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
 
-        let works = shares::list_carried_costs(ctx, access.community())?.into_iter().map(
+        let works = shares::list_approved_costs(ctx, access.community())?.into_iter().map(
             |(poll, poll_title, cost)| ApprovedProject {
                 poll,
                 poll_title,
@@ -346,7 +346,7 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
         let signer = board::suggest_signer(ctx, access.community())?;
         let estate = communities::get(ctx, &access)?;
         let last_accounts = LastAccounts::find(ctx, access.community())?;
-        let street_signature = relay::name_signer(ctx, &estate, Convener::StreetOffice)?;
+        let street_signature = relay::resolve_signer_name(ctx, &estate, Convener::StreetOffice)?;
         let due_accounts = duties::find_due_accounts(ctx, &estate)?.map(BoardPeriod::from);
         let adopted_rules = duties::find_unposted_rules(ctx, &estate.id)?
             .map(|(title, text)| AdoptedRules { title, text });

@@ -201,7 +201,7 @@ async fn show_public_list(call: Call, path: PathParams<ListPath>) -> Answer {
 )]
 async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Answer {
     let annex_future = call.query_anonymous_value(move |ctx| {
-        Ok(lists::find_public_annex(ctx, &path.community, &path.list, &path.sha256)?)
+        Ok(lists::find_public_attachment(ctx, &path.community, &path.list, &path.sha256)?)
     });
     let (title, file) = annex_future.await?;
     send_annex(&call, &title, file).await

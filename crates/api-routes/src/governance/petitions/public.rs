@@ -167,7 +167,7 @@ struct LatestSignatureAction {
 
 impl SignatureStatus {
     fn load(ctx: &mut Context<'_>, petition: &Petition, signer: &Signer) -> Result<Self> {
-        let last_line = signing::find_own_line(ctx, petition, signer)?;
+        let last_line = signing::find_own_response(ctx, petition, signer)?;
         let is_other_flat =
             last_line.as_ref().is_some_and(|line| signer.has_signed_for_other_flat(line));
         let has_signed = !is_other_flat && last_line.as_ref().is_some_and(signatures::is_signature);

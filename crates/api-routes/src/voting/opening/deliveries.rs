@@ -266,7 +266,7 @@ fn count_deliveries(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
-        let stairs = deliveries::count_slips_by_stair(ctx, &access, &poll)?.into_iter().map(
+        let stairs = deliveries::count_slips_by_stairwell(ctx, &access, &poll)?.into_iter().map(
             |((building, stair), counts)| {
                 let deliveries::StairCounts {
                     in_person,

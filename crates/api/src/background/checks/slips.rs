@@ -10,7 +10,7 @@ use crate::background::checks::{Finding, Setup, Topic};
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
     let subject = Subject(Topic::Site, ["通知单上的网址", "address on slips"]);
     let current = setup.public_url;
-    let former = match slip_origins::find_former(conn, current) {
+    let former = match slip_origins::find_outdated_origins(conn, current) {
         Ok(former) => former,
         Err(error) => return vec![subject.failed(&error, CHECK_DATABASE_ADVICE)],
     };

@@ -37,7 +37,7 @@ impl Service {
     pub fn send_test_sms(&self, phone: &str) -> Result<String, SmsFault> {
         let code = self.sms.send_test(phone, self.now())?;
         // A failure here is only logged, because the message was sent and holds expire anyway.
-        if let Err(fault) = self.run_flow(flows::upkeep::alerts::record_good_test) {
+        if let Err(fault) = self.run_flow(flows::upkeep::alerts::record_successful_test) {
             tracing::error!(%fault, "held messages cannot be released");
         }
         Ok(code)

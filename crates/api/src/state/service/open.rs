@@ -185,7 +185,9 @@ impl Service {
         };
 
         service.check_clock(false)?;
-        service.run_flow(|ctx| Ok(store::governance::board_mark::date_all(ctx.conn, ctx.now)?))?;
+        service.run_flow(|ctx| {
+            Ok(store::governance::board_mark::set_missing_times(ctx.conn, ctx.now)?)
+        })?;
         Ok(service)
     }
 

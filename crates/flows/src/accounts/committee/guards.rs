@@ -16,9 +16,10 @@ use crate::accounts::committee::{
 };
 use crate::{CommunityAccess, Context, Refusal, Result, Right};
 
-/// The seats whose recall restricts an account, normally just the seat that it is linked to. Many
-/// chairs and members never link a seat, so they are matched by their current and former names to
-/// seats without an account.
+/// Lists the committee seats for which a recall would restrict this account.
+///
+/// Normally this is just the account's linked seat. Many accounts have no linked seat, so their
+/// current and former names are also matched against unlinked seats.
 pub(crate) fn list_own_seats<'t>(
     ctx: &mut Context<'_>,
     stored_term: &'t StoredTerm,
@@ -54,9 +55,10 @@ fn list_seats_by_name(
     Ok(seats.into_iter().map(|member| member.id.clone()).collect())
 }
 
-/// Records an account on the seats that share its name before it is renamed, so that a new name
-/// cannot be used to escape a recall. This locks communities, so call it before locking the
-/// account.
+/// Before an account is renamed, records its id on every committee seat with the same name.
+///
+/// This stops a member from escaping recall restrictions by changing their name. It locks
+/// communities, so call it before locking the account.
 pub(crate) fn record_former_name(ctx: &mut Context<'_>, account: &str) -> Result<()> {
     let memberships = membership::list_by_account(ctx.conn, account)?;
     for community in memberships.into_iter().map(|held| held.community_id).collect::<BTreeSet<_>>()
@@ -181,8 +183,8 @@ pub(crate) fn check_not_under_recall(
     }
 }
 
-/// Refuses the rights with which a member under recall could choose their own voters or rules.
-/// Every access check calls this, so it covers every route that asks for such a right.
+/// Denies any permission that would let a member facing recall choose the voters or rules for that
+/// recall. Every access check calls this function, so all routes are covered.
 pub(crate) fn check_right_not_suspended(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

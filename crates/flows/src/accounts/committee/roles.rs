@@ -267,9 +267,11 @@ pub fn needs_caretaker(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Resul
     Ok(false)
 }
 
-/// Refuses a link that would take a seat from an account or give the committee another chair
-/// against its will. Unlike other changes, a link cannot wait for a second approver, because
-/// whoever creates it can use it.
+/// Refuses an invitation that would take a seat from an account, or add a chair without the
+/// committee's consent.
+///
+/// An invitation cannot wait for a second approver, because its creator could use the link
+/// immediately.
 fn check_may_invite(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -96,7 +96,7 @@ pub(crate) fn has_supervisor(
     Ok(list_accounts(ctx, community, Role::Supervisor)?
         .iter()
         .any(|account| Some(account.as_str()) != except)
-        || offices::has_other_staff_above(ctx, community, except)?)
+        || offices::has_other_supervising_staff(ctx, community, except)?)
 }
 
 /// Whether the caller can be the second approver of this proposal. Its author never can, whatever

@@ -19,7 +19,7 @@ const PDF_HEADER_RANGE: usize = 1024;
 
 /// Chooses the error for an attachment of an unsupported type. It inspects the content, because
 /// people try to convert files by renaming them.
-pub(super) fn refuse_annex(bytes: &[u8]) -> Refusal {
+pub(super) fn refuse_attachment(bytes: &[u8]) -> Refusal {
     let is_zip = bytes.starts_with(b"PK\x03\x04");
     let is_zipped_document =
         is_zip && ZIPPED_DOCUMENTS.iter().any(|mark| memmem::find(bytes, mark).is_some());

@@ -170,7 +170,7 @@ pub fn sanitise(
         MediaType::detect(bytes).filter(|media| *media != MediaType::Pdf || kind.accepts_pdf())
     else {
         return Err(if kind == Kind::Annex {
-            advice::refuse_annex(bytes)
+            advice::refuse_attachment(bytes)
         } else {
             Refusal::FileKind
         });

@@ -1,6 +1,8 @@
-//! The community's notice board (公告栏). A posted entry cannot be edited, only corrected by a
-//! later entry. When it is [taken down](crate::governance::take_downs), the board still shows
-//! that it existed, and its figures.
+//! The community's notice board (公告栏).
+//!
+//! A posted entry cannot be edited, only corrected by a later entry. If an entry is [taken
+//! down](crate::governance::take_downs), the board still shows a placeholder and any financial
+//! figures.
 
 pub mod evidence;
 pub mod feed;
@@ -279,7 +281,7 @@ pub fn suggest_signer(ctx: &mut Context<'_>, community: &str) -> Result<Convener
 }
 
 /// The digests of all attachments that are currently public on the board.
-pub(crate) fn list_annex_digests(
+pub(crate) fn list_attachment_digests(
     ctx: &mut Context<'_>,
     community: &str,
 ) -> Result<HashSet<String>> {

@@ -130,7 +130,7 @@ pub fn post_entry(
         .as_ref()
         .map(|sum| build_settlement(ctx, community, &entry, sum))
         .transpose()?;
-    annexes::check_named(ctx, community, &entry.annexes, "/annexes")?;
+    annexes::validate_attachments(ctx, community, &entry.annexes, "/annexes")?;
 
     let number = number_floor::last_entry(ctx.conn, community)?
         .max(board::last_number(ctx.conn, community)?)
@@ -149,7 +149,7 @@ pub fn post_entry(
         text: clean_document(&text),
         signature: format!(
             "{}{}",
-            relay::name_signer(ctx, &estate, entry.signer)?,
+            relay::resolve_signer_name(ctx, &estate, entry.signer)?,
             Enterer::remark(relayed_by)
         ),
         date: spoken(today),
@@ -313,7 +313,7 @@ fn build_settlement(
         Err(error) => return Err(error),
     };
     let cost =
-        shares::find_carried_cost(ctx, &poll, sum.item.into())?.ok_or(Refusal::CostNotCarried)?;
+        shares::find_approved_cost(ctx, &poll, sum.item.into())?.ok_or(Refusal::CostNotCarried)?;
 
     let split =
         if sum.may_exceed_vote { shares::split_any_final_sum } else { shares::split_final_sum };

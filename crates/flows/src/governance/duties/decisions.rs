@@ -52,7 +52,7 @@ fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
     for poll in facts.polls.iter().filter(|poll| !poll.is_running()) {
         let Some(result) = &poll.result else { continue };
         let costs = list_costs(&poll.items, &poll.meaning);
-        for (position, item, offer) in poll.list_carried() {
+        for (position, item, offer) in poll.list_passed_items() {
             let about = match item {
                 AgendaItem::Matter(matter) => &matter.title,
                 AgendaItem::Choice(choice) => offer

@@ -66,7 +66,9 @@ impl PollFacts {
     }
 
     /// Lists the items that passed, each with its position and the chosen option.
-    pub(super) fn list_carried(&self) -> impl Iterator<Item = (usize, &AgendaItem, Option<usize>)> {
+    pub(super) fn list_passed_items(
+        &self,
+    ) -> impl Iterator<Item = (usize, &AgendaItem, Option<usize>)> {
         let outcomes = self.result.iter().flat_map(|result| &result.outcomes);
         self.items.iter().zip(outcomes).enumerate().filter_map(|(position, (item, outcome))| {
             match outcome {
@@ -77,7 +79,7 @@ impl PollFacts {
     }
 
     pub(super) fn has_elected_committee(&self) -> bool {
-        self.list_carried().any(|(_, item, _)| {
+        self.list_passed_items().any(|(_, item, _)| {
             matches!(
                 item,
                 AgendaItem::Committee(election) if election.scope == Scope::Whole
@@ -124,7 +126,7 @@ pub(super) fn load_facts(
     for (community, poll) in load_polls(ctx, poll_rows)? {
         facts.entry(community).or_default().polls.push(poll);
     }
-    for row in duty::list_signed_votes(ctx.conn, &ids)? {
+    for row in duty::list_recorded_votes(ctx.conn, &ids)? {
         facts
             .entry(row.community_id.clone())
             .or_default()
@@ -172,8 +174,10 @@ pub(super) fn load_polls(
         results.insert(id, PollResult { counted_at, outcomes: read_decisions(&certificate)? });
     }
 
-    let member_lists =
-        documents::list_filled(ctx, published.iter().map(|poll| (*poll, MEMBERS_FOLDER)))?;
+    let member_lists = documents::list_folders_with_files(
+        ctx,
+        published.iter().map(|poll| (*poll, MEMBERS_FOLDER)),
+    )?;
     let with_member_list: HashSet<String> =
         member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
 
@@ -192,7 +196,7 @@ pub(super) fn load_polls(
         let hand_in = result
             .as_ref()
             .zip(filings.get(&id))
-            .and_then(|(result, history)| history.find_hand_in(result.counted_at));
+            .and_then(|(result, history)| history.find_submission_time(result.counted_at));
         let is_handed_in = hand_in.is_some();
 
         polls.push((

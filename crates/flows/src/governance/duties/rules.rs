@@ -25,7 +25,7 @@ fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Adop
     let mut texts = Vec::new();
     for (_, poll) in facts::load_polls(ctx, rows)? {
         let Some(result) = &poll.result else { continue };
-        for (_, item, _) in poll.list_carried() {
+        for (_, item, _) in poll.list_passed_items() {
             if let AgendaItem::Matter(matter) = item {
                 texts.push(AdoptedText {
                     subject: matter.subject,

@@ -117,9 +117,10 @@ pub(super) fn list_meeting_duties(
     Ok(open_duties)
 }
 
-/// The next financial accounts, which start where the last ones ended, and the duty to post them.
-/// If none were ever posted, only the term's latest period is required, because earlier ones may
-/// have been posted on paper.
+/// Returns the next financial reporting period and the duty to post its report.
+///
+/// The period starts where the previous one ended. If no report was ever posted, only the term's
+/// latest period is required, because earlier reports may have been posted on paper.
 pub(super) fn find_accounts_duty(
     day: &CommunityDay<'_>,
     facts: &Facts,

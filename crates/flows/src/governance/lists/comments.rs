@@ -56,7 +56,7 @@ fn parse_comments(rows: Vec<CommentRow>) -> Result<Vec<Comment>> {
 }
 
 /// The comments in these responses, with their original text.
-pub(super) fn load_of_lines(
+pub(super) fn load_for_responses(
     ctx: &mut Context<'_>,
     list: &NamedList,
     lines: &[RankedLine],
@@ -79,7 +79,7 @@ fn load_originals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Comment
         return Ok(comments);
     }
 
-    let rows: HashMap<i64, _> = named_list::list_lines_in_order(ctx.conn, &list.row.id)?
+    let rows: HashMap<i64, _> = named_list::list_responses_in_order(ctx.conn, &list.row.id)?
         .into_iter()
         .map(|row| (row.number, row))
         .collect();

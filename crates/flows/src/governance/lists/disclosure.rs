@@ -24,7 +24,7 @@ pub(super) struct Count {
 
 impl Count {
     fn new(list: &NamedList, electorate: Electorate, opened: Vec<OpenedLine>) -> Result<Self> {
-        let lines = lines::rank_lines(list, &electorate, opened);
+        let lines = lines::rank_responses(list, &electorate, opened);
         Ok(Self { totals: lines::count_totals(list, &electorate, &lines)?, electorate, lines })
     }
 }
@@ -40,7 +40,7 @@ impl Tally {
     pub(super) fn load(ctx: &mut Context<'_>, list: &NamedList) -> Result<Self> {
         let electorate = Electorate::for_list(ctx, list)?;
         let published = electorate.load_published(ctx, list)?;
-        let opened = lines::open_lines(ctx, list)?;
+        let opened = lines::load_decrypted_responses(ctx, list)?;
         let as_published =
             published.map(|published| Count::new(list, published, opened.clone())).transpose()?;
         Ok(Self { at_end: Count::new(list, electorate, opened)?, as_published })
@@ -59,7 +59,7 @@ impl Tally {
 
     /// Returns the totals with more responses, so that removing owners from the roll cannot hide
     /// any.
-    pub(super) fn fullest_totals(&self) -> &Totals {
+    pub(super) fn totals_with_most_responses(&self) -> &Totals {
         let published = self.as_published.as_ref().map(|count| &count.totals);
         published
             .filter(|totals| totals.answered.people > self.at_end.totals.answered.people)
@@ -106,9 +106,9 @@ fn find_earlier_changes(
     let since = add_days(published_at, DAYS_BEFORE_PUBLICATION.saturating_neg());
     let changed_holders =
         phone_changes::list_changed_during(ctx, community, &(since..published_at))?;
-    let has_new_number =
+    let has_new_phone_number =
         |voter: &&ListVoter| voter.holders.iter().any(|holder| changed_holders.contains(holder));
-    let numbers = published.voters.iter().filter(has_new_number).count();
+    let numbers = published.voters.iter().filter(has_new_phone_number).count();
 
     let version = match roll::find_latest_before(ctx.conn, community, since)? {
         None => roll::by_number(ctx.conn, community, 1)?,

@@ -151,7 +151,7 @@ fn validate_content(
         let version = rolls::latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
         check_extent(&extent, &Electorate::load(ctx, community, &version.id, &extent)?)?;
     }
-    annexes::check_named(ctx, community, &annexes, "/annexes")?;
+    annexes::validate_attachments(ctx, community, &annexes, "/annexes")?;
 
     Ok(Content {
         title,

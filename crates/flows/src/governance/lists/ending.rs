@@ -90,9 +90,11 @@ pub(super) fn close_if_due(ctx: &mut Context<'_>, list: &mut NamedList) -> Resul
     }
 }
 
-/// Closes a locked list and posts the result on the board. The staff can see the answers, so they
-/// may close a vote or a comment period early only if every voter has responded. If the list has
-/// closed by itself, there is nothing left to do.
+/// Closes a locked consultation and posts the result on the notice board.
+///
+/// Staff can see the responses, so they could pick a favourable moment to close. A vote or comment
+/// period can therefore close early only if every voter has responded. Does nothing if the
+/// consultation has already closed automatically.
 pub fn close_list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -201,7 +203,7 @@ pub fn cancel_list(
     let reason = fields::text("reason", reason, MAX_REASON_LEN)?;
 
     if !erasure::is_erased(ctx.conn, &list.row.id)? {
-        let opened = lines::open_lines(ctx, list)?;
+        let opened = lines::load_decrypted_responses(ctx, list)?;
         signed_end::sign_end(
             ctx,
             list,
@@ -212,7 +214,7 @@ pub fn cancel_list(
 
     if is_vote && named_list::count_lines(ctx.conn, &list.row.id)? > 0 {
         let tally = Tally::load(ctx, list)?;
-        list.figures.head_count = Some(HeadCount::new(tally.fullest_totals()));
+        list.figures.head_count = Some(HeadCount::new(tally.totals_with_most_responses()));
         list.figures.disclosure = Some(tally.disclose(ctx, list, Ending::Cancelled)?);
         post_entry(ctx, Some(&access.caller().account), list)?;
     }

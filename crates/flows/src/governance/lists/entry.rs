@@ -52,7 +52,7 @@ pub fn list_households(
     list: &NamedList,
 ) -> Result<Vec<Household>> {
     let electorate = Electorate::for_list(ctx, list)?;
-    let ranked_lines = lines::load_ranked_lines(ctx, list, &electorate)?;
+    let ranked_lines = lines::load_ranked_responses(ctx, list, &electorate)?;
     let voters: Vec<_> = electorate
         .voters
         .iter()
@@ -82,7 +82,7 @@ pub fn search_households(
         electorate.voters.iter().enumerate().find(|(_, voter)| voter.units.contains(unit))
     };
     if let Some((position, voter)) = addresses.iter().find_map(find_voter) {
-        let ranked_lines = lines::load_lines_of_voter(ctx, list, &electorate, position)?;
+        let ranked_lines = lines::load_responses_by_voter(ctx, list, &electorate, position)?;
         return build_households(ctx, access, &[(position, voter)], &ranked_lines);
     }
 
@@ -176,7 +176,7 @@ pub fn enter_line(
 
     new_line.entered_by = Some(access.caller().account.clone());
     if is_correction {
-        let last_line = lines::load_lines_of_voter(ctx, list, &electorate, position)?
+        let last_line = lines::load_responses_by_voter(ctx, list, &electorate, position)?
             .into_iter()
             .find(RankedLine::is_latest);
         new_line.corrects = last_line
@@ -184,7 +184,7 @@ pub fn enter_line(
             .map(|line| line.row.number);
     }
 
-    let append_outcome = lines::append_line(ctx, list, voter, new_line)?;
+    let append_outcome = lines::append_response(ctx, list, voter, new_line)?;
     let mut is_owner_notified = false;
     if append_outcome.is_new {
         trace::log_action(
@@ -197,7 +197,7 @@ pub fn enter_line(
         is_owner_notified = trace::notify_owner(ctx, list, voter)?;
     }
 
-    let ranked_lines = lines::load_lines_of_voter(ctx, list, &electorate, position)?;
+    let ranked_lines = lines::load_responses_by_voter(ctx, list, &electorate, position)?;
     let counts = list.row.purpose == Purpose::Comments
         || ranked_lines.iter().any(|line| line.row.id == append_outcome.id && line.is_latest());
     let household = build_households(ctx, access, &[(position, voter)], &ranked_lines)?

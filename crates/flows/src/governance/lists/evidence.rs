@@ -108,7 +108,7 @@ pub(crate) fn pack_full_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<
     list.check_not_erased(ctx)?;
     let end = load_end(ctx, list)?;
 
-    let opened = lines::open_lines(ctx, list)?;
+    let opened = lines::load_decrypted_responses(ctx, list)?;
     let evidence_by_line = lines::load_evidence(ctx, list)?;
     let lines = leaves::build_leaves(
         ctx,

@@ -12,7 +12,7 @@ use crate::{Context, Result};
 
 /// Counts the valid responses that would stop counting under `roll`. `holder_keys` contains the
 /// lookup keys of its right holders.
-pub(crate) fn count_lapsing_lines(
+pub(crate) fn count_lapsing_responses(
     ctx: &mut Context<'_>,
     community: &str,
     roll: &Roll,
@@ -45,9 +45,9 @@ pub(crate) fn count_lapsing_lines(
             extent,
         )?;
 
-        let opened = lines::open_lines(ctx, list)?;
-        let before = list_counting_lines(list, &before, opened.clone());
-        let after = list_counting_lines(list, &after, opened);
+        let opened = lines::load_decrypted_responses(ctx, list)?;
+        let before = list_counted_responses(list, &before, opened.clone());
+        let after = list_counted_responses(list, &after, opened);
         lapsing = lapsing.saturating_add(before.difference(&after).count());
     }
 
@@ -55,12 +55,12 @@ pub(crate) fn count_lapsing_lines(
 }
 
 /// The numbers of the responses that count.
-fn list_counting_lines(
+fn list_counted_responses(
     list: &NamedList,
     electorate: &Electorate,
     opened: Vec<lines::OpenedLine>,
 ) -> BTreeSet<i64> {
-    let ranked_lines = lines::rank_lines(list, electorate, opened);
+    let ranked_lines = lines::rank_responses(list, electorate, opened);
     ranked_lines
         .iter()
         .filter(|line| line.status == Status::Counts)

@@ -63,7 +63,7 @@ pub(super) fn hash_opening(opening: &Opening) -> Result<Digest> {
     Ok(opening.hash().or_fault("an opening that cannot be hashed")?)
 }
 
-pub(super) fn hash_line(leaf: &LineLeaf) -> Result<Digest> {
+pub(super) fn hash_response(leaf: &LineLeaf) -> Result<Digest> {
     Ok(leaf.hash().or_corrupt("list_lines.content")?)
 }
 

@@ -201,7 +201,7 @@ pub struct AppendOutcome {
 
 /// Appends a response to a locked list. Sending an existing response again succeeds and changes
 /// nothing, even after the list has ended.
-pub(crate) fn append_line(
+pub(crate) fn append_response(
     ctx: &mut Context<'_>,
     list: &NamedList,
     voter: &ListVoter,
@@ -215,7 +215,7 @@ pub(crate) fn append_line(
 
     let list_id = &list.row.id;
     let id = ctx.vault.keyed_digest("list_line", &[list_id, &voter.key, &id]);
-    if named_list::has_line(ctx.conn, &id)? {
+    if named_list::has_response(ctx.conn, &id)? {
         return Ok(AppendOutcome { id, is_new: false });
     }
 
@@ -240,7 +240,7 @@ pub(crate) fn append_line(
         sender,
         petition_note,
     };
-    check_line_limit(ctx, list_id, &voter.key, entered_by.is_some(), &content)?;
+    check_response_limit(ctx, list_id, &voter.key, entered_by.is_some(), &content)?;
 
     let number = named_list::count_lines(ctx.conn, list_id)?.saturating_add(1);
     if list.row.purpose == Purpose::Comments {
@@ -268,13 +268,13 @@ pub(crate) fn append_line(
     let voter = voter.key.clone();
     let recorded_at = ctx.now;
     let row = LineRow { id, list_id, number, voter, content, entered_by, signed_at, recorded_at };
-    named_list::add_line(ctx.conn, &row, &evidence)?;
+    named_list::add_response(ctx.conn, &row, &evidence)?;
     Ok(AppendOutcome { id: row.id, is_new: true })
 }
 
 /// Enforces the limit on responses per voter. Responses from staff, from changed numbers and from
 /// the owner are counted separately, so that nobody else can use up the owner's allowance.
-fn check_line_limit(
+fn check_response_limit(
     ctx: &mut Context<'_>,
     list: &str,
     voter: &str,
@@ -282,7 +282,7 @@ fn check_line_limit(
     content: &LineContent,
 ) -> Result<()> {
     let mut count = 0_usize;
-    for row in named_list::list_lines_of_voters(ctx.conn, list, &[voter])? {
+    for row in named_list::list_responses_by_voters(ctx.conn, list, &[voter])? {
         if row.entered_by.is_some() == is_entered
             && decrypt_content(ctx, &row)?.is_number_changed() == content.is_number_changed()
         {
@@ -379,43 +379,46 @@ pub(super) fn decrypt_content(ctx: &Context<'_>, row: &LineRow) -> Result<LineCo
 /// A decrypted response that is not matched to a voter yet.
 pub(super) type OpenedLine = (LineRow, LineContent);
 
-fn decrypt_lines(ctx: &Context<'_>, rows: Vec<LineRow>) -> Result<Vec<OpenedLine>> {
+fn decrypt_responses(ctx: &Context<'_>, rows: Vec<LineRow>) -> Result<Vec<OpenedLine>> {
     rows.into_iter().map(|row| decrypt_content(ctx, &row).map(|content| (row, content))).collect()
 }
 
 /// Decrypts all responses of a list, in order of arrival. The caller must have checked the
 /// permission.
-pub(super) fn open_lines(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<OpenedLine>> {
-    let rows = named_list::list_lines_in_order(ctx.conn, &list.row.id)?;
-    decrypt_lines(ctx, rows)
+pub(super) fn load_decrypted_responses(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+) -> Result<Vec<OpenedLine>> {
+    let rows = named_list::list_responses_in_order(ctx.conn, &list.row.id)?;
+    decrypt_responses(ctx, rows)
 }
 
-/// Loads all of a list's responses and ranks them with [`rank_lines`].
-pub(crate) fn load_ranked_lines(
+/// Loads all of a list's responses and ranks them with [`rank_responses`].
+pub(crate) fn load_ranked_responses(
     ctx: &mut Context<'_>,
     list: &NamedList,
     electorate: &Electorate,
 ) -> Result<Vec<RankedLine>> {
-    Ok(rank_lines(list, electorate, open_lines(ctx, list)?))
+    Ok(rank_responses(list, electorate, load_decrypted_responses(ctx, list)?))
 }
 
 /// Loads and ranks the responses stored under one voter key. This is only sufficient for petitions,
 /// where keys never change.
-pub(crate) fn load_lines_of_key(
+pub(crate) fn load_responses_by_key(
     ctx: &mut Context<'_>,
     list: &NamedList,
     key: &str,
 ) -> Result<Vec<RankedLine>> {
-    let rows = named_list::list_lines_of_voters(ctx.conn, &list.row.id, &[key])?;
-    Ok(rank_lines(
+    let rows = named_list::list_responses_by_voters(ctx.conn, &list.row.id, &[key])?;
+    Ok(rank_responses(
         list,
         &Electorate::new(None, Vec::new(), Weight::ZERO),
-        decrypt_lines(ctx, rows)?,
+        decrypt_responses(ctx, rows)?,
     ))
 }
 
 /// Loads one voter's responses, with the same status and marks as a full ranking would give them.
-pub(super) fn load_lines_of_voter(
+pub(super) fn load_responses_by_voter(
     ctx: &mut Context<'_>,
     list: &NamedList,
     electorate: &Electorate,
@@ -429,9 +432,9 @@ pub(super) fn load_lines_of_voter(
     let opened = if voter.holders.is_empty()
         || lookup::may_have_been_developer(ctx, community, &voter.units, &voter.names)?
     {
-        open_lines(ctx, list)?
+        load_decrypted_responses(ctx, list)?
     } else {
-        let own_lines = open_lines_of_units(ctx, list, voter, &voter.units)?;
+        let own_lines = decrypt_responses_for_units(ctx, list, voter, &voter.units)?;
         // If a response covers two flats that now belong to different voters, it may have been
         // corrected in the other voter's name.
         let mut units: Vec<UnitAddress> =
@@ -440,17 +443,17 @@ pub(super) fn load_lines_of_voter(
         if units.is_empty() {
             own_lines
         } else {
-            open_lines_of_units(ctx, list, voter, &[units, voter.units.clone()].concat())?
+            decrypt_responses_for_units(ctx, list, voter, &[units, voter.units.clone()].concat())?
         }
     };
 
-    let mut lines = rank_lines(list, electorate, opened);
+    let mut lines = rank_responses(list, electorate, opened);
     lines.retain(|line| line.voter == Some(position));
     Ok(lines)
 }
 
 /// Decrypts the responses of the voter and of all past and present owners of these units.
-fn open_lines_of_units(
+fn decrypt_responses_for_units(
     ctx: &mut Context<'_>,
     list: &NamedList,
     voter: &ListVoter,
@@ -462,17 +465,17 @@ fn open_lines_of_units(
         history.iter().map(|unit| unit.derive_voter_key(ctx.vault, community)).collect();
     keys.insert(voter.key.clone());
 
-    let rows = named_list::list_lines_of_voters(
+    let rows = named_list::list_responses_by_voters(
         ctx.conn,
         &list.row.id,
         &keys.iter().map(String::as_str).collect::<Vec<_>>(),
     )?;
-    decrypt_lines(ctx, rows)
+    decrypt_responses(ctx, rows)
 }
 
 /// Assigns a status and marks to responses, which must be in order of arrival. A response that
 /// belongs to two voters is returned twice.
-pub(super) fn rank_lines(
+pub(super) fn rank_responses(
     list: &NamedList,
     electorate: &Electorate,
     opened: Vec<OpenedLine>,
@@ -549,7 +552,7 @@ pub fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Result<To
     }
 
     let electorate = Electorate::for_list(ctx, list)?;
-    let ranked_lines = load_ranked_lines(ctx, list, &electorate)?;
+    let ranked_lines = load_ranked_responses(ctx, list, &electorate)?;
     count_totals(list, &electorate, &ranked_lines)
 }
 
@@ -561,11 +564,11 @@ pub fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<
 }
 
 /// Like [`load_evidence`], for the few responses with these ids.
-pub(super) fn load_evidence_of_lines(
+pub(super) fn load_response_evidence(
     ctx: &mut Context<'_>,
     ids: &[&str],
 ) -> Result<HashMap<String, Evidence>> {
-    let rows = named_list::list_evidence_of_lines(ctx.conn, ids)?;
+    let rows = named_list::list_response_evidence(ctx.conn, ids)?;
     decrypt_evidence(ctx, rows)
 }
 
@@ -599,7 +602,7 @@ pub fn load_and_log_access(
     list: &NamedList,
 ) -> Result<Vec<LineDetails>> {
     let electorate = Electorate::for_list(ctx, list)?;
-    let lines = load_ranked_lines(ctx, list, &electorate)?;
+    let lines = load_ranked_responses(ctx, list, &electorate)?;
 
     let mut accounts: Vec<&str> =
         lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();

@@ -290,7 +290,7 @@ pub fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<NamedLi
 }
 
 /// Returns the title and the file of an attachment of a public list.
-pub fn find_public_annex(
+pub fn find_public_attachment(
     ctx: &mut Context<'_>,
     community: &str,
     id: &str,
@@ -308,7 +308,7 @@ pub fn find_public_annex(
 }
 
 /// The digests of all lists' attachments, except for the lists whose ids are in `erased_ids`.
-pub(crate) fn list_annex_digests(
+pub(crate) fn list_attachment_digests(
     ctx: &mut Context<'_>,
     community: &str,
     erased_ids: &HashSet<String>,

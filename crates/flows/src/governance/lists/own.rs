@@ -110,7 +110,7 @@ pub fn submit_response(
         sender,
         petition_note: None,
     };
-    lines::append_line(ctx, list, voter, new_line)?;
+    lines::append_response(ctx, list, voter, new_line)?;
     build_participation(ctx, list, &electorate, owner, VoterStatus::Voter)
 }
 
@@ -130,11 +130,11 @@ fn identify_sender(
 
     let is_same_roll = list.published_roll_id() == electorate.roll_id.as_deref();
     // Removing an owner's number sends their codes to a co-owner's.
-    let is_number_changed = has_new_number(ctx, list, &owner.holder)?
+    let is_number_changed = has_new_phone_number(ctx, list, &owner.holder)?
         || owner
             .phone_lender
             .as_deref()
-            .map_or(Ok(false), |lender| has_new_number(ctx, list, lender))?
+            .map_or(Ok(false), |lender| has_new_phone_number(ctx, list, lender))?
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
 
     // Owners who were checked in person may have no number, and must not appear to share a phone.
@@ -145,10 +145,12 @@ fn identify_sender(
     Ok(Sender { holder, name, phone, is_number_changed, is_remembered: owner.is_remembered })
 }
 
-/// Whether the holder's number is new since publication. A number that they had shortly before
-/// publication does not count as new. Otherwise staff could swap in their own number just before
-/// publishing, and the owner's real number would be flagged.
-fn has_new_number(ctx: &mut Context<'_>, list: &NamedList, holder: &str) -> Result<bool> {
+/// Whether the owner's phone number was added after the consultation was published.
+///
+/// A number that the owner had shortly before publication does not count as new. Otherwise staff
+/// could swap in their own number just before publishing, and the owner's real number would be
+/// flagged when it was restored.
+fn has_new_phone_number(ctx: &mut Context<'_>, list: &NamedList, holder: &str) -> Result<bool> {
     let community = &list.row.community_id;
     let published_at = list.row.published_at.unwrap_or(ctx.now);
     let earlier = add_days(published_at, DAYS_BEFORE_PUBLICATION.saturating_neg());
@@ -183,7 +185,7 @@ fn held_at_publication(
                 || (typed::name(&earlier.name) == typed::name(&owner.name)
                     && rolls::find_sms_number(ctx, community, &key)?
                         .is_some_and(|known| known.as_str() == number)
-                    && !has_new_number(ctx, list, &key)?);
+                    && !has_new_phone_number(ctx, list, &key)?);
         }
 
         if !has_held && !matches!(unit.content.purpose, UnitUse::Parking | UnitUse::Storage) {
@@ -222,7 +224,7 @@ fn build_participation(
     status: VoterStatus,
 ) -> Result<Participation> {
     let (position, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
-    let mut own_lines = lines::load_lines_of_voter(ctx, list, electorate, position)?;
+    let mut own_lines = lines::load_responses_by_voter(ctx, list, electorate, position)?;
     if status == VoterStatus::LeftOut {
         // The responses are ranked again. Otherwise, a later response would hide the former owner's
         // response.
@@ -231,11 +233,11 @@ fn build_participation(
             .filter(|line| was_owner_at(line, owner))
             .map(|line| (line.row, line.content))
             .collect();
-        own_lines = lines::rank_lines(list, electorate, visible);
+        own_lines = lines::rank_responses(list, electorate, visible);
         own_lines.retain(|line| line.voter == Some(position));
     }
 
-    let comments = comments::load_of_lines(ctx, list, &own_lines)?;
+    let comments = comments::load_for_responses(ctx, list, &own_lines)?;
     // A co-owner's earlier answers are not shown, so their receipts come without them.
     let is_shown = |number: i64| {
         list.row.purpose == Purpose::Comments

@@ -46,7 +46,7 @@ fn load_leaves(
     lines: &[(&LineRow, &LineContent)],
 ) -> Result<Vec<LineLeaf>> {
     let ids: Vec<&str> = lines.iter().map(|(row, _)| row.id.as_str()).collect();
-    let evidence_by_line = lines::load_evidence_of_lines(ctx, &ids)?;
+    let evidence_by_line = lines::load_response_evidence(ctx, &ids)?;
     leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)
 }
 
@@ -70,7 +70,7 @@ pub fn issue_receipts(
     let mut receipts = Vec::new();
     for leaf in load_leaves(ctx, list, &parts)? {
         let number = leaf.number;
-        let hash = leaves::hash_line(&leaf)?;
+        let hash = leaves::hash_response(&leaf)?;
         let receipt = LineReceipt {
             list: list.row.id.clone(),
             opening,
@@ -116,15 +116,16 @@ pub fn find_place(
     list.check_not_erased(ctx)?;
     let mut line = None;
     let mut is_replaced = None;
-    if let Some(row) = named_list::find_line_by_number(ctx.conn, &list.row.id, receipt.number)? {
+    if let Some(row) = named_list::find_response_by_number(ctx.conn, &list.row.id, receipt.number)?
+    {
         let content = lines::decrypt_content(ctx, &row)?;
         line = load_leaves(ctx, &list, &[(&row, &content)])?
             .first()
-            .map(leaves::hash_line)
+            .map(leaves::hash_response)
             .transpose()?;
         // After a restore, the number may belong to a neighbour's response.
         if line == Some(receipt.hash) {
-            is_replaced = Some(is_line_replaced(ctx, &list, &row, &content)?);
+            is_replaced = Some(is_response_replaced(ctx, &list, &row, &content)?);
         }
     }
 
@@ -137,7 +138,7 @@ pub fn find_place(
     })
 }
 
-fn is_line_replaced(
+fn is_response_replaced(
     ctx: &mut Context<'_>,
     list: &NamedList,
     row: &LineRow,
@@ -147,12 +148,17 @@ fn is_line_replaced(
     match list.row.purpose {
         // Comments never replace each other.
         Purpose::Comments => {}
-        Purpose::Petition => ranked_lines = lines::load_lines_of_key(ctx, list, &row.voter)?,
+        Purpose::Petition => ranked_lines = lines::load_responses_by_key(ctx, list, &row.voter)?,
         Purpose::Opinion | Purpose::SignedVote => {
             let electorate = Electorate::look_up(ctx, list, VoterCriteria::Units(&content.units))?;
             let (holders, names) = content.signers();
             for position in electorate.find_signers(&row.voter, &content.units, holders, names) {
-                ranked_lines.extend(lines::load_lines_of_voter(ctx, list, &electorate, position)?);
+                ranked_lines.extend(lines::load_responses_by_voter(
+                    ctx,
+                    list,
+                    &electorate,
+                    position,
+                )?);
             }
         }
     }

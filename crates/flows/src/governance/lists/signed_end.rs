@@ -131,7 +131,7 @@ pub(super) fn list_restores(ctx: &mut Context<'_>, list: &NamedList) -> Result<V
     Ok(restores)
 }
 
-fn find_proved_from(ctx: &mut Context<'_>, list: &NamedList) -> Result<Millis> {
+fn find_proof_start_time(ctx: &mut Context<'_>, list: &NamedList) -> Result<Millis> {
     let upgraded_at = board_mark::list(ctx.conn, &list.row.community_id)?
         .into_iter()
         .find(|mark| !mark.is_restore);
@@ -154,11 +154,11 @@ pub(super) fn sign_end(
     let evidence_by_line = lines::load_evidence(ctx, list)?;
     let mut hashes = LineHashes::new();
     for leaf in leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)? {
-        hashes.insert(leaf.number, leaves::hash_line(&leaf)?);
+        hashes.insert(leaf.number, leaves::hash_response(&leaf)?);
     }
 
     let opening_hash = leaves::hash_opening(&opening)?;
-    let proved_from = find_proved_from(ctx, list)?;
+    let proved_from = find_proof_start_time(ctx, list)?;
     let (size, root) = build_tree(opening_hash, &hashes);
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
 

@@ -111,7 +111,7 @@ pub(crate) fn store_final_result(
     list: &mut NamedList,
     electorate: &Electorate,
 ) -> Result<()> {
-    let ranked_lines = lines::load_ranked_lines(ctx, list, electorate)?;
+    let ranked_lines = lines::load_ranked_responses(ctx, list, electorate)?;
     store_counted_result(ctx, list, electorate, &ranked_lines)
 }
 

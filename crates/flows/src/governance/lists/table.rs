@@ -96,7 +96,7 @@ pub fn load_remarks(
     }
 
     let electorate = Electorate::for_list(ctx, list)?;
-    let valid_lines = lines::load_ranked_lines(ctx, list, &electorate)?
+    let valid_lines = lines::load_ranked_responses(ctx, list, &electorate)?
         .into_iter()
         .filter(|line| line.status == Status::Counts);
     let to_remark = |line: RankedLine| {

@@ -158,7 +158,11 @@ impl PhoneDirectory {
 
     /// Whether staff changed the owner's number, or that of the co-owner whose phone they used,
     /// shortly before the petition began.
-    pub(super) fn has_changed_number(&self, ctx: &mut Context<'_>, owner: &Owner) -> Result<bool> {
+    pub(super) fn has_changed_phone_number(
+        &self,
+        ctx: &mut Context<'_>,
+        owner: &Owner,
+    ) -> Result<bool> {
         for holder in std::iter::once(&owner.holder).chain(&owner.phone_lender) {
             if self
                 .open_part(ctx, holder)?

@@ -1,6 +1,8 @@
-//! Limits what an initiator can learn about the roll. Any owner can start a petition and enter any
-//! neighbour, so they see only the flat and name as entered. Areas are hidden, including the
-//! running total, whose changes would reveal each signer's area.
+//! Limits what a petition's initiator can learn about the roll.
+//!
+//! Any owner can start a petition and enter a signature for any neighbour, so the initiator sees
+//! only the flat and name that were typed. Areas are hidden. So is the running total, because its
+//! changes would reveal each signer's area.
 
 use yepiao_assembly::list::LineMark;
 use yepiao_election::time::DAY_MS;
@@ -20,19 +22,20 @@ pub fn is_roll_withheld(petition: &Petition) -> bool {
     petition.has_roll() && !petition.is_handed_in_with_support()
 }
 
-/// Whether a signature can be redacted to the entered details. This excludes the initiator's own
-/// first signature, and those from older releases, which did not store the details and have already
-/// shown the roll data.
-pub(super) const fn has_typed_form(line: &RankedLine) -> bool {
+/// Whether a signature can be redacted to show only the details that were typed.
+///
+/// This is false for the initiator's own first signature. It is also false for signatures from
+/// older releases, which did not store those details and already showed the roll data.
+pub(super) const fn has_entered_details(line: &RankedLine) -> bool {
     line.content.petition_note.is_some() && line.row.number > 1
 }
 
 /// Replaces a signature's roll data with the entered details and a zero area. Returns whether it
 /// was redacted.
 fn redact_roll_data(line: &mut RankedLine) -> bool {
-    let has_typed_form = has_typed_form(line);
+    let has_entered_details = has_entered_details(line);
     let content = &mut line.content;
-    let Some(note) = content.petition_note.as_mut().filter(|_| has_typed_form) else {
+    let Some(note) = content.petition_note.as_mut().filter(|_| has_entered_details) else {
         return false;
     };
 

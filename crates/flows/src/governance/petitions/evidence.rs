@@ -7,9 +7,10 @@ use crate::governance::lists::evidence::pack_full_form;
 use crate::governance::petitions::{Petition, disclosure, signatures};
 use crate::{Context, Refusal, Result};
 
-/// How many removed signers are accepted as honest mistakes. The file contains roll data for
-/// everybody with a line, so an initiator could otherwise obtain it by entering all neighbours and
-/// removing them again.
+/// How many removed signatures are accepted as honest mistakes.
+///
+/// The evidence file includes roll data for removed signers. Without a limit, an initiator could
+/// obtain that data by entering a signature for every neighbour and then removing it.
 const MAX_REMOVED_SIGNERS: usize = 10;
 
 /// Whether the initiator may download the file. It must reveal little more roll data than the
@@ -22,7 +23,7 @@ pub fn is_open_to_initiator(ctx: &mut Context<'_>, petition: &Petition) -> Resul
         return Ok(false);
     }
 
-    let latest_lines = signatures::list_latest_lines(ctx, petition)?;
+    let latest_lines = signatures::list_latest_responses(ctx, petition)?;
     let removals = latest_lines
         .iter()
         .filter(|line| !signatures::is_signature(line) && line.content.way != Way::Phone);

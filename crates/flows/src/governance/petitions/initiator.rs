@@ -58,7 +58,7 @@ impl Initiator {
 
     /// Returns the earliest issue time of tokens that are still valid, or `None` if there is no
     /// petition.
-    pub(super) fn find_passes_from(
+    pub(super) fn find_token_cutoff(
         &self,
         ctx: &mut Context<'_>,
         community: &str,
@@ -135,7 +135,7 @@ impl PetitionAccess {
             Claims::Undated(phone_digest) => (Initiator(phone_digest), 0),
         };
 
-        if initiator.find_passes_from(ctx, community)?.is_some_and(|from| issued_at < from) {
+        if initiator.find_token_cutoff(ctx, community)?.is_some_and(|from| issued_at < from) {
             return Err(Refusal::OwnerPassEnded.into());
         }
 
@@ -368,7 +368,7 @@ fn build_declared_electorate(ctx: &mut Context<'_>, petition: &Petition) -> Resu
         .iter()
         .map(signatures::to_voter)
         .collect();
-    let lines = signatures::list_latest_lines(ctx, petition)?;
+    let lines = signatures::list_latest_responses(ctx, petition)?;
     let withdrawals = lines.iter().filter(|line| !signatures::is_signature(line));
     voters.extend(
         withdrawals.map(|line| ListVoter { units: Vec::new(), ..signatures::to_voter(line) }),

@@ -33,9 +33,11 @@ const MAX_TEXT_LEN: usize = 1_000;
 /// Maximum number of stored petitions for one phone number. Those that have expired, or were
 /// submitted with support, do not count.
 const MAX_PETITIONS_PER_INITIATOR: usize = 5;
-/// Once a community without a roll has this many petitions that are not submitted, it refuses new
-/// ones from IP addresses that have opened many. With a roll there is no such limit, because the
-/// committee could fill it, or learn of a petition from it.
+/// Once a community without a roll has this many unsubmitted petitions, new ones are refused from
+/// IP addresses that have already started many.
+///
+/// Communities with a roll have no such limit, because the committee could exhaust it or use it to
+/// detect a petition.
 const MAX_PENDING_PER_COMMUNITY: i64 = 20;
 /// The allowed range for the declared number of owners in a community without a roll.
 const DECLARED_OWNERS_RANGE: std::ops::RangeInclusive<u64> = 10..=100_000;
@@ -159,7 +161,7 @@ pub fn open_petition(
     let sealed_directory = directory.as_ref().map(|directory| directory.seal(ctx)).transpose()?;
 
     // Erasure also removes the record of a sign-out, so a first petition rejects all older tokens.
-    let passes_from = initiator.find_passes_from(ctx, community)?.unwrap_or(ctx.now);
+    let passes_from = initiator.find_token_cutoff(ctx, community)?.unwrap_or(ctx.now);
     let row = PetitionRow {
         id,
         community_id,
@@ -194,7 +196,7 @@ pub fn open_petition(
     let note = match directory.zip(applicant.owner.as_ref()) {
         Some((directory, owner)) => Some(signatures::build_note(
             &applicant.identity,
-            directory.has_changed_number(ctx, owner)?,
+            directory.has_changed_phone_number(ctx, owner)?,
         )),
         None => None,
     };

@@ -52,11 +52,15 @@ pub fn is_entered_again(line: &RankedLine) -> bool {
 /// petition, so no roll is needed.
 fn list_lines(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<RankedLine>> {
     petition.check_not_erased()?;
-    lines::load_ranked_lines(ctx, &petition.list, &Electorate::new(None, Vec::new(), Weight::ZERO))
+    lines::load_ranked_responses(
+        ctx,
+        &petition.list,
+        &Electorate::new(None, Vec::new(), Weight::ZERO),
+    )
 }
 
 /// The latest signature or withdrawal of each signer, in order of arrival.
-pub(super) fn list_latest_lines(
+pub(super) fn list_latest_responses(
     ctx: &mut Context<'_>,
     petition: &Petition,
 ) -> Result<Vec<RankedLine>> {
@@ -66,21 +70,21 @@ pub(super) fn list_latest_lines(
 }
 
 /// One signer's signatures and withdrawals, in order of arrival.
-fn list_own_lines(
+fn list_own_responses(
     ctx: &mut Context<'_>,
     petition: &Petition,
     key: &str,
 ) -> Result<Vec<RankedLine>> {
     petition.check_not_erased()?;
-    lines::load_lines_of_key(ctx, &petition.list, key)
+    lines::load_responses_by_key(ctx, &petition.list, key)
 }
 
-pub(super) fn find_latest_line(
+pub(super) fn find_latest_response(
     ctx: &mut Context<'_>,
     petition: &Petition,
     key: &str,
 ) -> Result<Option<RankedLine>> {
-    Ok(list_own_lines(ctx, petition, key)?.pop())
+    Ok(list_own_responses(ctx, petition, key)?.pop())
 }
 
 /// The valid signature with this id.
@@ -96,7 +100,7 @@ pub(super) fn find_valid_signature(
     }
 
     let Some(row) = named_list::find_line(ctx.conn, &petition.row.id, id)? else { return Ok(None) };
-    Ok(find_latest_line(ctx, petition, &row.voter)?
+    Ok(find_latest_response(ctx, petition, &row.voter)?
         .filter(|line| line.row.id == id && is_signature(line)))
 }
 
@@ -130,7 +134,7 @@ fn list_signatures_with_flats(
     ctx: &mut Context<'_>,
     petition: &Petition,
 ) -> Result<(Vec<RankedLine>, CountedFlats)> {
-    let mut lines = list_latest_lines(ctx, petition)?;
+    let mut lines = list_latest_responses(ctx, petition)?;
     let mut spellings = HashSet::new();
     let mut flats = CountedFlats::default();
     lines.retain(|line| is_signature(line) && spellings.insert(line.content.units.clone()));
@@ -149,7 +153,7 @@ pub fn list_doubtful_withdrawals(
     ctx: &mut Context<'_>,
     petition: &Petition,
 ) -> Result<Vec<RankedLine>> {
-    let mut lines = list_latest_lines(ctx, petition)?;
+    let mut lines = list_latest_responses(ctx, petition)?;
     lines.retain(|line| !is_signature(line) && is_from_changed_number(line));
     Ok(lines)
 }
@@ -190,7 +194,7 @@ pub(super) fn add_signature(
     evidence: Evidence,
     mut note: Option<PetitionNote>,
 ) -> Result<bool> {
-    let earlier_lines = list_own_lines(ctx, petition, &voter.key)?;
+    let earlier_lines = list_own_responses(ctx, petition, &voter.key)?;
     if earlier_lines.last().is_some_and(is_signature) {
         return Ok(false);
     }
@@ -218,7 +222,7 @@ pub(super) fn add_signature(
         return Err(Refusal::PetitionFull.into());
     }
 
-    append_line(ctx, petition, voter, way, Response::default(), evidence, note)?;
+    append_response(ctx, petition, voter, way, Response::default(), evidence, note)?;
     Ok(true)
 }
 
@@ -237,10 +241,10 @@ pub(super) fn withdraw_signature(
     }
 
     let statement = Response { is_withdrawal: true, ..Response::default() };
-    append_line(ctx, petition, &to_voter(signature), way, statement, Evidence::default(), note)
+    append_response(ctx, petition, &to_voter(signature), way, statement, Evidence::default(), note)
 }
 
-fn append_line(
+fn append_response(
     ctx: &mut Context<'_>,
     petition: &Petition,
     voter: &ListVoter,
@@ -267,8 +271,8 @@ fn append_line(
 
     // Without a roll, whether a signature counts depends on who else has claimed the flat.
     let tally = petition.has_roll().then(|| SignatureTally::load(ctx, petition)).transpose()?;
-    lines::append_line(ctx, &petition.list, voter, new_line)?;
+    lines::append_response(ctx, &petition.list, voter, new_line)?;
     let Some(tally) = tally else { return Ok(()) };
-    let own_lines = list_own_lines(ctx, petition, &voter.key)?;
-    tally.save_with_line(ctx, petition, &own_lines)
+    let own_lines = list_own_responses(ctx, petition, &voter.key)?;
+    tally.save_with_response(ctx, petition, &own_lines)
 }

@@ -139,7 +139,10 @@ pub fn issue_pass(
         let key = electorate.find_owner(&owner).ok_or(Refusal::NotOnList)?.1.key.clone();
         Signer::OnRoll {
             key,
-            note: signatures::build_note(&identity, directory.has_changed_number(ctx, &owner)?),
+            note: signatures::build_note(
+                &identity,
+                directory.has_changed_phone_number(ctx, &owner)?,
+            ),
         }
     } else {
         let phone = claimant.parse_declared_phone()?;
@@ -162,13 +165,13 @@ pub fn authenticate_signer(ctx: &Context<'_>, petition: &Petition, pass: &str) -
 }
 
 /// The signer's latest signature or withdrawal, whoever entered it.
-pub fn find_own_line(
+pub fn find_own_response(
     ctx: &mut Context<'_>,
     petition: &Petition,
     signer: &Signer,
 ) -> Result<Option<RankedLine>> {
     let key = signer.key(ctx, petition);
-    signatures::find_latest_line(ctx, petition, &key)
+    signatures::find_latest_response(ctx, petition, &key)
 }
 
 pub fn sign_petition(
@@ -201,7 +204,7 @@ pub fn sign_petition(
         signer.note(),
     )?;
     if !is_new
-        && find_own_line(ctx, petition, signer)?
+        && find_own_response(ctx, petition, signer)?
             .is_some_and(|line| signer.has_signed_for_other_flat(&line))
     {
         return Err(Refusal::PhoneHasSigned.into());
@@ -216,7 +219,7 @@ pub fn withdraw_signature(
     signer: &Signer,
 ) -> Result<()> {
     petition.lock_if_open(ctx)?;
-    match find_own_line(ctx, petition, signer)?.filter(signatures::is_signature) {
+    match find_own_response(ctx, petition, signer)?.filter(signatures::is_signature) {
         Some(signature) => {
             signatures::withdraw_signature(ctx, petition, &signature, Way::Phone, signer.note())
         }

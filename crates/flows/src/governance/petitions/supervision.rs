@@ -36,7 +36,7 @@ pub fn may_read_names(access: &CommunityAccess) -> bool {
 pub fn has_supervisor(ctx: &mut Context<'_>, petition: &Petition) -> Result<bool> {
     let community = &petition.list.row.community_id;
     Ok(membership::count(ctx.conn, community, Role::Supervisor)? > 0
-        || offices::has_staff_above(ctx, community)?)
+        || offices::has_supervising_staff(ctx, community)?)
 }
 
 /// The petitions that the caller may see, newest first.

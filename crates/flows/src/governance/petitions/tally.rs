@@ -49,14 +49,14 @@ impl SignatureTally {
             area: change(sum.area, signature.content.area),
         };
         self.signed = apply(self.signed);
-        if disclosure::has_typed_form(signature) {
+        if disclosure::has_entered_details(signature) {
             self.known_by_roll = apply(self.known_by_roll);
         }
     }
 
     /// Updates the totals for a new response, which must be the last in `own_lines`. The petition
     /// must be locked.
-    pub(super) fn save_with_line(
+    pub(super) fn save_with_response(
         mut self,
         ctx: &mut Context<'_>,
         petition: &Petition,

@@ -1,6 +1,7 @@
-//! Attachments that were taken down. They remain stored, but only users who may read the archived
-//! copy can download them. A file that several texts share stays public through those that were not
-//! taken down.
+//! Attachments that were taken down.
+//!
+//! They remain stored, but only users who may read the archived copy can download them. A file
+//! stays public if it is also attached to content that was not taken down.
 
 use std::collections::HashSet;
 
@@ -17,12 +18,12 @@ use crate::{Context, Error, Result};
 
 /// Returns the digests of all attachments referenced by board entries, polls and lists, except the
 /// polls and lists in `erased_ids`.
-pub(crate) fn list_named(
+pub(crate) fn list_referenced_files(
     ctx: &mut Context<'_>,
     community: &str,
     erased_ids: &HashSet<String>,
 ) -> Result<HashSet<String>> {
-    let mut digests = board::list_annex_digests(ctx, community)?;
+    let mut digests = board::list_attachment_digests(ctx, community)?;
     for row in poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)? {
         if !erased_ids.contains(&row.id) {
             digests.extend(
@@ -32,7 +33,7 @@ pub(crate) fn list_named(
             );
         }
     }
-    digests.extend(lists::list_annex_digests(ctx, community, erased_ids)?);
+    digests.extend(lists::list_attachment_digests(ctx, community, erased_ids)?);
     Ok(digests)
 }
 
@@ -46,13 +47,13 @@ pub(crate) fn list_retained_digests(
 }
 
 /// Returns those of the removed attachments that are still referenced elsewhere.
-pub fn list_still_named(
+pub fn list_still_referenced(
     ctx: &mut Context<'_>,
     community: &str,
     mut annexes: Vec<Annex>,
 ) -> Result<Vec<Annex>> {
     if !annexes.is_empty() {
-        let referenced = list_named(ctx, community, &HashSet::new())?;
+        let referenced = list_referenced_files(ctx, community, &HashSet::new())?;
         annexes.retain(|annex| referenced.contains(&annex.sha256.to_string()));
     }
     Ok(annexes)
@@ -67,7 +68,7 @@ pub fn check_not_withheld(ctx: &mut Context<'_>, file: &File) -> Result<()> {
             && row.files.split_whitespace().any(|digest| digest == file.digest)
     });
     if is_taken_down
-        && !list_named(ctx, &file.community_id, &HashSet::new())?.contains(&file.digest)
+        && !list_referenced_files(ctx, &file.community_id, &HashSet::new())?.contains(&file.digest)
     {
         return Err(Error::NotFound);
     }

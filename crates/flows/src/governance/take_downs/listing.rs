@@ -43,7 +43,7 @@ pub fn list_page(
         let undoers = if active.iter().any(is_newer) {
             Vec::new()
         } else {
-            undo::list_undoers(&row, ctx.now)
+            undo::list_who_may_undo(&row, ctx.now)
         };
         let name = names.get(&row.subject_id).cloned().unwrap_or_default();
         (Mark { last_undoing: row.undone_at.zip(row.undone_by), undoers, row }, name)

@@ -235,7 +235,10 @@ pub fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64
             .map(|mark| mark.row)
             .filter(|earlier| earlier.undone_at.is_none() && row.undone_at.is_some());
         let row = active.unwrap_or(row);
-        marks.insert(part, Mark { undoers: undo::list_undoers(&row, ctx.now), row, last_undoing });
+        marks.insert(
+            part,
+            Mark { undoers: undo::list_who_may_undo(&row, ctx.now), row, last_undoing },
+        );
     }
 
     Ok(marks)

@@ -53,7 +53,7 @@ fn is_reversible(row: &TakeDownRow) -> bool {
 }
 
 /// Lists the roles that can undo a take-down now, assuming that it is the latest one in effect.
-pub(super) fn list_undoers(row: &TakeDownRow, now: Millis) -> Vec<Enterer> {
+pub(super) fn list_who_may_undo(row: &TakeDownRow, now: Millis) -> Vec<Enterer> {
     let is_possible = row.undone_at.is_none() && row.erase_at.is_some() && is_reversible(row);
     let roles = [Enterer::Chair, Enterer::Member, Enterer::Supervisor, Enterer::Operator];
     roles.into_iter().filter(|role| is_possible && may_undo(*role, row, now)).collect()

@@ -15,7 +15,7 @@ use crate::accounts::committee::{
 };
 use crate::base::fields;
 use crate::base::fields::MAX_NAME_LEN;
-use crate::governance::terms::events::{build_typed_event, convert_fault};
+use crate::governance::terms::events::{build_manual_event, convert_fault};
 use crate::governance::terms::proposals::{Submission, submit};
 use crate::governance::terms::{Announcement, post_announcement, sales};
 use crate::owners::claims;
@@ -45,8 +45,10 @@ pub struct NewTerm {
 
 fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result<()> {
     if add_years(today, 1).is_none_or(|limit| starts_on > limit) {
-        let messages =
-            ["任期的第一天太远了，请核对年份", "The term starts too far in the future. Check the year"];
+        let messages = [
+            "任期的第一天太远了，请核对年份",
+            "The term starts too far in the future. Check the year",
+        ];
         return Err(Error::field("/starts_on", "future", messages));
     }
 
@@ -428,6 +430,6 @@ pub fn add_member(
     let mut member =
         build_member(ctx, access.community(), "", new_member, &stored_term.term.members)?;
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut member))?;
-    let event = build_typed_event(ctx, stored_term, EventKind::Elected, &member.id, day)?;
+    let event = build_manual_event(ctx, stored_term, EventKind::Elected, &member.id, day)?;
     submit(ctx, access, stored_term, Change::NewMember(Box::new(member), event))
 }

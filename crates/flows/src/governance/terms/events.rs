@@ -88,7 +88,7 @@ pub(super) fn apply_event(
 }
 
 /// Builds a manually entered event. `day` defaults to today.
-pub(super) fn build_typed_event(
+pub(super) fn build_manual_event(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
     kind: EventKind,
@@ -121,11 +121,11 @@ pub fn record_event(
     member: &str,
     day: Option<Date>,
 ) -> Result<Submission> {
-    let event = build_typed_event(ctx, stored_term, kind, member, day)?;
+    let event = build_manual_event(ctx, stored_term, kind, member, day)?;
     submit(ctx, access, stored_term, Change::Event(event))
 }
 
-pub(super) fn apply_typed_event(
+pub(super) fn apply_manual_event(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     by: &str,

@@ -191,8 +191,10 @@ fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<N
     recalls.into_iter().map(to_item).collect()
 }
 
-/// Builds the election of the next committee. It keeps the current number of seats, made odd and
-/// limited to the rules' range, because a manually entered committee may not follow the rules.
+/// Builds the election of the next committee.
+///
+/// The number of seats is based on the current committee. It is adjusted to an odd number within
+/// the allowed range, because a manually entered committee may not follow the rules.
 fn build_next_committee_election(stored_term: &StoredTerm, rules: &RuleSet) -> NewItem {
     let bounds = rules.rules().seats.value;
     let seats = stored_term.term.seats | 1;

@@ -243,10 +243,10 @@ fn apply(
         }
         Change::Settings(settings) => entry::apply_settings(ctx, stored_term, by, &settings),
         Change::Details(details) => entry::apply_details(ctx, stored_term, by, details),
-        Change::Event(event) => events::apply_typed_event(ctx, stored_term, by, &event),
+        Change::Event(event) => events::apply_manual_event(ctx, stored_term, by, &event),
         Change::NewMember(member, event) => {
             stored_term.term.members.push(*member);
-            events::apply_typed_event(ctx, stored_term, by, &event)
+            events::apply_manual_event(ctx, stored_term, by, &event)
         }
         Change::Undo(event) => events::apply_withdrawal(ctx, stored_term, by, &event),
         Change::InForce => {

@@ -156,7 +156,7 @@ fn a_code_is_bound_to_its_community_purpose_subject_and_challenge() {
 }
 
 #[test]
-fn a_code_is_bound_to_the_number_it_was_sent_to() {
+fn a_code_is_bound_to_the_phone_number_it_was_sent_to() {
     let mut fixture = Fixture::new();
     let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);

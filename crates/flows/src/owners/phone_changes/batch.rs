@@ -127,9 +127,9 @@ impl<'c> Batch<'c> {
         let differs = |other: &Record| other.phones.sms_number() != phones.sms_number();
         let is_changed = earlier.iter().any(differs);
 
-        // History is inherited, so that changing a holder's key cannot hide a number change. An
-        // existing owner who acquires another flat does not inherit its numbers, because that would
-        // flag the responses for their other flats.
+        // A new holder key inherits the phone history, so that changing the key cannot hide a
+        // change of phone number. An existing owner who acquires another flat does not inherit that
+        // flat's phone numbers, because the responses for their other flats would then be flagged.
         let inherits_history =
             |arrival: &Arrival| update.is_newcomer || matches!(arrival, Arrival::Continues(_));
         for (index, other) in earlier.iter().enumerate() {

@@ -74,7 +74,7 @@ impl History {
     }
 
     /// Whether a number other than the one with this digest was in use at the time `at`.
-    pub(super) fn had_other_number(&self, at: Millis, number: Option<&str>) -> bool {
+    pub(super) fn had_other_phone_number(&self, at: Millis, number: Option<&str>) -> bool {
         let covers =
             |period: &&Period| period.from.is_none_or(|from| from < at) && at <= period.until;
         self.0.iter().filter(covers).any(|period| period.number.as_deref() != number)
@@ -91,7 +91,7 @@ mod tests {
         history.add(None, 10, Some("own".into()));
         history.add(Some(10), 20, Some("other".into()));
         assert_eq!(
-            [5, 10, 11, 20, 21].map(|at| history.had_other_number(at, Some("own"))),
+            [5, 10, 11, 20, 21].map(|at| history.had_other_phone_number(at, Some("own"))),
             [false, false, true, true, false]
         );
     }
@@ -103,6 +103,6 @@ mod tests {
         for at in 10..100 {
             history.add(Some(at), at + 1, Some("other".into()));
         }
-        assert!(history.0.len() <= MAX_PERIODS && history.had_other_number(5, Some("other")));
+        assert!(history.0.len() <= MAX_PERIODS && history.had_other_phone_number(5, Some("other")));
     }
 }

@@ -189,7 +189,7 @@ pub(crate) fn differs_from_number_at(
 ) -> Result<bool> {
     let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else { return Ok(false) };
     let number = history::digest_number(ctx, community, Phones::open(ctx, &contact)?.sms_number());
-    Ok(History::read(&contact)?.had_other_number(at, number.as_deref()))
+    Ok(History::read(&contact)?.had_other_phone_number(at, number.as_deref()))
 }
 
 /// Returns a counter that increases with every change of the holder's number, even if the change is

@@ -345,7 +345,7 @@ impl PreparedVersion {
             return Err(StoreError::Busy.into());
         }
 
-        roll_unit::keep_buildings(ctx.conn, &self.row.community_id, self.row.number)?;
+        roll_unit::cache_building_counts(ctx.conn, &self.row.community_id, self.row.number)?;
         reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by)?;
         Ok(Version { made_at, complete: true, ..self.row.clone() })
     }

@@ -27,7 +27,7 @@ pub(super) fn predict(
     let community = base.community_id.as_str();
     let roll = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let holder_keys = compute_holder_keys(ctx, community, &roll);
-    let lapsing_lines = reactions::count_lapsing_lines(ctx, community, &roll, &holder_keys)?;
+    let lapsing_lines = reactions::count_lapsing_responses(ctx, community, &roll, &holder_keys)?;
     drop(roll);
 
     let updates = compare_units(ctx, community, Some(base), units, phones)?.phones;

@@ -338,7 +338,7 @@ pub fn index_next_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
         sort_keys.last().filter(|_| i64::try_from(sort_keys.len()) == Ok(ADDRESSES_PER_BATCH));
     if last_place.is_none() {
         let number = roll::latest_version_number(ctx.conn, community)?;
-        roll_unit::keep_buildings(ctx.conn, community, number)?;
+        roll_unit::cache_building_counts(ctx.conn, community, number)?;
     }
     Ok(roll_lookup::save_unindexed_place(ctx.conn, community, last_place.map(String::as_str))?)
 }

@@ -28,7 +28,7 @@ pub(super) fn list(
     }
 
     // The order of these queries ensures that a file taken down between them is in one of the sets.
-    let named = files::list_named(ctx, community, erased_ids)?;
+    let named = files::list_referenced_files(ctx, community, erased_ids)?;
     let kept = files::list_retained_digests(ctx, community)?;
     unused_files.retain(|file| !named.contains(&file.digest) && !kept.contains(&file.digest));
     Ok(unused_files.into_iter().map(|file| file.id).collect())

@@ -50,7 +50,7 @@ pub(super) fn list_notices(
     since: Millis,
 ) -> Result<Vec<BoardNotice>> {
     let mut notices = Vec::new();
-    for (json, posted_at, news) in rows::list_typed_entries(ctx.conn, community, since)? {
+    for (json, posted_at, news) in rows::list_manual_entries(ctx.conn, community, since)? {
         let Content { number, title, text, .. } =
             column::from_json("board_entries.content", &json)?;
         let topic = match news {

@@ -16,7 +16,10 @@ const CHECK_FORMS: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["{} 份报名表等待核对本人", "Nomination forms to check in person: {}"],
-        hint: ["请本人带身份证和报名回执来", "Ask each applicant to bring their ID card and receipt"],
+        hint: [
+            "请本人带身份证和报名回执来",
+            "Ask each applicant to bring their ID card and receipt",
+        ],
         button: ["去审查", "Review"],
         screen: Screen::Poll("nominations"),
     },

@@ -139,7 +139,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "请业主表决续聘或另选物业",
                 "Hold a vote on keeping or replacing the property company",
             ],
-            hint: ["续聘、另选都要由业主决定", "The owners must vote even if the company is to stay"],
+            hint: [
+                "续聘、另选都要由业主决定",
+                "The owners must vote even if the company is to stay",
+            ],
             button: ["发起表决", "Start"],
             screen: Screen::Estate("polls/new"),
         },
@@ -232,7 +235,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::PostSettlement => Wording {
             title: ["完工以后，公布维修资金的结算", "Post the final cost once the work is done"],
-            hint: ["实际花了多少，各户分摊多少", "Include the total and each flat's share of the cost"],
+            hint: [
+                "实际花了多少，各户分摊多少",
+                "Include the total and each flat's share of the cost",
+            ],
             button: ["去公布", "Post"],
             screen: Screen::Estate("board/new?kind=fund"),
         },

@@ -114,7 +114,7 @@ fn build_backlog_task(
             )?
             .is_empty()
             {
-                task = await_invited(task);
+                task = to_invitation_reminder(task);
             }
         }
         (BacklogKind::Restored, Some((at, day))) => {
@@ -150,7 +150,7 @@ fn build_backlog_task(
 }
 
 /// Turns an invitation task into an optional reminder once the invitation has been sent.
-pub(super) fn await_invited(task: Task) -> Task {
+pub(super) fn to_invitation_reminder(task: Task) -> Task {
     Task {
         title: ["邀请已经发出，对方还没有加入", "The invitation has not been used yet"]
             .map(str::to_owned),

@@ -87,7 +87,7 @@ pub(super) fn list_tasks_after_deadline(
     community: &Community,
 ) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
-    for row in rows::list_lists_past_deadline(
+    for row in rows::list_consultations_past_deadline(
         ctx.conn,
         &community.id,
         ctx.now,

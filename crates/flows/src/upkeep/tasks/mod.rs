@@ -148,7 +148,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     };
     tasks.extend(estate::list_community_tasks(ctx, access, &backlogs, cancelled.last())?);
 
-    let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
+    let lists = running::list_open_consultations(ctx, access, &backlogs.community)?;
     if sees_all_tasks {
         let mut list_tasks = lists::list_tasks_after_deadline(ctx, &backlogs.community)?;
         list_tasks.extend(lists.iter().filter_map(|list| lists::find_reminder(list, today)));

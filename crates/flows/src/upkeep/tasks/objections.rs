@@ -26,17 +26,22 @@ const fn describe_blocked_step(phase: Phase) -> Option<Text> {
             "Voting and counting can continue, but answer the objections before you publish the \
              result",
         ],
-        Phase::Counted => ["答复完，再公布结果", "Answer the objections before you publish the result"],
-        Phase::Published => {
-            ["答复完，结果才能生效", "The result cannot become final until the objections are answered"]
+        Phase::Counted => {
+            ["答复完，再公布结果", "Answer the objections before you publish the result"]
         }
+        Phase::Published => [
+            "答复完，结果才能生效",
+            "The result cannot become final until the objections are answered",
+        ],
         Phase::Draft | Phase::Final | Phase::Filed | Phase::Cancelled => return None,
     })
 }
 
-/// No rule sets a deadline for answers, so the task is due on the last day on which it delays
-/// nothing. After the display period it has no deadline, because an objection may have arrived
-/// since that day.
+/// No rule sets a deadline for answering objections, so the task is due on the last day that avoids
+/// delaying the poll.
+///
+/// After the display period, the task has no deadline, because an objection may have arrived after
+/// that day.
 pub(super) fn set_objection_deadline(
     task: Task,
     poll: &Poll,

@@ -62,7 +62,7 @@ pub(super) fn find_sealing_task(
 
 /// The deadline for entering envelopes is not used as a due date. Staff should not wait for it,
 /// because the count is blocked in the meantime.
-pub(super) fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
+pub(super) fn warn_about_unrecorded_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
     if let Ok([zh, en]) = describe_deadline(&poll.rules.rules().calendar.value, until) {
         task.details.push([
             format!("票箱里还有信封没登记的，请现在就登记；到 {zh} 还没有登记的，不再计入。"),

@@ -376,9 +376,11 @@ fn list_backlog_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
 
         let waits_since = backlog.oldest_at.map(|at| polls::local_day(poll, at)).transpose()?;
         let task = match backlog.due {
-            Some(until) => {
-                papers::warn_of_envelopes(road::set_count_wait(task, poll)?, poll, until)
-            }
+            Some(until) => papers::warn_about_unrecorded_envelopes(
+                road::set_count_wait(task, poll)?,
+                poll,
+                until,
+            ),
             None if backlog.kind == BacklogKind::VoterRequests => {
                 let due = backlog
                     .oldest_at

@@ -19,7 +19,7 @@ use crate::accounts::roles::Role;
 use crate::governance::duties::OpenDuty;
 use crate::owners::rolls::{self, overlaps};
 use crate::upkeep::tasks::backlogs::BacklogKind;
-use crate::upkeep::tasks::papers::warn_of_envelopes;
+use crate::upkeep::tasks::papers::warn_about_unrecorded_envelopes;
 use crate::upkeep::tasks::polls::{
     PollFacts, find_duty, find_preparation_deadline, find_question_task, find_readiness_day,
     mark_urgent_during_voting,
@@ -136,9 +136,11 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
     let now = ctx.now;
     let has_candidates = poll.phase() == Phase::CandidatesPublished;
     if has_candidates && nominations::differs_from_published(ctx, poll)? {
-        let hint =
-            ["名单公布以后有了变化，要重新公布", "The candidate list has changed since it was published"]
-                .map(str::to_owned);
+        let hint = [
+            "名单公布以后有了变化，要重新公布",
+            "The candidate list has changed since it was published",
+        ]
+        .map(str::to_owned);
         // The published list is wrong, so only the remaining reviews take priority over this task.
         let stakes =
             if facts.has_backlog(BacklogKind::Nominations) { Stakes::High } else { Stakes::Vote };
@@ -237,9 +239,11 @@ pub(super) fn find_preparation_task(
     Ok(Some(task))
 }
 
-/// Warns about a late notice. The decision becomes a task only once everything is locked, but staff
-/// need to know earlier. Returns `None` once the notice period is over, because it no longer delays
-/// anything.
+/// Warns that the meeting notice was posted late.
+///
+/// The task to decide when voting starts appears only after the setup is locked, but staff need to
+/// know earlier. Returns `None` once the notice period is over, because voting is no longer
+/// delayed.
 pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
     let Some(late) = poll.find_late_notice(now).filter(|late| !late.is_over) else {
         return Ok(None);
@@ -402,7 +406,7 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
 
     let mut task = match timeline::load_phase_progress(ctx, facts.poll)? {
         Some(PhaseProgress::Counting { entries_until: Some(until), .. }) => {
-            warn_of_envelopes(words::CALL_TELLERS.build(), facts.poll, until)
+            warn_about_unrecorded_envelopes(words::CALL_TELLERS.build(), facts.poll, until)
         }
         Some(PhaseProgress::Counting { papers_pending: true, .. }) => words::CALL_TELLERS.build(),
         Some(PhaseProgress::Counting { submitted_count, required_trustee_count, .. })

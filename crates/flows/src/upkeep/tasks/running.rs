@@ -300,7 +300,7 @@ pub(super) fn list_coming_meetings(
 }
 
 /// The staff's lists that are announced or accepting responses, earliest deadline first.
-pub(super) fn list_running_lists(
+pub(super) fn list_open_consultations(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     community: &Community,
@@ -311,7 +311,7 @@ pub(super) fn list_running_lists(
 
     let today = communities::local_date(community, ctx.now)?;
     let mut lists = Vec::new();
-    for row in task::list_running_lists(ctx.conn, &community.id, ctx.now)? {
+    for row in task::list_open_consultations(ctx.conn, &community.id, ctx.now)? {
         let Some((opens_at, closes_at)) = row.opens_at.zip(row.closes_at) else { continue };
         let last_day = communities::local_date(community, closes_at.saturating_sub(1))?;
         let note = if ctx.now < opens_at {

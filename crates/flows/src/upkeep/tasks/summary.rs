@@ -65,7 +65,7 @@ pub(crate) fn summarize_tasks(
     let chair_task = describe_backlog(BacklogKind::ChairMissing, 1);
     tasks.extend(match facts.chair {
         ChairState::Missing => chair_task,
-        ChairState::Invited => chair_task.map(estate::await_invited),
+        ChairState::Invited => chair_task.map(estate::to_invitation_reminder),
         ChairState::Joined => {
             describe_backlog(BacklogKind::RollMissing, 1).filter(|_| !facts.has_roll)
         }

@@ -230,7 +230,7 @@ impl Task {
     }
 
     /// Whether the task is carried out elsewhere and can only be marked as done here.
-    pub fn is_only_ticked(&self) -> bool {
+    pub fn is_completed_manually(&self) -> bool {
         self.tickable_duty.is_some_and(duty_words::is_done_elsewhere)
     }
 

@@ -142,7 +142,9 @@ pub(super) fn add_key_task(
         return Ok(());
     }
     let account = &facts.counted.access.caller().account;
-    let Some(trustee_number) = team::find_trustee_place(ctx, poll, account)? else { return Ok(()) };
+    let Some(trustee_number) = team::find_trustee_position(ctx, poll, account)? else {
+        return Ok(());
+    };
 
     let ceremony = trustee::find_ceremony(ctx.conn, &poll.row.id)?;
     if ceremony.is_some_and(|ceremony| ceremony.list.is_none()) {

@@ -17,7 +17,10 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["邀请主任{}加入工作台", "Invite the committee chair, {}"],
-        hint: ["主任设好账号才能交接", "The committee chair needs an account before you can hand over"],
+        hint: [
+            "主任设好账号才能交接",
+            "The committee chair needs an account before you can hand over",
+        ],
         button: ["邀请主任", "Invite"],
         screen: Screen::Estate("term"),
     },

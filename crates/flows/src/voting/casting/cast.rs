@@ -79,7 +79,7 @@ pub fn commit_batches(
             .iter()
             .map(|poll| log::Writer::lock(ctx, poll).map(Some))
             .collect::<Result<_>>()?,
-        Locking::Skip => log::Writer::lock_free(ctx, &polls)?,
+        Locking::Skip => log::Writer::lock_available(ctx, &polls)?,
     };
 
     let are_locked: Vec<bool> = writers.iter().map(Option::is_some).collect();

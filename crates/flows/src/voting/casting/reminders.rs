@@ -129,7 +129,7 @@ pub fn remind_stair(
 
     let id = &poll.row.id;
     let now = ctx.now;
-    let mut voters = voter::list_by_stair(ctx.conn, id, &building, &stair)?;
+    let mut voters = voter::list_by_stairwell(ctx.conn, id, &building, &stair)?;
     if voters.is_empty() {
         return Err(Error::NotFound);
     }

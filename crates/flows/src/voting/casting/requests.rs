@@ -303,7 +303,7 @@ pub(crate) fn end(
 
 /// Closes a request that was fulfilled by a visit. The request stays open if the owner is away or
 /// if it was made after the visit.
-pub(crate) fn end_at_door(
+pub(crate) fn close_after_visit(
     ctx: &mut Context<'_>,
     poll: &str,
     number: i64,

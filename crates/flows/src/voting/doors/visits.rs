@@ -192,7 +192,7 @@ pub fn record(
     rows::add(ctx.conn, &row, photo.as_deref())?;
 
     if report.outcome == Outcome::RequestFulfilled {
-        requests::end_at_door(ctx, id, number, RequestKind::Paper, row.visited_at)?;
+        requests::close_after_visit(ctx, id, number, RequestKind::Paper, row.visited_at)?;
     }
     if report.outcome == Outcome::WantsReminder {
         reminders::schedule_reminder(ctx, poll, number)?.ok_or(Refusal::ReminderTooLate)?;

@@ -233,7 +233,7 @@ impl FilingHistory {
     ///
     /// The first submission meets the deadline, however long the office takes and whatever
     /// corrections it requests. Only a refusal makes a new filing necessary.
-    pub(crate) fn find_hand_in(&self, counted_at: Millis) -> Option<Millis> {
+    pub(crate) fn find_submission_time(&self, counted_at: Millis) -> Option<Millis> {
         let since_last_refusal = self
             .exchanges
             .iter()
@@ -252,10 +252,12 @@ pub(crate) fn load_histories(
     ctx: &mut Context<'_>,
     polls: &[&str],
 ) -> Result<HashMap<String, FilingHistory>> {
-    let memos = memos::read_of_polls::<OfficeExchange>(ctx, polls)?;
+    let memos = memos::read_for_polls::<OfficeExchange>(ctx, polls)?;
     let requests = memos.iter().filter(|(.., exchange)| exchange.event == OfficeEvent::Asked);
-    let uploaded =
-        documents::list_filled(ctx, requests.map(|(poll, id, _)| (poll.as_str(), id.as_str())))?;
+    let uploaded = documents::list_folders_with_files(
+        ctx,
+        requests.map(|(poll, id, _)| (poll.as_str(), id.as_str())),
+    )?;
     let uploaded: HashSet<String> = uploaded.into_iter().map(|(_, id)| id.to_owned()).collect();
 
     let mut histories = HashMap::new();
@@ -298,7 +300,7 @@ pub(crate) fn find_progress(
     let id = poll.row.id.as_str();
     let Some(counted_at) = find_counted_at(ctx, poll)? else { return Ok(None) };
     let history = load_histories(ctx, &[id])?.remove(id);
-    Ok(history.and_then(|history| Some((history.find_hand_in(counted_at)?, history.wait?))))
+    Ok(history.and_then(|history| Some((history.find_submission_time(counted_at)?, history.wait?))))
 }
 
 /// Records an exchange with the filing office. This is also allowed after filing, because the

@@ -146,7 +146,7 @@ pub fn adopt_database(
     if is_restored {
         let id = ctx.new_id();
         restoration::mark_restored(ctx.conn, &id, ctx.now, "recognised")?;
-        board_mark::date_all(ctx.conn, ctx.now)?;
+        board_mark::set_missing_times(ctx.conn, ctx.now)?;
     }
     for head in missing {
         record_lost_checkpoint(ctx, &head.poll, &head.checkpoint)?;

@@ -1,6 +1,6 @@
 //! The public log of each poll: appends entries and answers queries about them.
 //!
-//! Appending locks the log first ([`Writer::lock`] or [`Writer::lock_free`]), so that only one
+//! Appending locks the log first ([`Writer::lock`] or [`Writer::lock_available`]), so that only one
 //! instance writes at a time and leaves are in commit order. One transaction can append many
 //! entries. [`stage`](yepiao_election::log::stage) decides which entries are allowed, and an audit
 //! uses the same rules when it replays the log. This module only supplies the stored state.

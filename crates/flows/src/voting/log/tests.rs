@@ -88,7 +88,7 @@ impl Fixture {
         let casts: Vec<CheckedBallot<'_>> = ballots.iter().map(cast).collect();
 
         let mut ctx = self.context();
-        let writer = Writer::lock_free(&mut ctx, &[POLL])?.remove(0).ok_or(Error::NotFound)?;
+        let writer = Writer::lock_available(&mut ctx, &[POLL])?.remove(0).ok_or(Error::NotFound)?;
         let results = Writer::cast_all(&mut ctx, &mut [(writer, casts)])?.remove(0);
         Ok(results.into_iter().map(|leaf| leaf.map(|leaf| leaf.index)).collect())
     }
@@ -425,7 +425,7 @@ fn a_log_can_resume_without_a_checkpoint_and_a_late_checkpoint_reveals_the_loss(
 }
 
 #[test]
-fn a_late_report_does_not_overwrite_a_newer_head() {
+fn a_late_report_does_not_overwrite_a_newer_checkpoint() {
     let mut fixture = Fixture::new();
     let heads = continuity::WrittenHeads::default();
     let [first, second] = [0, 1].map(|voter| {

@@ -72,8 +72,11 @@ impl Writer {
 
     /// Locks these logs without waiting. Returns `None` for each log that does not exist or is
     /// locked by another transaction.
-    pub(crate) fn lock_free(ctx: &mut Context<'_>, polls: &[&str]) -> Result<Vec<Option<Self>>> {
-        let mut rows = log::lock_free(ctx.conn, polls)?;
+    pub(crate) fn lock_available(
+        ctx: &mut Context<'_>,
+        polls: &[&str],
+    ) -> Result<Vec<Option<Self>>> {
+        let mut rows = log::lock_available(ctx.conn, polls)?;
         if !rows.is_empty() {
             check_writable(ctx, polls)?;
         }

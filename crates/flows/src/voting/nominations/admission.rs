@@ -12,7 +12,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::owners::rolls;
 use crate::voting::nominations::duplicates::is_duplicate;
-use crate::voting::nominations::entry::lock_any;
+use crate::voting::nominations::entry::lock_nomination_or_form;
 use crate::voting::nominations::offices::{RollPerson, find_staff};
 use crate::voting::nominations::{
     Content, Row, StoredNomination, address_for_form, build_circumstances, convert_refusal,
@@ -149,7 +149,7 @@ pub fn dismiss_form(
     version: i64,
     reason: &str,
 ) -> Result<StoredNomination> {
-    let (mut stored, poll) = lock_any(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
     if !stored.is_unchecked_form() {
         return Err(Refusal::FormChecked.into());
     }

@@ -144,7 +144,7 @@ pub fn record_nomination(
     Ok(created)
 }
 
-/// Like [`lock_any`], but refuses an unchecked form, which staff can only review or dismiss.
+/// Like [`lock_nomination_or_form`], but refuses an unchecked form, which staff can only review or dismiss.
 pub(super) fn lock(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -152,7 +152,7 @@ pub(super) fn lock(
     id: &str,
     version: i64,
 ) -> Result<(StoredNomination, Poll)> {
-    let (stored, poll) = lock_any(ctx, access, poll, id, version)?;
+    let (stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
     if stored.is_unchecked_form() {
         return Err(Refusal::NotIdentified.into());
     }
@@ -161,7 +161,7 @@ pub(super) fn lock(
 
 /// Loads a nomination or form for staff to edit, and locks its poll. Fails if it has changed since
 /// `version`, or if the caller is a nominee in this poll.
-pub(super) fn lock_any(
+pub(super) fn lock_nomination_or_form(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
@@ -266,9 +266,11 @@ pub fn replace_photo(
     Ok(stored)
 }
 
-/// Records a withdrawal submitted on paper. Nominees who were identified by a code must withdraw
-/// with their secret instead. Someone who sent a form without a code may have lost the secret, so
-/// two staff members can record it for them.
+/// Records a withdrawal submitted on paper.
+///
+/// Nominees who were identified by an SMS code must withdraw with their secret instead. Someone who
+/// sent a form without a code may have lost the secret, so two staff members can record the
+/// withdrawal for them.
 pub fn record_paper_withdrawal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -183,8 +183,8 @@ pub(super) fn shows_photo(poll: &Poll, digest: &str) -> bool {
         .any(|photo| photo.to_string() == digest)
 }
 
-/// Whether the accepted candidates differ from the published list, so that it has to be published
-/// again. A candidate who has only grown older, or sold one of several flats, has not changed.
+/// Whether the accepted candidates differ from the published list, which must then be published
+/// again. A change in a candidate's age, or the sale of one of their several flats, is ignored.
 pub(crate) fn differs_from_published(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
     let ids = published_ids(ctx, poll)?;
     let (accepted, undecided) = accepted_candidates(ctx, poll)?;

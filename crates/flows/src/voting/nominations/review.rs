@@ -21,7 +21,7 @@ use crate::owners::{messages, phone_changes};
 use crate::voting::nominations::admission::{FormState, admit, classify_form};
 use crate::voting::nominations::duplicates::withdraw_superseded;
 use crate::voting::nominations::eligibility::{RollDoubt, find_doubt, trace};
-use crate::voting::nominations::entry::{lock, lock_any};
+use crate::voting::nominations::entry::{lock, lock_nomination_or_form};
 use crate::voting::nominations::offices::{
     RollPerson, SeatRemark, check_not_sitting, find_seat_remark, find_staff,
 };
@@ -165,9 +165,11 @@ pub struct ReviewInput<'r> {
     pub saw_document: bool,
 }
 
-/// Adds a review. Unless the nominee's identity is already proved, a reviewer must have seen them
-/// to accept them, so two acceptances also mean two identity checks. A rejection needs no check,
-/// because a nominee who stays away would otherwise hold up the list.
+/// Adds a review.
+///
+/// If the nominee's identity is not yet verified, each reviewer must check it in person before
+/// accepting the nomination. A rejection needs no identity check, because a nominee who never turns
+/// up would otherwise delay the candidate list.
 pub fn review(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -177,7 +179,7 @@ pub fn review(
     input: ReviewInput<'_>,
 ) -> Result<StoredNomination> {
     let ReviewInput { accepts, reasons, note, saw_document } = input;
-    let (mut stored, poll) = lock_any(ctx, access, poll, id, version)?;
+    let (mut stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
 
     let needs_document =
         stored.is_unchecked_form() || (accepts && !stored.content()?.identified.is_sufficient());
@@ -221,7 +223,7 @@ pub fn review(
     if accepts {
         check_not_sitting(ctx, &poll, &RollPerson::of_nomination(&stored.row.holder, &content))?;
     }
-    // The list of nominees can be empty, because `lock_any` has already refused them as reviewers.
+    // The list of nominees can be empty, because `lock_nomination_or_form` has already refused them as reviewers.
     content.nomination =
         content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
     if accepts {

@@ -5,7 +5,7 @@ use crate::voting::polls::Poll;
 use crate::{Context, Result};
 
 /// Returns a paragraph that counts the forms which nobody reviewed, or nothing if there are none.
-pub(super) fn describe_forms_left_out(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
+pub(super) fn describe_excluded_forms(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
     let FormCounts { waiting, dismissed } = nominations::count_forms(ctx, poll)?;
     let total = waiting.saturating_add(dismissed);
     if total == 0 {

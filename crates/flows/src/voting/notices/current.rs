@@ -128,9 +128,10 @@ impl CurrentNotice {
         }
     }
 
-    /// Whether an earlier version is posted and has not been replaced at all places. This is false
-    /// for a partly posted first version, because its period starts with the online publication.
-    /// Polls created with the first release depend on that.
+    /// Whether an earlier version of the notice is still posted at some location.
+    ///
+    /// Returns false for a first version that is only partly posted, because its notice period
+    /// starts with the online publication. Polls created with the first release rely on this.
     pub(crate) fn is_replacement_pending(&self) -> bool {
         self.earlier_version_posted && self.posted_since.is_none()
     }

@@ -16,7 +16,7 @@ const MAX_LISTED_UNITS: usize = 60;
 pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
     let notes = match draft.kind {
         Kind::Roll => describe_roll(ctx, poll)?,
-        Kind::Candidates => super::candidates::describe_forms_left_out(ctx, poll)?,
+        Kind::Candidates => super::candidates::describe_excluded_forms(ctx, poll)?,
         Kind::Result => {
             let approvals = late_owners::list_disclosures(ctx, poll)?;
             let units = approvals.into_iter().map(|approval| approval.unit).collect();

@@ -114,7 +114,7 @@ pub(crate) fn save_delivery(
     };
     rows::add(ctx.conn, &row)?;
     if slip.void_at.is_none() {
-        requests::end_at_door(ctx, id, slip.number, RequestKind::Slip, at)?;
+        requests::close_after_visit(ctx, id, slip.number, RequestKind::Slip, at)?;
     }
 
     let details = [
@@ -352,7 +352,7 @@ pub struct StairCounts {
 
 /// Counts slips by state for each building and stairwell. A canvasser sees only their assigned
 /// buildings.
-pub fn count_slips_by_stair(
+pub fn count_slips_by_stairwell(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,

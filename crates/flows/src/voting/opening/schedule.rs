@@ -180,7 +180,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_persistent_refusal_is_retried_on_the_next_hour() {
+    fn a_scheduled_step_that_keeps_failing_is_retried_on_the_next_hour() {
         let at = |time: &str| {
             format!("2026-05-01T{time}+08:00").parse::<jiff::Timestamp>().unwrap().as_millisecond()
         };

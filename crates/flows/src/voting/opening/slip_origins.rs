@@ -32,7 +32,7 @@ pub(crate) fn list(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
 
 /// Finds origins that slips still link to but whose host differs from `public_url`. Each maps to
 /// the ids of the announced or open polls that use it.
-pub fn find_former(
+pub fn find_outdated_origins(
     conn: &mut Connection,
     public_url: &str,
 ) -> Result<BTreeMap<String, BTreeSet<String>>> {

@@ -82,13 +82,13 @@ impl NewItem {
             Self::Matter(matter) => AgendaItem::Matter(AgendaMatter {
                 title: clean_line(&matter.title),
                 text: clean_document(&matter.text),
-                annexes: clean_annexes(matter.annexes),
+                annexes: clean_attachments(matter.annexes),
                 ..matter
             }),
             Self::Choice(choice) => AgendaItem::Choice(ChoiceItem {
                 title: clean_line(&choice.title),
                 text: clean_document(&choice.text),
-                annexes: clean_annexes(choice.annexes),
+                annexes: clean_attachments(choice.annexes),
                 columns: choice.columns.iter().map(|column| clean_line(column)).collect(),
                 offers: choice.offers.into_iter().map(clean_offer).collect(),
                 ..choice
@@ -101,12 +101,12 @@ fn clean_offer(offer: Offer) -> Offer {
     Offer {
         name: clean_line(&offer.name),
         cells: offer.cells.iter().map(|cell| clean_text(cell)).collect(),
-        annexes: clean_annexes(offer.annexes),
+        annexes: clean_attachments(offer.annexes),
         ..offer
     }
 }
 
-fn clean_annexes(annexes: Vec<Annex>) -> Vec<Annex> {
+fn clean_attachments(annexes: Vec<Annex>) -> Vec<Annex> {
     annexes.into_iter().map(|annex| Annex { title: clean_line(&annex.title), ..annex }).collect()
 }
 
@@ -256,7 +256,7 @@ fn set_content(
 
     let is_new_extent = content.extent != poll.extent;
     poll.extent = content.extent;
-    poll.annexes = clean_annexes(content.annexes);
+    poll.annexes = clean_attachments(content.annexes);
     poll.row.items = column::to_json("polls.items", &poll.items)?;
     poll.row.meaning = column::to_json("polls.meaning", &poll.meaning)?;
 

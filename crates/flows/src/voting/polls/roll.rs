@@ -81,9 +81,11 @@ fn add_new_holidays(
     audit::record_in_community(ctx, access, Entry::RulesChosen, &poll.row.id, &details)
 }
 
-/// Checks that a version can be published for a poll. It must use the poll's counting rule, all
-/// overlaps between voters must be decided, and the poll's record must be able to hold this many
-/// voters. The poll becomes public with it, so its texts must be complete.
+/// Checks that a roll version can be published for a poll.
+///
+/// The version must use the poll's counting rule and have no unresolved overlapping ownership. Its
+/// voters must fit in the poll's record. Publishing the roll makes the poll public, so the poll's
+/// wording must be complete too.
 pub(crate) fn check_publishable(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

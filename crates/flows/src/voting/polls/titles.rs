@@ -51,7 +51,7 @@ mod tests {
     use super::strip_number;
 
     #[test]
-    fn only_an_added_number_is_stripped() {
+    fn only_an_automatically_added_number_is_stripped_from_a_title() {
         let titles = ["临时会议（第2次）", "临时会议（第二次）", "临时会议"];
         assert_eq!(titles.map(strip_number), ["临时会议", "临时会议（第二次）", "临时会议"]);
     }

@@ -69,7 +69,7 @@ fn is_teller(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> 
 }
 
 /// Returns the trustee number of an account that holds a key as a member of the team.
-pub(crate) fn find_trustee_place(
+pub(crate) fn find_trustee_position(
     ctx: &mut Context<'_>,
     poll: &Poll,
     account: &str,
@@ -85,6 +85,7 @@ pub fn create_own_trustee_link(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Link> {
-    let place = find_trustee_place(ctx, poll, &access.caller().account)?.ok_or(Error::NotFound)?;
+    let place =
+        find_trustee_position(ctx, poll, &access.caller().account)?.ok_or(Error::NotFound)?;
     trustees::renew_link(ctx, access, poll, place)
 }

@@ -544,7 +544,7 @@ mod tests {
     }
 
     #[test]
-    fn no_error_repeats_a_password_that_is_not_encoded() {
+    fn errors_never_reveal_an_unencoded_password() {
         for url in [
             "me:Secret%word@db/x",
             "me:Secret/word@db/x",
