@@ -3,7 +3,7 @@
 use tempfile::TempDir;
 
 /// Returns an empty folder inside Cargo's target folder.
-pub fn create_folder() -> TempDir {
+pub(crate) fn create_folder() -> TempDir {
     // Cargo only creates the parent when it compiles a test, and CI deletes it before each run.
     let parent = env!("CARGO_TARGET_TMPDIR");
     std::fs::create_dir_all(parent).unwrap();

@@ -29,7 +29,7 @@ fn make_lost_leaf(world: &World, voter: usize, index: u64) -> Leaf {
 /// `lost-receipts.json` contains the `listed` ones.
 fn make_record(world: &World, logged: &[String], listed: &[String]) -> Bundle {
     let mut scenario = Scenario::honest(world);
-    let loss = Loss { index: 10, not_lost: 10, root: Digest::of(b"root"), size: 12 };
+    let loss = Loss { index: 10, kept: 10, root: Digest::of(b"root"), size: 12 };
     let digests =
         [loss.digest()].into_iter().chain(logged.iter().map(|text| Digest::of(text.as_bytes())));
     scenario.entries.splice(10..10, digests.map(|sha256| (END - 50_000, Entry::Notice { sha256 })));
@@ -94,7 +94,7 @@ fn a_declared_loss_does_not_cover_receipts_issued_after_voting_resumed() {
     let mut record = Scenario::honest(&world).build().audit();
     let index = record.ballots[0].index;
     let logged_at = record.ballots[0].time;
-    record.losses = vec![Loss { index, not_lost: index, root: Digest::of(b"root"), size: 12 }];
+    record.losses = vec![Loss { index, kept: index, root: Digest::of(b"root"), size: 12 }];
 
     let is_explained = |time: u64| {
         let leaf = Leaf { time, ..make_lost_leaf(&world, 7, index) };

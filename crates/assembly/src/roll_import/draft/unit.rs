@@ -99,7 +99,7 @@ impl Draft {
             Ok(Some(purpose)) => self.purpose = Some(purpose),
             Ok(None) => {}
             Err(()) => {
-                self.flag_for_review(RowCode::ColumnUnknown, Some(Field::Use), &text, Vec::new())
+                self.flag_for_review(RowCode::ColumnUnknown, Some(Field::Use), &text, Vec::new());
             }
         }
 

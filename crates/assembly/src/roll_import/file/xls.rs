@@ -69,7 +69,7 @@ impl Globals {
                 FILE_PASS => return Err(ImportRefusal::Password),
                 DATE_1904 => globals.from_1904 = record.u16()? == 1,
                 FORMAT => {
-                    drop(globals.formats.insert(record.u16()?, is_date_format(&record.text()?)))
+                    globals.formats.insert(record.u16()?, is_date_format(&record.text()?));
                 }
                 XF => globals.styles.push(record.skip(2)?.u16()?),
                 BOUND_SHEET => globals.add_sheet(&mut record)?,

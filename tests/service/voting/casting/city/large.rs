@@ -112,7 +112,7 @@ fn send_all(instances: &[Server], connections: usize, requests: &[RawRequest]) {
     let connect =
         || Connection::to(&instances[next.fetch_add(1, Ordering::Relaxed) % instances.len()]);
     for_each_parallel(connections, requests, connect, |connection, _, request| {
-        connection.send(request)
+        connection.send(request);
     });
 }
 
