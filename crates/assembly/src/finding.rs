@@ -282,7 +282,7 @@ impl Finding {
             .map(str::to_owned),
             Self::OfficersMissing => [
                 "还没有上传写明主任、副主任的委员名单",
-                "The list of committee members, naming the chair and deputy chair, has not been \
+                "The list of committee members, naming the director and deputy director, has not been \
                  uploaded",
             ]
             .map(str::to_owned),
@@ -410,7 +410,7 @@ impl Finding {
             // The first meeting has its own task, which gives its date.
             Self::OfficersMissing => [
                 "请当选的委员开首次会议；再到“备案”打印“当选名单”，分工空着的请手填，签字后上传",
-                "The new members choose a chair and a deputy chair at their first meeting. Mark \
+                "The new members choose a director and a deputy director at their first meeting. Mark \
                  both on the list under “Filing”, and upload a signed copy",
             ],
         };

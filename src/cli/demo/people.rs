@@ -65,7 +65,7 @@ pub(super) const DEPUTY: StaffMember = office(
     "member",
     "fuzhuren",
     "许国庆",
-    ["南湖示范小区业委会副主任", "deputy chair of the committee next door"],
+    ["南湖示范小区业委会副主任", "deputy director of the committee next door"],
     "19999990011",
 );
 

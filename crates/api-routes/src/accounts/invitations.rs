@@ -98,7 +98,7 @@ struct LinkDetails {
     /// Whether signing in requires an SMS code. If so, a new account can omit `phone` and verify a
     /// number at its first sign-in.
     needs_code: bool,
-    /// Whether `chair` and `member` mean the committee chair (主任) and a member (委员) of a committee.
+    /// Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee.
     /// Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]

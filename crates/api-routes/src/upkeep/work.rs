@@ -87,7 +87,7 @@ struct CommunityWork {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     office_staff: bool,
-    /// Whether `chair` and `member` mean the committee chair (主任) and a member (委员) of a committee,
+    /// Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee,
     /// rather than the leader (组长) and a member (成员) of the preparatory group. Missing if false.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]

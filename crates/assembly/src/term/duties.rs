@@ -63,12 +63,12 @@ impl Term {
         self.recorded_on.unwrap_or(self.starts_on).max(self.starts_on)
     }
 
-    /// Whether a committee chair has left during the term.
+    /// Whether a committee director has left during the term.
     pub fn has_lost_director(&self) -> bool {
         self.find_directors_departure().is_some()
     }
 
-    /// Finds when a committee chair last left. Departed members retain their `office` value.
+    /// Finds when a committee director last left. Departed members retain their `office` value.
     fn find_directors_departure(&self) -> Option<Date> {
         self.members
             .iter()

@@ -25,9 +25,9 @@ use crate::term::recall::RecallDraft;
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Office {
-    /// The committee chair (主任).
+    /// The committee director (主任).
     Director,
-    /// A deputy chair (副主任).
+    /// A deputy director (副主任).
     Deputy,
     /// An ordinary member (委员).
     #[default]
@@ -360,7 +360,7 @@ impl Term {
     }
 
     /// Whether a supervisor appointed this account as chair, and it has not since become the
-    /// committee chair's.
+    /// committee director's.
     pub fn is_caretaker(&self, account: &str) -> bool {
         let newest = self.caretaker.iter().filter_map(|caretaker| caretaker.account.as_ref());
         self.caretakers.iter().chain(newest).any(|caretaker| caretaker == account)
@@ -473,7 +473,7 @@ impl Term {
         Ok(event)
     }
 
-    /// Assigns the committee chair and deputies. Everyone else becomes an ordinary member.
+    /// Assigns the committee director and deputies. Everyone else becomes an ordinary member.
     pub fn set_offices(
         &mut self,
         director: Option<&str>,

@@ -27,7 +27,7 @@ pub struct Settings {
     pub starts_on: Date,
     #[serde(with = "day")]
     pub ends_on: Date,
-    /// The member id of the committee chair. `deputies` holds member ids too.
+    /// The member id of the committee director. `deputies` holds member ids too.
     pub director: Option<String>,
     pub deputies: Vec<String>,
 }

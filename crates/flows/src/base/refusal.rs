@@ -313,7 +313,7 @@ refusals! {
             "no_successor",
             [
                 "现在交接就没有人能管理小区了。请先邀请主任（任期已满的，邀请临时负责人），等对方设好账号再交接",
-                "Handing over now would leave nobody in charge. Invite the committee chair (or a \
+                "Handing over now would leave nobody in charge. Invite the committee director (or a \
                  caretaker, if the term has ended) and wait for them to join"
             ]
         ),
@@ -333,7 +333,7 @@ refusals! {
             [
                 "业委会正常履职时，主任和已有账号的委员要由负责人邀请，负责人的席位只能由本人交给别的账号。负责人联系不上的，请找网站的运营方",
                 "While the committee is active, only someone with the chair role can invite the \
-                 committee chair, or invite a member who already has an account. A chair's own \
+                 committee director, or invite a member who already has an account. A chair's own \
                  seat can only be transferred by that chair. If you cannot reach them, ask the \
                  operator"
             ]

@@ -166,7 +166,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         sheet.verdict = Verdict::Incomplete;
         let headline = lang.pick(
             "文件检查通过，但结果取决于工作人员的改动",
-            "The file is valid, but the result depends on changes by the staff",
+            "The file is valid, but the result depends on changes by staff",
         );
         headline.clone_into(&mut sheet.headline);
     }
@@ -208,7 +208,7 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
             ],
             [
                 "What you saved is missing, and the reason cannot be confirmed",
-                "The service blames a restore from a backup. That cannot be confirmed, and it may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate.",
+                "The service says that the entry was lost when a backup was restored. That cannot be confirmed, and the entry may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate.",
             ],
         ],
         (Verdict::Incomplete, _) => [

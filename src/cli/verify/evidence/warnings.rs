@@ -52,8 +52,10 @@ pub(super) fn list_warnings(list: &CheckedList, lang: Language) -> Vec<String> {
     warnings.extend(describe_counts(&counts, lang));
 
     if !is_petition && list.end.ended_at < list.opening.closes_at {
-        let text = lang
-            .pick("工作人员在截止时间以前就结束了。", "The staff closed it before the deadline.");
+        let text = lang.pick(
+            "工作人员在截止时间以前就结束了。",
+            "Staff closed the consultation before the deadline.",
+        );
         warnings.push(text.to_owned());
     }
     warnings
@@ -102,25 +104,25 @@ fn describe_responses(list: &CheckedList, lang: Language) -> Vec<String> {
     let LineCounts { phone, door, paper, mandate, .. } = lines;
     let ways = lang.select([
         format!("计入的答复：手机 {phone} 户；工作人员登记的：上门 {door} 户、纸质 {paper} 户、委托 {mandate} 户。"),
-        format!("Counted responses by phone: {phone}. Entered by the staff: {door} at the door, {paper} on paper, {mandate} by proxy."),
+        format!("Counted responses by phone: {phone}. Entered by staff: {door} at the door, {paper} on paper, {mandate} by proxy."),
     ]);
     let counts = [
         (
             lines.own_replaced,
-            ["户的手机答复被工作人员的登记取代。", "Phone responses that the staff replaced"],
+            ["户的手机答复被工作人员的登记取代。", "Phone responses that staff replaced"],
         ),
         (
             lines.entered_replaced,
-            ["户的登记后来被工作人员改过。", "Entries that the staff changed later"],
+            ["户的登记后来被工作人员改过。", "Entries that staff changed later"],
         ),
         (lines.entered_late, ["户是截止以后补录的。", "Responses entered after the deadline"]),
         (
             lines.from_changed_numbers,
-            ["户用新改的手机号答复。", "Responses from recently changed numbers"],
+            ["户用新改的手机号答复。", "Responses from recently changed phone numbers"],
         ),
         (
             lines.held_back,
-            ["户改号以后的答复没有计入。", "Responses from changed numbers that did not count"],
+            ["户改号以后的答复没有计入。", "Uncounted responses from changed phone numbers"],
         ),
     ];
     [vec![ways], describe_counts(&counts, lang)].concat()
@@ -146,7 +148,7 @@ fn describe_signatures(list: &CheckedList, lang: Language) -> Vec<String> {
     let counts = [
         (
             notes.clone().filter(|note| note.is_from_changed_number).count(),
-            ["个签名来自新改的手机号。", "Signatures from recently changed numbers"],
+            ["个签名来自新改的手机号。", "Signatures from recently changed phone numbers"],
         ),
         (
             notes.filter(|note| note.is_entered_again).count(),

@@ -101,7 +101,7 @@ pub(super) fn describe_fault(fault: &EvidenceFault) -> Text<String> {
         ],
         Check::ImpossibleElectorate => [
             "业主名单有重复、超出范围，或与答复对不上",
-            "The voter list has duplicates, exceeds the scope or contradicts the responses",
+            "The voter list has duplicates, includes ineligible flats or contradicts the responses",
         ],
         Check::ImpossibleTime => [
             "文件的生成时间比内容还早：时间被改过，或服务器的时钟不准",
@@ -116,7 +116,7 @@ pub(super) fn describe_fault(fault: &EvidenceFault) -> Text<String> {
         ],
         Check::FalseRestore => [
             "系统自称从备份恢复过，但与文件里的记录矛盾",
-            "The service claims a restore that the file contradicts",
+            "The file contradicts the service’s report that a backup was restored",
         ],
         Check::Container => {
             ["压缩包损坏了，或者夹带了别的内容", "The zip is damaged or contains hidden data"]

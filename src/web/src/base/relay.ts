@@ -10,7 +10,7 @@ export const ENTERERS: Readonly<Record<Enterer, Said>> = {
   supervisor: said('街道社区监督', 'a supervisor'),
   operator: said('系统管理员', 'the operator'),
   staff: said('小区工作人员', 'the community’s staff'),
-  director: said('业委会主任', 'the committee chair'),
+  director: said('业委会主任', 'the committee director'),
   committee_member: said('业委会委员', 'a member of the committee'),
 };
 

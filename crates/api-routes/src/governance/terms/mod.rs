@@ -105,7 +105,7 @@ struct TermUpdate {
     starts_on: String,
     #[schema(format = Date)]
     ends_on: String,
-    /// The id of the member who is the committee chair (主任).
+    /// The id of the member who is the committee director (主任).
     director: Option<String>,
     /// The ids of the members who are deputy directors (副主任).
     #[serde(default)]
@@ -340,9 +340,9 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
     })
 }
 
-/// Set a term's dates, committee chair and deputy chairs.
+/// Set a term's dates, committee director and deputy directors.
 ///
-/// A change is posted on the community's board. If the committee chair has an account, it gets the
+/// A change is posted on the community's board. If the committee director has an account, it gets the
 /// `chair` role.
 #[utoipa::path(
     put,

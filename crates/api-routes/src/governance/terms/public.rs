@@ -36,7 +36,7 @@ struct PublicTerm {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     poll: Option<String>,
-    /// The current members. The committee chair comes first, then the deputy chairs.
+    /// The current members. The committee director comes first, then the deputy directors.
     members: Vec<PublicMember>,
     /// The alternate members, in the order in which they fill vacancies.
     alternates: Vec<PublicMember>,

@@ -153,7 +153,7 @@ pub(crate) fn insert_term(
         term.caretakers.extend(
             previous.term.caretaker.as_ref().and_then(|caretaker| caretaker.account.clone()),
         );
-        // A caretaker who became the committee chair no longer counts as a caretaker.
+        // A caretaker who became the committee director no longer counts as a caretaker.
         term.caretakers.retain(|account| previous.term.is_caretaker(account));
         term.caretakers.dedup();
         previous.save(ctx)?;

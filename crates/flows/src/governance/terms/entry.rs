@@ -151,7 +151,7 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
         return Err(Error::field(
             "/members",
             "directors",
-            ["主任只能有一位", "There can be only one committee chair"],
+            ["主任只能有一位", "There can be only one committee director"],
         ));
     }
     fields::check_all(&[

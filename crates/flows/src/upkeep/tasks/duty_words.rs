@@ -44,7 +44,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Poll("filing"),
         },
         Duty::FirstMeeting => Wording {
-            title: ["开会推选主任、副主任", "Meet to choose the committee chair and deputy chairs"],
+            title: [
+                "开会推选主任、副主任",
+                "Meet to choose the committee director and deputy directors",
+            ],
             hint: ["推选以后登记在这里", "Enter them here afterwards"],
             button: ["去登记", "Enter"],
             screen: TERM,
@@ -174,7 +177,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: Screen::Estate("issues"),
         },
         Duty::EnterOffices => Wording {
-            title: ["登记主任、副主任", "Enter the committee chair and deputy chairs"],
+            title: ["登记主任、副主任", "Enter the committee director and deputy directors"],
             hint: [
                 "把首次会议推选的人填进系统，业主就能看到；不用再开会",
                 "Enter the people chosen at the first meeting so that owners can see them. You do not need another meeting",
@@ -282,7 +285,7 @@ pub const fn label_duty(duty: Duty) -> Text {
     match duty {
         Duty::PostResult => ["公布结果", "publish the result"],
         Duty::FileResult | Duty::ReportDecision => ["备案", "filing"],
-        Duty::FirstMeeting => ["推选主任", "choose the committee chair"],
+        Duty::FirstMeeting => ["推选主任", "choose the committee director"],
         Duty::HandOver => ["业委会交接", "handover"],
         Duty::ReturnPapers => ["交回资料", "return documents"],
         Duty::FillSeat => ["补足委员", "fill seats"],
@@ -299,7 +302,7 @@ pub const fn label_duty(duty: Duty) -> Text {
         Duty::AnswerPetition => ["答复联名", "answer a petition"],
         Duty::PostAccounts => ["公布账目", "post accounts"],
         Duty::AnswerIssue => ["答复业主", "answer an owner"],
-        Duty::EnterOffices => ["登记主任", "enter the committee chair"],
+        Duty::EnterOffices => ["登记主任", "enter the committee director"],
         Duty::SignContract => ["物业合同", "property contract"],
         Duty::ChangeCompanyAccount => ["物业账号", "property company account"],
         Duty::NotifyCompany => ["通知物业", "give notice"],

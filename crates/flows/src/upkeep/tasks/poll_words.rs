@@ -511,7 +511,7 @@ pub(super) const UPLOAD_OFFICERS: Template = Template {
     wording: Wording {
         title: [
             "上传写明主任、副主任的《当选名单》",
-            "Upload the list that names the committee chair and deputy chairs",
+            "Upload the list that names the committee director and deputy directors",
         ],
         hint: ["备案要用，签字以后拍照上传", "A signed copy is required for filing"],
         button: ["去上传", "Upload"],

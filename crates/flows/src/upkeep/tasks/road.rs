@@ -438,7 +438,7 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
     {
         let words = [
             "公布以后，当选的委员还要开会推选主任；那个期限按计票的日子算，请早点公布。",
-            "The elected committee must then meet and choose its chair. The time allowed for that \
+            "The elected committee must then meet and choose its director. The time allowed for that \
              meeting starts on the day of the count, so publish the result soon.",
         ];
         task.details.push(words.map(str::to_owned));

@@ -18,10 +18,10 @@ use crate::{CommunityAccess, Context, Result};
 
 /// How many days after a member's sale the roll is checked for the seller's name.
 const SALE_REMINDER_DAYS: i64 = 180;
-/// How many days after an election the committee chair is reminded about members without an
+/// How many days after an election the committee director is reminded about members without an
 /// account.
 const INVITATION_REMINDER_DAYS: i64 = 60;
-/// How many days the committee chair is reminded after the last deputy leaves. The reminder ends
+/// How many days the committee director is reminded after the last deputy leaves. The reminder ends
 /// because a committee may choose to have no deputy.
 const DEPUTY_REMINDER_DAYS: i64 = 60;
 
@@ -136,7 +136,7 @@ pub(super) fn list_undated_tasks(
             if director.invitation.is_none() {
                 task.hint = [
                     "主任已经有账号的，选出那个账号就行",
-                    "If the committee chair has an account here, select that account",
+                    "If the committee director has an account here, select that account",
                 ]
                 .map(str::to_owned);
             }

@@ -16,10 +16,10 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
     roles: TERM_MANAGERS,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["邀请主任{}加入工作台", "Invite the committee chair, {}"],
+        title: ["邀请主任{}加入工作台", "Invite the committee director, {}"],
         hint: [
             "主任设好账号才能交接",
-            "The committee chair needs an account before you can hand over",
+            "The committee director needs an account before you can hand over",
         ],
         button: ["邀请主任", "Invite"],
         screen: Screen::Estate("term"),
@@ -31,7 +31,7 @@ pub(super) const REMIND_DIRECTOR: Template = Template {
     wording: Wording {
         title: [
             "已经邀请主任{}，还没有加入",
-            "The committee chair, {}, has been invited but has not joined",
+            "The committee director, {}, has been invited but has not joined",
         ],
         hint: [
             "请提醒主任打开链接；链接丢了或者过期了，再重发一个",
@@ -65,7 +65,7 @@ pub(super) const CHOOSE_DEPUTY: Template = Template {
     roles: CHAIR,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["副主任空缺：请推选一位", "Choose a new deputy chair"],
+        title: ["副主任空缺：请推选一位", "Choose a new deputy director"],
         hint: [
             "由业委会开会推选，选好以后在这里记下",
             "Choose one at a committee meeting, then record it here",

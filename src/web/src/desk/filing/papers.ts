@@ -40,7 +40,7 @@ const KNOWN_DOCUMENTS: Readonly<Record<string, Partial<Paper>>> = {
   covenant: { sheet: 'covenant' },
   members: {
     name: said('当选名单', 'Elected members'),
-    note: said('分工空着的请手填；主任签字', 'fill in any missing positions; signed by the committee chair'),
+    note: said('分工空着的请手填；主任签字', 'fill in any missing positions; signed by the committee director'),
     sheet: 'members',
   },
   pledges: { note: said('每位委员签名', 'signed by each member'), sheet: 'pledge_form' },

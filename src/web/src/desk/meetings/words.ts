@@ -265,9 +265,9 @@ export const describeFirstMeeting = (due: Said, isOverdue: boolean): Said =>
   isOverdue
     ? said(
         `推选主任的会议应在 ${due.zh}以前召开。已经开过的，按实际的日期补记；还没有开的，请尽快开。`,
-        `The meeting to elect the committee chair was due by ${due.en}. If it was held, record it with its actual date. Otherwise, hold it soon.`,
+        `The meeting to elect the committee director was due by ${due.en}. If it was held, record it with its actual date. Otherwise, hold it soon.`,
       )
-    : said(`推选主任的会议最晚 ${due.zh}召开。`, `The meeting to elect the committee chair is due by ${due.en}.`);
+    : said(`推选主任的会议最晚 ${due.zh}召开。`, `The meeting to elect the committee director is due by ${due.en}.`);
 export function summarizeMeeting({ resolutions }: Meeting): Said {
   const all = resolutions.length;
   const passed = resolutions.filter(({ verdict }) => hasPassed(verdict)).length;

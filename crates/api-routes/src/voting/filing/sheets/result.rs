@@ -318,7 +318,7 @@ pub(super) fn build_adopted_rules(
         }
     }
 
-    // A vote can adopt rules without electing a committee, so there may be no committee chair to
+    // A vote can adopt rules without electing a committee, so there may be no committee director to
     // sign.
     let poll = source.poll;
     let has_director =
