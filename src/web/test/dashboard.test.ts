@@ -158,7 +158,7 @@ it('a poll that never opened has no message for the owners’ group chat', () =>
   expect([postWith('another')?.lines.length, postWith('p')]).toEqual([1, undefined]);
 });
 
-it('a vote that decided nothing offers no filing, and is not called final', () => {
+it('does not offer to file the result or label it final when a poll reached no decision', () => {
   const progress = createProgress({
     state: 'final',
     can_repeat: true,

@@ -284,7 +284,7 @@ describe('a key file', () => {
     const key = await Key.open(locked, 'passphrase');
     await expect(key.decrypt(another, () => {})).rejects.toThrow('will not sign a second');
     await expect(key.sign({ ...unsigned, statement: custody.statement.replace('|', '|x') }, () => {})).rejects.toThrow(
-      'another vote',
+      'another poll',
     );
   });
 

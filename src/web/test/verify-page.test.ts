@@ -41,7 +41,7 @@ it('shows the numbers of blank and invalid paper ballots from the tally sheet', 
   ]);
 });
 
-it('warns beside the verdict that the service could cast votes if it generated the credentials', async () => {
+it('shows a warning about forged votes next to the verdict when the service generated the credentials', async () => {
   vi.stubGlobal('navigator', { language: 'zh-CN' });
   vi.stubGlobal('document', { documentElement: {} });
   const part: { readonly default: unknown } = await import('../src/verify/parts/VerdictCard.vue');

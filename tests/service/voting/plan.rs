@@ -267,7 +267,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     );
 }
 
-fn preparation_warns_of_too_few_trustees_and_reuses_entered_details(server: &Server) {
+fn the_chair_is_warned_about_too_few_trustees_and_draft_notices_are_prefilled(server: &Server) {
     let poll = Announced::new(server);
     let chair = &poll.chair;
     let path = poll.path.as_str();
@@ -330,7 +330,7 @@ fn the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_
 
 stories!(
     the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_full_period,
-    preparation_warns_of_too_few_trustees_and_reuses_entered_details,
+    the_chair_is_warned_about_too_few_trustees_and_draft_notices_are_prefilled,
     proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning,
     the_first_task_warns_if_the_preparation_deadline_will_be_missed,
     warnings_about_a_missed_notice_and_an_overlap_remain_until_filing,

@@ -823,8 +823,8 @@ refusals! {
             "claim_files_full",
             [
                 "这个小区等待审核的材料太多，这一份没有保存。您的登记还在，请把材料直接交给工作人员",
-                "Your registration was received, but this file was not saved because too many are \
-                 waiting for review. Please take your documents to a staff member"
+                "We received your registration, but could not save this file because too many \
+                 files are waiting for review. Please take your documents to a staff member"
             ]
         ),
         /// The file's type is not accepted here.
@@ -1227,8 +1227,8 @@ refusals! {
             "issue_photos_full",
             [
                 "这个小区等待受理的照片太多，这一张没有保存。您提的问题还在，请把照片直接交给工作人员",
-                "Your issue was received, but this photo was not saved because too many are \
-                 waiting for review. Please take it to a staff member"
+                "We received your report, but could not save this photo because too many photos \
+                 are waiting for review. Please give the photo to a staff member"
             ]
         ),
         /// The issue has no summary and no responsible party yet.

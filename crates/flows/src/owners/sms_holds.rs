@@ -136,7 +136,8 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
 pub fn describe(hold: &Hold) -> Text<String> {
     let [zh, en] = explain(hold.reason, &hold.code);
     let template = &hold.template;
-    // Suggest a test message, because nothing else lifts the hold if the queue has expired.
+    // The hold is lifted when a message is sent successfully. If all queued messages have expired,
+    // there is nothing left to retry, so suggest sending a test message.
     let zh = format!(
         "{zh}。办好以后，在“系统”页点“发送测试短信”，可以马上解除暂停；等着的短信会在半分钟内自动接着发"
     );

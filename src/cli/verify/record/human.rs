@@ -348,7 +348,7 @@ impl RecordPage<'_> {
             exposure.iter().map(|line| wrap_hanging("  · ", line)).collect();
         description.push_str(&remarks::remarks(record, self.lang));
         if !description.is_empty() {
-            text.push_str(&self.heading("还应该知道", "Notes"));
+            text.push_str(&self.heading("其他说明", "Notes"));
             text.push_str(&description);
         }
         text

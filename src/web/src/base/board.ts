@@ -10,7 +10,7 @@ export type Accounts = Schema<'BoardAccounts'>;
 
 export const KINDS: Readonly<Record<EntryKind, Said>> = {
   notice: said('通知', 'Notice'),
-  decision: said('表决结果', 'Result of a vote'),
+  decision: said('表决结果', 'Result of a poll'),
   committee: said('业委会', 'Committee'),
   rules: said('规约和议事规则', 'Rules'),
   service_contract: said('物业服务合同', 'Property company’s contract'),

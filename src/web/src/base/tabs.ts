@@ -6,7 +6,7 @@ export type Tab = (typeof TABS)[number];
 
 export const TAB_NAMES: Readonly<Record<Tab, Said>> = {
   '': said('小区', 'Community'),
-  votes: said('表决', 'Votes'),
+  votes: said('表决', 'Polls'),
   board: said('公告', 'Notices'),
   issues: said('议事', 'Issues'),
   me: said('我家', 'Home'),

@@ -12,7 +12,7 @@ export const STAGES = [
 export const STEPS = {
   start: [0, said('给每位业主做一张投票通知单', 'Create a voting slip for every owner')],
   notice: [0, said('对一下公告', 'Compare with the notice')],
-  meeting: [0, said('网址对了，再看是不是这次表决', 'The address matches. Now check that this is the right vote')],
+  meeting: [0, said('网址对了，再看是不是这次表决', 'The address matches. Now check that this is the right poll')],
   passphrase: [1, said('给资格码文件定一个口令', 'Choose a passphrase for the credentials')],
   keep: [1, said('把资格码文件存好', 'Keep the credentials safe')],
   open: [1, said('打开资格码文件', 'Open the credentials')],
@@ -34,7 +34,7 @@ export const T = {
   later: said('做过了，要打印或补印：选资格码文件 credentials.age', 'To print or reprint: choose credentials.age'),
   onlyOnce: said(
     '一次表决只做一次。再做一次是另一批资格码，和先前的不通用。',
-    'Create credentials only once for each vote. Doing it again creates a different set, which cannot be used with the first.',
+    'Create credentials only once for each poll. Doing it again creates a different set, which cannot be used with the first.',
   ),
   noticeWhy: said(
     '通知单要是指向假网站，选票就会被人拿走。请照着小区里张贴的会议公告输入，不要照别人发来的消息。',
@@ -47,9 +47,9 @@ export const T = {
   ),
   meetingHow: said(
     '请用手机扫这个码，会打开表决的公开页。看两处是不是和公告一样：小区的名字，哪天投票。',
-    'Scan this code with your phone to open the vote’s public page. Check that the community’s name and the voting dates match the notice.',
+    'Scan this code with your phone to open the poll’s public page. Check that the community’s name and the voting dates match the notice.',
   ),
-  publicPage: said('表决的公开页', 'The vote’s public page'),
+  publicPage: said('表决的公开页', 'The poll’s public page'),
   sameMeeting: said('和公告一样，继续', 'They match the notice'),
   otherMeeting: said(
     '不一样，或者打不开：先不要做，告诉负责人和监督人。',
@@ -90,7 +90,7 @@ export const T = {
   close: said('全部收起，回到开头', 'Close all files and start again'),
 
   head: said('通知单上印的话（照公告填）', 'Text on the slips (copy it from the notice)'),
-  heading: said('小区和表决的名称', 'Community name and vote title'),
+  heading: said('小区和表决的名称', 'Community name and poll title'),
   from: said('投票开始时间（可以不填）', 'Voting opens (optional)'),
   until: said('投票截止时间', 'Voting closes'),
   untilHint: said(

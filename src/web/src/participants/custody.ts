@@ -177,7 +177,7 @@ export function findHolder({ secret }: Custody, trustees: Trustees): Holder {
   throw new Trouble(
     said(
       '这份档案里没有您的钥匙。请看看钥匙和档案是不是同一次表决的；如果是，请告诉监督人。',
-      'Your key is not in this record. Check that the key and the record belong to the same vote. If they do, tell the supervisor.',
+      'Your key is not in this record. Check that the key and the record belong to the same poll. If they do, tell the supervisor.',
     ),
   );
 }
@@ -192,11 +192,11 @@ export function lockTo(statement: string, ...earlier: readonly (Lock | undefined
     other.phi === lock.phi
       ? said(
           '这把钥匙已经为这次表决的另一份档案签过名，不会再签第二份：开两次票，就可能看出某一户选了什么。请马上告诉其他保管人和监督人。',
-          'This key has signed another record for this vote and will not sign a second one, because decrypting twice could reveal how a household voted. Tell the other trustees and the supervisor at once.',
+          'This key has signed another record for this poll and will not sign a second one, because decrypting twice could reveal how a household voted. Tell the other trustees and the supervisor at once.',
         )
       : said(
           '这把钥匙已经在另一次表决里用过。每次表决都要做新的钥匙。',
-          'This key was used in another vote. Each vote needs a new key.',
+          'This key was used in another poll. Each poll needs a new key.',
         ),
   );
 }

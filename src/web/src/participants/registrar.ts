@@ -162,7 +162,7 @@ export function renewSlips(list: PrivateList, newer: Voters): Slip[] {
       throw new Trouble(
         said(
           '这份名单和资格码文件对不上，不是同一次表决的同一批业主。请问负责人。',
-          'This list does not match the credentials: the vote or the voters are different. Ask the chair.',
+          'This list does not match the credentials: the poll or the voters are different. Ask the chair.',
         ),
       );
 

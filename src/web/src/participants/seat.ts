@@ -25,7 +25,7 @@ export const otherMessage = (round: number): Trouble =>
   new Trouble(
     said(
       `您名下第 ${round} 轮的材料不是这个钥匙文件做的。请换成这次表决最新的钥匙文件；如果没有别的文件，请告诉负责人和监督人。`,
-      `The round ${round} message sent in your name was not made with this key file. Open your newest key file for this vote. If you have no other file, tell the chair and the supervisor.`,
+      `The round ${round} message sent in your name was not made with this key file. Open your newest key file for this poll. If you have no other file, tell the chair and the supervisor.`,
     ),
   );
 

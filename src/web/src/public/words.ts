@@ -5,7 +5,7 @@ import type { Part, Stop } from './states.ts';
 export const W = {
   back: said('返回', 'Back'),
   toFirst: said('返回首页', 'Back to overview'),
-  unknown: said('没有找到这次表决', 'Vote not found'),
+  unknown: said('没有找到这次表决', 'Poll not found'),
   unknownNext: said(
     '可能网址不完整，也可能还没有公布。请对照公告上的网址，或重新扫描公告上的二维码。',
     'The address may be incomplete, or nothing is published yet. Check it against the notice, or scan the code again.',
@@ -19,16 +19,16 @@ export const W = {
   later: said('还没到', 'to come'),
   parts: said('这里可以看到', 'Details'),
   more: said('更多', 'More'),
-  about: said('关于这次表决', 'About this vote'),
+  about: said('关于这次表决', 'About this poll'),
   allFigures: said('全部数字，自己核对', 'Check all figures'),
   counting: said('计票进展', 'Count progress'),
   rollIsOver: said('名册公示已经结束，正等着下一步。您家登记得不对的，请点“业主登记”。', 'The roll is no longer on display. If your details are wrong, register as an owner.'),
   rollStillHangs: said('业主名册还在公示，请看看您家的房号、面积对不对。', 'The roll is still on display. Check your flat and its area.'),
   untitled: said('业主大会', 'Owners\' assembly'),
-  cancelled: said('这次表决已经取消', 'This vote was cancelled'),
+  cancelled: said('这次表决已经取消', 'This poll was cancelled'),
   reason: said('原因：', 'Reason: '),
   allBeijing: said('本页的时间都是北京时间。', 'All times on this page are Beijing time.'),
-  mayBeRepeated: said('要不要重新表决，请留意新的公告。重新表决的话，投过的也要再投。', 'If a new vote is announced, you will need to vote again.'),
+  mayBeRepeated: said('要不要重新表决，请留意新的公告。重新表决的话，投过的也要再投。', 'If a new poll is announced, you will need to vote again.'),
   original: said('事项和公告的内容是中文原文。', 'Items and notices are in the Chinese original.'),
   help: said('不会用手机？可以向工作人员要纸质选票，一样有效。', 'Prefer paper? Ask staff for a paper ballot. It counts the same.'),
 } satisfies Record<string, Said>;
@@ -54,7 +54,7 @@ export const MEANING: Readonly<Record<Stop, Said>> = {
     'Check your flat and its area, and report any mistake. The roll is corrected before the next step.',
   ),
   nominating: said('愿意为大家做事的业主，现在可以报名当候选人。', 'Owners can now stand as candidates.'),
-  candidates_published: said('候选人名单已经公布。有不同意见，现在可以提出。', 'The candidates are published. You can object now.'),
+  candidates_published: said('候选人名单已经公布。有不同意见，现在可以提出。', 'The candidate list has been published. You can object now.'),
   announced: said('投票通知单会送到您家，请留好。也可以要纸质选票。', 'Keep your slip when it is delivered. You can also ask for a paper ballot.'),
   open: said('正在投票。请用送到您家的投票通知单投票；也可以投纸质选票。', 'Voting is open. Use your slip, or vote on paper.'),
   closed: said('投票已经截止，不再收票。票箱里按时投的票，登记以后才算进人数。结果会在这里公布。', 'Voting has ended. Ballots in the boxes add to the turnout once they are recorded. The result will be published here.'),
@@ -68,7 +68,7 @@ export const ON_PAPER = said('这次只用纸质选票，由工作人员送上�
 
 /** In place of `STATES.final`, for a poll that decided nothing. */
 export const ENDED = said('表决结束', 'Ended');
-export const UNDECIDED = said('这次表决没有形成决定。重新表决的，会另行公告。', 'Nothing was decided. Any new vote will be announced.');
+export const UNDECIDED = said('这次表决没有形成决定。重新表决的，会另行公告。', 'Nothing was decided. Any new poll will be announced.');
 
 /** In place of `MEANING.announced`, once the days of voting have passed. */
 export const LAPSED = said('原定的投票时间已经过了，投票没有开始。请留意新的公告。', 'Voting never opened, and its dates have passed. Watch for a new notice.');

@@ -12,8 +12,8 @@ const OTHER_ZIP = said(
   '这个压缩包不是选举档案。record.zip 要原样放进来，不要解压再压缩；别的压缩包请先解压，再选里面的文件。',
   'This zip file is not the record. Add record.zip exactly as you received it, without unzipping it. For any other zip file, unzip it first and choose the files inside.',
 );
-const CANCELLED = said('这次表决已经取消，不开票。', 'The vote was cancelled, so there is nothing to decrypt.');
-const OTHER_POLL = said('这是另一次表决的档案。', 'This is the record of another vote.');
+const CANCELLED = said('这次表决已经取消，不开票。', 'The poll was cancelled, so there is nothing to decrypt.');
+const OTHER_POLL = said('这是另一次表决的档案。', 'This is the record of another poll.');
 const NOT_FETCHED = said(
   '档案没有下载下来。请检查网络，再试一次。',
   'The record could not be downloaded. Check your connection and try again.',

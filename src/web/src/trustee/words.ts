@@ -23,7 +23,7 @@ export const STEPS = {
   signed: [3, said('您签好了，等其他保管人', 'You have signed; waiting for the others')],
   decrypt: [4, said('签名够了，请开票', 'Enough trustees have signed. Please decrypt the totals')],
   done: [5, said('谢谢您，钥匙用完了', 'Thank you; your key is no longer needed')],
-  cancelled: [-1, said('这次表决已经取消，不用开票', 'The vote was cancelled, so there is nothing to decrypt')],
+  cancelled: [-1, said('这次表决已经取消，不用开票', 'The poll was cancelled, so there is nothing to decrypt')],
 } as const;
 
 export const KEY_FILES = {
@@ -77,7 +77,7 @@ export const TROUBLES = {
   ),
   otherPlace: said(
     '这个钥匙文件是别的保管人的，或者是别的表决的。请换一个文件。',
-    'This key file belongs to another trustee or another vote. Choose another file.',
+    'This key file belongs to another trustee or another poll. Choose another file.',
   ),
   used: said(
     '这把钥匙以前用过。每次都要做新的：请点“返回”，做一把新钥匙。',
@@ -162,7 +162,7 @@ export const T = {
 
   where: said(
     '文件名以“业票钥匙”开头，一般在“下载”文件夹里。有好几个，就选写着这次表决名称的、最新的那个。',
-    'Its name begins with “yepiao-key”, and it is usually in Downloads. If there are several, choose the newest that has this vote’s title in its name.',
+    'Its name begins with “yepiao-key”, and it is usually in Downloads. If there are several, choose the newest that has this poll’s title in its name.',
   ),
   notMine: said(
     '您从来没有做过钥匙？那就是别人用了您的名义，请马上告诉街道、社区。',
@@ -289,7 +289,7 @@ export const T = {
   ),
   unlocked: said(
     '一次表决只签一次名。第一次签，请往下做；如果这次表决您已经签过，又有人请您再签，请停下，告诉街道、社区。',
-    'Sign only once for each vote. If this is your first time, continue. If you have already signed and are being asked again, stop and tell the subdistrict office.',
+    'Sign only once for each poll. If this is your first time, continue. If you have already signed and are being asked again, stop and tell the subdistrict office.',
   ),
   needBoard: said(
     '这是刚做钥匙时的文件或备份纸。请向负责人要一份最新的文件放进来，就能接着做。',
@@ -321,7 +321,7 @@ export const T = {
     '结果确定、异议期过了以后，请删掉钥匙文件，撕掉备份纸。',
     'When the result is final and the time for objections is over, delete the key files and tear up the paper copy.',
   ),
-  result: said('看表决的公开页', 'View the vote’s public page'),
+  result: said('看表决的公开页', 'View the poll’s public page'),
   resultWhen: said(
     '结果由负责人公布，公布以后在公开页上能看到。',
     'The result will appear on the public page once the chair publishes it.',

@@ -54,7 +54,7 @@ function describeMissing({ losses }: Searched, ballot: Said): Answer {
 
 /** Explains why a ballot was not counted. Returns undefined if it counts. */
 function reasonOf({ fate }: LoggedBallot, { voids, stage }: Searched): Said | undefined {
-  if (stage === 'cancelled') return said('表决已取消，所有选票都不计。', 'The vote was cancelled; no ballot counts.');
+  if (stage === 'cancelled') return said('表决已取消，所有选票都不计。', 'The poll was cancelled; no ballot counts.');
 
   switch (fate.became) {
     case 'counts':

@@ -74,7 +74,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
     next: said('请晚些再试，或打通知单上的电话。', 'Try again later, or call the number on your slip.'),
   },
   not_found: {
-    title: said('没有找到这次表决', 'Vote not found'),
+    title: said('没有找到这次表决', 'Poll not found'),
     what: said('网址可能不完整。您的票还没有投出。', 'The address may be incomplete. Your ballot was not cast.'),
     next: saidIf(sendsNotices, said('请再扫一次通知单上的二维码，或照短信再输入编号。', 'Scan the code on your slip again, or enter the number from the message again.'), said('请再扫一次通知单上的二维码。', 'Scan the code on your slip again.')),
   },
@@ -95,7 +95,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
     next: said('结果和进展，请看公开页或公告栏。', 'See the public page or the notice board for the result.'),
   },
   poll_cancelled: {
-    title: said('这次表决取消了', 'This vote was cancelled'),
+    title: said('这次表决取消了', 'This poll was cancelled'),
     what: said('已经投的票不再计算。', 'Ballots that were cast are not counted.'),
     next: said('原因在公开页和公告栏上。', 'See the public page or the notice board for the reason.'),
   },
@@ -138,13 +138,13 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
     helper: true,
   },
   slip_unknown: {
-    title: said('这张通知单不是这次表决的', 'This slip is not for this vote'),
+    title: said('这张通知单不是这次表决的', 'This slip is not for this poll'),
     what: said('二维码和通知单编号对不上，您的票还没有投出。', 'Its code and number do not match. Your ballot was not cast.'),
     next: STAFF,
     helper: true,
   },
   not_proven: {
-    title: said('这张通知单不是这次表决的', 'This slip is not for this vote'),
+    title: said('这张通知单不是这次表决的', 'This slip is not for this poll'),
     what: said('名单上没有这张通知单，您的票还没有投出。', 'Its code is not on the list. Your ballot was not cast.'),
     next: STAFF,
     helper: true,

@@ -385,7 +385,7 @@ it('a teller prints a stairwell’s ballots, reprints one, and hands them out', 
     .waitFor();
 });
 
-it('a teller records a proxy, a guardian and help at home, but no proxy from the property company', async () => {
+it('a teller can record proxies, guardians and assisted voting, but property company staff cannot be proxies', async () => {
   const page = await openAs(first, '委托与帮扶');
   expect([await countPrintedPages(page, '空白委托书'), await countPrintedPages(page, '空白帮扶记录')]).toEqual([1, 1]);
 
@@ -791,7 +791,7 @@ it('both verifiers accept the record and report how the envelopes were received'
     .locator('[type=file]')
     .first()
     .setInputFiles({ name: 'filing.zip', mimeType: 'application/zip', buffer: zipped });
-  await page.getByText('还应该知道').click({ timeout: 60_000 });
+  await page.getByText('其他说明').click({ timeout: 60_000 });
   await page.getByText('委托代投 1 张，监护人代投 1 张，上门帮扶 1 张；两人事后补录 2 张').waitFor();
   expect(await page.locator('main').innerText()).toContain('各项检查都通过');
 });

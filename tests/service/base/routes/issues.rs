@@ -20,7 +20,7 @@ pub(super) struct Issues<'s> {
 }
 
 impl<'s> Issues<'s> {
-    /// Its version after the assignment and the reply.
+    /// The issue's `ETag` after staff have assigned the issue and replied to it.
     pub(super) const ETAG: &'static str = "\"3\"";
 
     pub(super) fn new(server: &'s Server, chair: &Person<'s>, community: &str) -> Self {

@@ -25,7 +25,7 @@ fn checks_path(poll: &Announced<'_>) -> String {
     format!("/api/v1/communities/{}/identity-checks", poll.community)
 }
 
-fn read_public_count(server: &Server, poll: &Announced<'_>) -> Value {
+fn read_public_id_check_count(server: &Server, poll: &Announced<'_>) -> Value {
     server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200)["identity_checks"].clone()
 }
 
@@ -49,7 +49,7 @@ fn an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check(server: &
         .collect_check(&json!({ "secret": request["serial"] }))
         .problem(410, "check_request_ended");
     phone.collect_check(&request).ok(200);
-    assert_eq!(read_public_count(server, &poll), 1);
+    assert_eq!(read_public_id_check_count(server, &poll), 1);
 
     let mut open = Open::of(server, poll);
     let pass = phone.resume();
@@ -114,7 +114,7 @@ fn an_id_check_is_invalidated_by_a_sale_a_revocation_or_a_newer_check(server: &S
     assert_ended(3, "revoked");
     assert_ended(4, "revoked");
     open.use_check(&open.page(&open.voters[0]), &[&newer_pass]).ok(200);
-    assert_eq!(read_public_count(server, poll), 6);
+    assert_eq!(read_public_id_check_count(server, poll), 6);
 }
 
 fn an_id_check_allows_voting_only_for_its_owner_and_if_the_poll_offers_checks(server: &Server) {
@@ -157,7 +157,7 @@ fn an_id_check_allows_voting_only_for_its_owner_and_if_the_poll_offers_checks(se
     // This is how the migration marks a poll that an earlier release announced.
     alter(server, "INSERT INTO polls_without_checks SELECT id FROM polls");
     try_pass(2, &pass).problem(409, "checks_not_offered");
-    assert_eq!(read_public_count(server, poll), Value::Null);
+    assert_eq!(read_public_id_check_count(server, poll), Value::Null);
 }
 
 fn id_check_requests_reveal_nothing_and_a_flood_does_not_block_owners(server: &Server) {
@@ -227,7 +227,7 @@ fn a_verified_owner_without_a_phone_number_can_report_issues_and_read_old_record
     assert_eq!(download.send().status, 200);
 }
 
-fn an_id_check_cannot_be_used_to_vote_once_its_witness_is_a_candidate(server: &Server) {
+fn an_id_check_is_not_valid_for_voting_if_the_staff_witness_becomes_a_candidate(server: &Server) {
     let election = Election::nominating(server);
     let poll = Announced {
         chair: server.sign_in(&election.chair.login, PASSWORD),
@@ -273,7 +273,7 @@ fn an_id_check_cannot_be_used_to_vote_once_its_witness_is_a_candidate(server: &S
 }
 
 stories!(
-    an_id_check_cannot_be_used_to_vote_once_its_witness_is_a_candidate,
+    an_id_check_is_not_valid_for_voting_if_the_staff_witness_becomes_a_candidate,
     a_verified_owner_without_a_phone_number_can_report_issues_and_read_old_records,
     an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check,
     an_id_check_is_invalidated_by_a_sale_a_revocation_or_a_newer_check,

@@ -88,7 +88,8 @@ fn the_announcement_waits_until_every_candidate_owns_a_flat(server: &Server) {
     assert_mentions(&election.announce().problem(409, "nominee_in_doubt"), "钱春兰");
     assert_task_replaces_notice(&election, "candidate_in_doubt");
 
-    // That was the wrong flat. The real seller keeps another one, in another building.
+    // Staff correct the roll, because flat 502 was sold rather than 402. The seller of 502 is
+    // still eligible, because they also own a flat in another building.
     election.set_owner("402", "钱春兰", Some(QIAN_ID));
     election.set_owner("502", "高新民", Some(BUYER_ID));
     election.announce().ok(200);

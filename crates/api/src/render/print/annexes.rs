@@ -287,7 +287,7 @@ mod tests {
     use crate::render::print::{Document, PAGE_NUMBER_STYLE, snapshot};
 
     #[test]
-    fn each_building_starts_a_new_page_but_small_buildings_share_one() {
+    fn large_buildings_start_a_new_page_and_small_buildings_share_a_page() {
         let voter = |(building, room): (&str, usize)| {
             let address = UnitAddress {
                 building: building.into(),

@@ -54,7 +54,7 @@ pub(super) fn describe_due(due: Date, today: Date) -> Text<String> {
 
 pub(super) fn describe_wait(since: Date, today: Date) -> Text<String> {
     match count_days(since, today) {
-        ..=0 => ["今天起", "since today"].map(str::to_owned),
+        ..=0 => ["今天新增", "new today"].map(str::to_owned),
         100.. => fill_day(["{}起", "since {}"], since, today),
         count => [
             format!("已等 {count} 天"),

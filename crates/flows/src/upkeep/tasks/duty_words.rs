@@ -75,7 +75,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::FileChange => Wording {
             title: [
-                "把{}的变动报街道备案",
+                "向街道备案委员变更（{}）",
                 "Report the committee change ({}) to the subdistrict office",
             ],
             hint: ["带上变动的公告", "Bring the notice announcing the change"],

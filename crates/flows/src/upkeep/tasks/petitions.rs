@@ -50,7 +50,7 @@ impl PetitionPlan {
     }
 
     /// The plan for a poll that would be created today.
-    fn of_new_poll(
+    fn for_new_poll(
         ctx: &mut Context<'_>,
         community: &Community,
         open_duty: &OpenDuty,
@@ -62,7 +62,7 @@ impl PetitionPlan {
     }
 
     /// Returns the plan for an existing poll, or `None` once the announcement has fixed its dates.
-    pub(super) fn of_poll(poll: &Poll, history: &History) -> Result<Option<Self>> {
+    pub(super) fn for_existing_poll(poll: &Poll, history: &History) -> Result<Option<Self>> {
         let (next, period) = match poll.phase() {
             Phase::Draft => (Phase::RollPublished, None),
             Phase::RollPublished if history.elects => (Phase::Nominating, Some(LegalPeriod::Roll)),
@@ -106,14 +106,14 @@ impl PetitionPlan {
             task.law = None;
             overdue_note = Some([
                 "逾期天数从联名的期限（{}）算起。",
-                "Days overdue are counted from the petition deadline, {}.",
+                "The delay is measured from the petition's deadline, which was {}.",
             ]);
         } else if leads_to_step && task.due.is_none_or(|due| self.step_day < due) {
             task.due = Some(self.step_day);
             task.law = None;
             overdue_note = Some([
                 "逾期天数从最晚该办这一步的{}算起。",
-                "Days overdue are counted from this step's deadline, {}.",
+                "The delay is measured from this step's deadline, which was {}.",
             ]);
         }
 
@@ -232,7 +232,7 @@ pub(super) fn describe_supervision(
 ) -> Result<Task> {
     let Some(poll) = answer else {
         let task = describe_duty(open_duty, None);
-        let Some(plan) = PetitionPlan::of_new_poll(ctx, community, open_duty)? else {
+        let Some(plan) = PetitionPlan::for_new_poll(ctx, community, open_duty)? else {
             return Ok(task);
         };
 
@@ -248,7 +248,7 @@ pub(super) fn describe_supervision(
     let task = describe_answered_petition(open_duty, &poll.title_with_extent());
     let Some(history) = polls::read_history(ctx, poll)? else { return Ok(task) };
 
-    Ok(match PetitionPlan::of_poll(poll, &history)? {
+    Ok(match PetitionPlan::for_existing_poll(poll, &history)? {
         // While nominations are open, the committee's tasks follow the announced deadline.
         Some(plan) => plan.apply_deadline(task, poll.phase() != Phase::Nominating),
         None => task,
@@ -277,7 +277,7 @@ pub(super) fn build_start_poll_task(
     open_duty: &OpenDuty,
 ) -> Result<Task> {
     let task = describe_duty(open_duty, None);
-    let Some(plan) = PetitionPlan::of_new_poll(ctx, community, open_duty)? else {
+    let Some(plan) = PetitionPlan::for_new_poll(ctx, community, open_duty)? else {
         return Ok(task);
     };
 

@@ -208,7 +208,7 @@ pub(super) fn list_poll_tasks(
     let petition_plan = facts
         .history
         .as_ref()
-        .map(|history| PetitionPlan::of_poll(poll, history))
+        .map(|history| PetitionPlan::for_existing_poll(poll, history))
         .transpose()?
         .flatten();
 

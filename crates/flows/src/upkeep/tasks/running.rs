@@ -260,7 +260,7 @@ fn describe_petition_day(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Te
         return Ok(None);
     }
     let Some(history) = polls::read_history(ctx, poll)? else { return Ok(None) };
-    Ok(PetitionPlan::of_poll(poll, &history)?.map(|plan| plan.describe_next_day()))
+    Ok(PetitionPlan::for_existing_poll(poll, &history)?.map(|plan| plan.describe_next_day()))
 }
 
 /// Lists the committee's upcoming meetings, earliest first. Past meetings appear as tasks instead.

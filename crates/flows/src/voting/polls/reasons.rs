@@ -14,8 +14,8 @@ use crate::{Explanation, InvalidField, Result};
 /// The chair's reasons for waiving legal periods. They are published.
 #[derive(Debug, Clone, Default)]
 pub struct WaiverReasons {
-    /// A reason that does not name a period. It waives only one period. If several are too short,
-    /// each needs its own reason.
+    /// The reason to use when only one legal period is too short. If several periods are too short,
+    /// each needs its own entry in `by_period`.
     pub general: Option<String>,
     /// A separate reason for each waived period.
     pub by_period: BTreeMap<LegalPeriod, String>,

@@ -14,7 +14,7 @@ const listNumbers = (text: string): string[] =>
   ).map((part) => part.replace(/^0+(?=\d)/, ''));
 const toNumberKey = (...texts: string[]): string => texts.flatMap(listNumbers).join('-');
 /** Converts a Chinese building number to digits, keeping it separate from the numbers that follow. */
-const toTypedKey = (text: string): string => toNumberKey(toBuildingKey(text.replace(/[栋幢座楼#]/, '$& ')));
+const toSearchKey = (text: string): string => toNumberKey(toBuildingKey(text.replace(/[栋幢座楼#]/, '$& ')));
 
 /** Splits addresses such as `3-2-501` and `3 501`. Other formats are left for the server to parse. */
 export function readAddress(typed: string): Address {
@@ -27,13 +27,13 @@ export function readAddress(typed: string): Address {
 export function matchBuildings(typed: string, buildings: readonly string[]): string[] {
   if (buildings.length === 1) return [...buildings];
   const named = buildings.filter((name) => /[^0-9A-Za-z]/.test(name) && typed.trim().startsWith(name));
-  const key = `${toTypedKey(typed)}-`;
+  const key = `${toSearchKey(typed)}-`;
   return named.length > 0 ? named : buildings.filter((name) => name === '' || key.startsWith(`${toNumberKey(name)}-`));
 }
 
 /** Finds the flats whose numbers start with the typed text, even if it omits the stairwell or building. */
 export function matchFlats(typed: string, flats: readonly Address[]): Address[] {
-  const key = toTypedKey(typed);
+  const key = toSearchKey(typed);
   const match = (toKey: (flat: Address) => string): Address[] => flats.filter((flat) => toKey(flat).startsWith(key));
   const matches = [
     ...match(({ building, stair, room }) => toNumberKey(building, stair, room)),

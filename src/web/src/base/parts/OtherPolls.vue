@@ -19,10 +19,10 @@ const STATES: Readonly<Record<string, Said>> = {
   counted: said('计票完成', 'Counted'),
   published: said('结果公示', 'Result'),
 };
-const HEADING = said('本小区还有别的表决', 'Other votes in this community');
+const HEADING = said('本小区还有别的表决', 'Other polls in this community');
 const SEPARATE_SLIPS = said(
   '每次表决各有一张投票通知单，收到几张就分别投几次。',
-  'Each vote has its own slip. Please use every slip you receive.',
+  'Each poll has its own slip. Please use every slip you receive.',
 );
 
 // If this request fails, the list is simply omitted.

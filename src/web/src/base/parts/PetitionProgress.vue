@@ -36,7 +36,7 @@ const T = {
   ),
   wasCancelled: said(
     '按这份联名发起的表决已经取消，要重新发起。',
-    'The vote on this petition was cancelled, and must be restarted.',
+    'The poll on this petition was cancelled, and must be restarted.',
   ),
   seeReason: said('看取消的原因', 'See why'),
   notCounted: said('不看这一项', 'does not count here'),

@@ -22,7 +22,7 @@ export const W = {
     '投票通知单还没有做好，做好以后才能在这里申请。等不及，请打电话。',
     'You can make a request once the slips are ready. If it is urgent, please call.',
   ),
-  tooLate: said('这次表决现在不在投票，不能申请。', 'This vote is not accepting requests now.'),
+  tooLate: said('这次表决现在不在投票，不能申请。', 'This poll is not accepting requests now.'),
 } satisfies Record<string, Said>;
 
 export const CHOICES: Readonly<Record<Way, Said>> = {

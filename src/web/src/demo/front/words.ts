@@ -13,7 +13,7 @@ export const T = {
     '现在没有可以报名的选举，重新开始就有了。',
     'No election is taking nominations. Start over to try this step.',
   ),
-  cancelled: said('这次表决已经取消，不会有结果了。', 'This vote was cancelled and will have no result.'),
+  cancelled: said('这次表决已经取消，不会有结果了。', 'This poll was cancelled and will have no result.'),
   scanStep: {
     name: said('扫通知单，投一票', 'Scan your slip and vote'),
     hint: said('也可以直接在这里打开选票', 'Or open the ballot in this browser'),
@@ -34,10 +34,10 @@ export const T = {
       `Only this computer can reach the demo. To scan the slip with a phone, run it again with --listen YOUR_COMPUTER_IP:${port}.`,
     ),
   api: said('调用 REST 接口', 'Use the REST API'),
-  apiHint: said('在终端里列出现在的表决。', 'List the current votes from your terminal.'),
+  apiHint: said('在终端里列出现在的表决。', 'List the current polls from your terminal.'),
   apiDocs: said('看接口文档 /api/docs', 'Read the docs at /api/docs'),
   copy: said('复制', 'Copy'),
-  votes: said('现在公开的表决', 'Current votes'),
+  votes: said('现在公开的表决', 'Current polls'),
   openUntil: ({ zh, en }: Said) => said(`投票到${zh}`, `Open until ${en}`),
   opens: ({ zh, en }: Said) => said(`${zh}开始`, `Opens ${en}`),
   nominating: said('正在报名', 'Nominations open'),
@@ -60,6 +60,6 @@ export const CANDIDACY_STEPS = [
 
 /** The steps that follow casting a ballot. */
 export const VOTING_STEPS = [
-  { name: said('开票计票', 'Count'), hint: said('跳到截止那天，看谁当选', 'Close the vote and see who won') },
+  { name: said('开票计票', 'Count'), hint: said('跳到截止那天，看谁当选', 'Close the poll and see who won') },
   { name: said('核对结果', 'Verify'), hint: said('自己重算一遍，验证签名', 'Check the signed tally yourself') },
 ];

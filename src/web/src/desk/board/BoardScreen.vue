@@ -32,9 +32,9 @@ import PrintButton from './PrintButton.vue';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const selection = usePlace();
-const isRehearsal = computed(() => selection.community.value?.rehearsal_of !== undefined);
-const tasks = computed(() => listTasks(selection.community.value, ({ area }) => area === 'board'));
+const context = usePlace();
+const isRehearsal = computed(() => context.community.value?.rehearsal_of !== undefined);
+const tasks = computed(() => listTasks(context.community.value, ({ area }) => area === 'board'));
 const communityChatMessage = {
   title: chineseOnly('小区主页'),
   lines: [chineseOnly('看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。')],
@@ -50,7 +50,7 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
 
 <template>
   <h1 class="unseen">{{ say(T.board) }}</h1>
-  <PageActions v-if="isInGroup(selection.community.value)">
+  <PageActions v-if="isInGroup(context.community.value)">
     <RouterLink class="button main" :to="linkTo('board/new', community)">{{ say(T.writeNotice) }}</RouterLink>
   </PageActions>
   <p v-if="isRehearsal" class="panel">{{ say(T.noPage) }}</p>

@@ -26,8 +26,8 @@ import PrintButton from './PrintButton.vue';
 import { DRAFTS, T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const selection = usePlace();
-const canEdit = computed(() => isInGroup(selection.community.value));
+const context = usePlace();
+const canEdit = computed(() => isInGroup(context.community.value));
 
 /** These entries cannot be changed, because the server generated them and they contain no names. */
 const isPermanent = ({ origin }: BoardEntry): boolean => origin === 'result' || origin === 'setting';
@@ -77,7 +77,7 @@ const entryQuery = ask(async () => {
           :main="!entry.corrected_by"
         />
         <a
-          v-if="!selection.community.value?.rehearsal_of"
+          v-if="!context.community.value?.rehearsal_of"
           class="button"
           :href="`/e/${community}#/board/${id}`"
           target="_blank"

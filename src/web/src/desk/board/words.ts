@@ -74,7 +74,7 @@ export const T = {
   addPeriod: said('填起止日期', 'Add start and end dates'),
   cancelledNote: said(
     '可以改成自己的话。没有写明取消的是哪次表决，系统会在末尾补一句。',
-    'You may use your own words. If your text does not say which vote is cancelled, that information is added at the end.',
+    'You may use your own words. If your text does not say which poll is cancelled, that information is added at the end.',
   ),
   delayedNote: said(
     '可以改成自己的话。打算公开写明理由、按原定时间开始的，不要发这份通知。',
@@ -82,7 +82,7 @@ export const T = {
   ),
   rulesFilledIn: said(
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
-    'The text that the owners adopted has been filled in. Add any attachments from the vote. If the owners amended only some clauses, replace this with the full amended rules.',
+    'The text that the owners adopted has been filled in. Add any attachments from the poll. If the owners amended only some clauses, replace this with the full amended rules.',
   ),
   uncoveredPeriod: ({ zh, en }: Said): Said =>
     said(
@@ -201,7 +201,7 @@ export const KIND_HINTS: Readonly<Record<EntryKind, Said>> = {
   notice: said('停水停电、活动、施工等日常通知。', 'Everyday news, such as works or events.'),
   decision: said(
     '在别处作出的业主大会决定。在业票表决的，结果会自己出现在小区主页上。',
-    'Decisions that the owners made elsewhere. Results of votes held here appear automatically.',
+    'Decisions that the owners made elsewhere. Results of polls held here appear automatically.',
   ),
   committee: said('业委会的工作报告、联系方式等。', 'The committee’s reports, or how to reach it.'),
   rules: said('已经通过的管理规约、议事规则。', 'Rules that the owners have adopted.'),

@@ -21,11 +21,11 @@ import { STATES, T } from './words.ts';
 const { community } = defineProps<{ community: string }>();
 const route = useRoute();
 const router = useRouter();
-const selection = usePlace();
-const mayDecide = isInGroup(selection.community.value);
+const context = usePlace();
+const mayDecide = isInGroup(context.community.value);
 /** The public form is available from the publication of the roll until the meeting is announced. */
 const formLink = computed(() => {
-  const poll = selection.community.value?.polls.find(({ state }) =>
+  const poll = context.community.value?.polls.find(({ state }) =>
     ['roll_published', 'nominating', 'candidates_published'].includes(state),
   );
   return poll && `/p/${poll.poll}#/claims`;

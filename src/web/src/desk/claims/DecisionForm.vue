@@ -92,12 +92,12 @@ const sendLabel = computed(() => {
   return isPhoneChange.value ? D.sendPhoneChange : D.sendConfirm;
 });
 
-const selection = usePlace();
+const context = usePlace();
 const consequences = computed(() => {
   if (isRejecting.value) return [D.final];
   if (fields.value === 'contact') return hasSms() ? [D.phoneUse] : [];
 
-  const states = selection.community.value?.polls.map(({ state }) => state) ?? [];
+  const states = context.community.value?.polls.map(({ state }) => state) ?? [];
   const isRollOnDisplay = states.some((state) =>
     ['roll_published', 'nominating', 'candidates_published'].includes(state),
   );

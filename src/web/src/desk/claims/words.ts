@@ -103,7 +103,7 @@ export const D = {
   final: said('按了以后不能撤回。', 'This cannot be undone.'),
   phoneUse: said(
     '以后的验证码都发到这个新号码；已经锁定名册的表决除外。请先确认是本人：看证件，或者打原来的电话问。',
-    'SMS codes will be sent to the new number, except in votes whose roll is already frozen. First confirm the owner’s identity by checking their ID or calling the old number.',
+    'SMS codes will be sent to the new number, except in polls whose roll is already frozen. First confirm the owner’s identity by checking their ID or calling the old number.',
   ),
   answersLapse: said(
     '原业主在还没截止的记名表决、调查里作过的答复，会随之失效，请新业主重新填写。',
@@ -120,7 +120,7 @@ export const D = {
   ),
   frozen: said(
     '会议已经公告，这次投票用的名册不再改。系统会替这位业主记一条异议，写明涉及 1 人和多少平方米。',
-    'The meeting has been announced, so the roll for this vote cannot change. An objection will be recorded for this owner and their floor area.',
+    'The meeting has been announced, so the roll for this poll cannot change. An objection will be recorded for this owner and their floor area.',
   ),
 } satisfies Record<string, Said>;
 

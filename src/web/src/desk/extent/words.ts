@@ -24,7 +24,7 @@ export const T = {
   none: said('请勾选楼栋或单元。', 'Tick buildings or stairwells.'),
   wholeOnly: said(
     '业主委员会、物业公司、议事规则和管理规约，要由全小区表决。请改选“全小区”，或者把这些事项放到另一次表决。',
-    'The whole community must vote on the committee, the property company, the rules of procedure and the management rules. Choose “The whole community”, or move these items to another vote.',
+    'The whole community must vote on the committee, the property company, the rules of procedure and the management rules. Choose “The whole community”, or move these items to another poll.',
   ),
   allPay: said(
     '范围是全小区：所有业主都要投票，费用也由所有业主分摊。只修一栋楼或一个单元的，请把表决范围改成那一栋或那个单元。',
@@ -37,7 +37,7 @@ export const T = {
     ),
   apart: said(
     '这次还有要由全小区表决的事项，请把维修的事放到另一次表决。',
-    'Other items in this vote need the whole community. Move the repair to a separate vote.',
+    'Other items in this poll need the whole community. Move the repair to a separate poll.',
   ),
   narrow: (named: readonly Part[]): Said =>
     said(`改为只由${extentSaid(named).zh}表决`, `Let only ${extentSaid(named).en} decide`),

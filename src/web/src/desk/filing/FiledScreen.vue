@@ -11,7 +11,7 @@ import { isInGroup, usePlace } from '../work.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const selection = usePlace();
+const context = usePlace();
 const pollsQuery = ask(async () =>
   (await listPolls(community)).filter(({ state }) => ['final', 'filed', 'cancelled'].includes(state)).reverse(),
 );
@@ -48,7 +48,7 @@ const pollsQuery = ask(async () =>
     </section>
   </AskedPart>
   <PageActions
-    ><RouterLink v-if="isInGroup(selection.community.value)" class="button" :to="linkTo('polls/new', community)">{{
+    ><RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">{{
       say(T.newPoll)
     }}</RouterLink></PageActions
   >

@@ -41,7 +41,7 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
 /** The screen where each missing requirement can be resolved. */
 const REMEDIES: Readonly<Record<string, string>> = { result_not_posted: 'notices', objections: 'objections' };
-const selection = usePlace();
+const context = usePlace();
 
 const filingQuery = ask(async () => {
   const [details, filing] = await Promise.all([
@@ -50,7 +50,7 @@ const filingQuery = ask(async () => {
     loadWork(),
   ]);
 
-  const tasks = tasksOf(selection.community.value)?.tasks ?? [];
+  const tasks = tasksOf(context.community.value)?.tasks ?? [];
   const due = findFilingDay(poll, tasks);
   const papers = listPapers(filing, details.items.some(hasShares));
 
@@ -68,7 +68,7 @@ const filingQuery = ask(async () => {
     warnings: filing.warnings.filter(({ key }) => key !== 'officers_missing'),
   };
 });
-const mayEdit = computed(() => isInGroup(selection.community.value));
+const mayEdit = computed(() => isInGroup(context.community.value));
 const refresh = (): Promise<void> => filingQuery.again();
 
 const { sending, problem, send } = useForm();

@@ -11,12 +11,12 @@ import { T } from './words.ts';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 defineEmits<{ done: [] }>();
 const progressQuery = ask(() => readProgress(community, poll));
-const selection = usePlace();
+const context = usePlace();
 </script>
 
 <template>
   <AskedPart
-    v-if="rolesIn(selection.community.value).includes('chair')"
+    v-if="rolesIn(context.community.value).includes('chair')"
     v-slot="{ value: progress }"
     :asked="progressQuery"
   >

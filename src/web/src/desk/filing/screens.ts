@@ -7,7 +7,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'filed',
     of: 'community',
-    name: said('以往的表决', 'Past votes'),
+    name: said('以往的表决', 'Past polls'),
     roles,
     load: () => import('./FiledScreen.vue'),
   },

@@ -36,7 +36,7 @@ export function judgeFiling(
     );
   if (state === 'cancelled')
     return withoutDeadline(
-      said('表决已取消，不用备案', 'The vote is cancelled'),
+      said('表决已取消，不用备案', 'The poll is cancelled'),
       said('没有要交的材料。', 'There is nothing to file.'),
     );
   if (isUndecided)

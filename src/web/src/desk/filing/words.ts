@@ -109,8 +109,8 @@ export const T = {
     said(`请${chair.zh}在这一页公开“已经备案”。`, `The ${chair.en} makes the filing public on this page.`),
   ),
 
-  filed: said('以往的表决', 'Past votes'),
-  newPoll: said('新建表决', 'New vote'),
+  filed: said('以往的表决', 'Past polls'),
+  newPoll: said('新建表决', 'New poll'),
   readOnlyNote: said(
     '这一页由小区的工作人员填写。街道的答复请直接告诉他们。',
     'The community’s staff maintain this page. Please give them the office’s response directly.',
@@ -119,7 +119,7 @@ export const T = {
   toCancelled: said('查看或重新开始', 'View or start again'),
   noneFiled: said(
     '还没有哪次业主大会表决办完。结果生效以后，它的结果和材料会留在这里。记名表决在“意见与签名”里。',
-    'No vote has a final result yet. Recorded votes are under “Asking owners”.',
+    'No poll has a final result yet. Recorded votes are under “Asking owners”.',
   ),
   result: said('结果', 'Result'),
 };

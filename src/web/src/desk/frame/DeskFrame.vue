@@ -29,9 +29,9 @@ const route = useRoute();
 const screen = computed(() => route.meta['screen'] as Screen | undefined);
 /** An office's screens cover all its communities, so the layout shows the office instead of one community. */
 const offices = computed(() => (screen.value?.path.startsWith('overview') ? session.me?.offices : undefined));
-const { community: place } = usePlace();
+const context = usePlace();
 const shownPoll = useShownPoll();
-const community = computed(() => (offices.value ? undefined : place.value));
+const community = computed(() => (offices.value ? undefined : context.community.value));
 watch(community, (shown) => (service.community = shown?.community ?? ''), { immediate: true });
 
 const poll = computed(() => (offices.value ? undefined : shownPoll.value));
@@ -123,7 +123,7 @@ async function openSidebar(): Promise<void> {
 
 const T = {
   skip: said('跳到内容', 'Skip to the content'),
-  bar: said('表决和账号', 'Vote and account'),
+  bar: said('表决和账号', 'Poll and account'),
   inOffice: said('在任', 'in office'),
   publicPage: said('看公开页', 'Public page'),
 };

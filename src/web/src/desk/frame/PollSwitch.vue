@@ -34,9 +34,9 @@ async function choose(id: string): Promise<void> {
   choosePlace(community.community, id);
 }
 
-const SWITCH = said('切换表决：', 'Switch vote: ');
-const ELSEWHERE = said('别的表决里的待办', 'To do in other votes');
-const NEW = said('新建表决', 'New vote');
+const SWITCH = said('切换表决：', 'Switch poll: ');
+const ELSEWHERE = said('别的表决里的待办', 'To do in other polls');
+const NEW = said('新建表决', 'New poll');
 </script>
 
 <template>

@@ -18,14 +18,14 @@ export interface ShownPoll {
 
 export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
   const route = useRoute();
-  const selection = usePlace();
-  const id = computed(() => String(route.params['poll'] ?? selection.poll.value?.poll ?? ''));
+  const context = usePlace();
+  const id = computed(() => String(route.params['poll'] ?? context.poll.value?.poll ?? ''));
 
   const details = shallowRef<Schema<'Poll'>>();
   watch(
     [id, work],
     async ([poll]) => {
-      const community = selection.community.value;
+      const community = context.community.value;
       if (!poll || !community?.roles.length) return;
 
       // Ignore errors. The menu works without the details, and the screen reports its own errors.
@@ -41,7 +41,7 @@ export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
 
   return computed(() => {
     const loaded = details.value?.id === id.value ? details.value : undefined;
-    const poll = selection.poll.value ?? loaded;
+    const poll = context.poll.value ?? loaded;
     return (
       poll && {
         id: id.value,

@@ -35,8 +35,8 @@ import { T } from './words.ts';
 const { community, import: id } = defineProps<{ community: string; import: string }>();
 const draft = useDraftImport({ community, import: id });
 const { asked } = draft;
-const selection = usePlace();
-const mayDecide = computed(() => isInGroup(selection.community.value));
+const context = usePlace();
+const mayDecide = computed(() => isInGroup(context.community.value));
 const hasUnknownColumns = computed(() => asked.value?.causes?.causes.some((cause) => !isAboutRows(cause)) ?? false);
 const showsQuestions = computed(
   () => mayDecide.value && !hasUnknownColumns.value && (asked.value?.causes?.waiting ?? 0) > 0,
@@ -69,7 +69,7 @@ function onApplied(version: Schema<'RollVersion'>): void {
   void loadWork();
 }
 /** The draft poll that the roll can be published for next. */
-const draftPoll = computed(() => selection.community.value?.polls.find((poll) => poll.state === 'draft')?.poll);
+const draftPoll = computed(() => context.community.value?.polls.find((poll) => poll.state === 'draft')?.poll);
 
 const KINDS = [
   ['residential', T.flats],

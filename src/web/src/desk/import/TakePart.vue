@@ -70,10 +70,10 @@ const KINDS: readonly (readonly [Kind, Said])[] = [
   ['added', T.added],
 ];
 const expandedKind = ref<Kind | ''>('');
-const selection = usePlace();
+const context = usePlace();
 const published = computed(
   () =>
-    selection.community.value?.polls.some((poll) =>
+    context.community.value?.polls.some((poll) =>
       ['roll_published', 'nominating', 'candidates_published'].includes(poll.state),
     ) ?? false,
 );

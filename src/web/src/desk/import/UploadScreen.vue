@@ -20,8 +20,8 @@ import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
 const router = useRouter();
-const selection = usePlace();
-const mayDecide = computed(() => isInGroup(selection.community.value));
+const context = usePlace();
+const mayDecide = computed(() => isInGroup(context.community.value));
 
 const imports = ask(() =>
   readWhole((cursor) =>

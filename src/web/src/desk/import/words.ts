@@ -204,7 +204,7 @@ export const T = {
   seeRoll: said('看名册', 'See the roll'),
   toNamesakes: said('下一步：核对同名业主', 'Next: check owners with the same name'),
   toOverlaps: said('下一步：核对产权人部分相同的业主', 'Next: check overlapping ownership'),
-  backToPoll: said('回到表决：公布名册', 'Back to the vote: publish the roll'),
+  backToPoll: said('回到表决：公布名册', 'Back to the poll: publish the roll'),
   toToday: said('看今天还要做什么', 'See today’s tasks'),
   uploadAnother: said('再传一份', 'Upload another file'),
 } satisfies Record<string, Said>;

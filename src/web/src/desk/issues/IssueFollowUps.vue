@@ -20,10 +20,10 @@ const { community, issue } = defineProps<{
 defineEmits<{ quote: [string] }>();
 const router = useRouter();
 const ROUTES: Readonly<Record<FollowUpKind, string>> = { meeting: 'meetings', list: 'lists', poll: 'polls' };
-const selection = usePlace();
+const context = usePlace();
 /** Only a committee in office can meet. */
 const kinds = computed((): FollowUpKind[] =>
-  tasksOf(selection.community.value)?.committee?.in_office ? ['meeting', 'list', 'poll'] : ['list', 'poll'],
+  tasksOf(context.community.value)?.committee?.in_office ? ['meeting', 'list', 'poll'] : ['list', 'poll'],
 );
 
 const linkUrl = ({ kind, id }: Schema<'IssueLink'>): string =>

@@ -18,7 +18,7 @@ const PARTY_ROLES: Readonly<Partial<Record<Party | '', Grant>>> = {
   residents_committee: 'supervisor',
   party_branch: 'supervisor',
 };
-const selection = usePlace();
+const context = usePlace();
 const staff = ask(async () => (await Promise.all([readStaff(community), readCompany(community)])).flat());
 const missingRole = computed(() => {
   const partyRole = PARTY_ROLES[party];
@@ -30,7 +30,7 @@ const missingRole = computed(() => {
   <p v-if="party && missingRole" class="panel warn" role="status">
     {{ say(describeMissingAccount(PARTIES[party])) }}
     <RouterLink
-      v-if="grantable(rolesIn(selection.community.value)).includes(missingRole)"
+      v-if="grantable(rolesIn(context.community.value)).includes(missingRole)"
       :to="linkTo('people', community)"
       >{{
         say(T.goToInvite)

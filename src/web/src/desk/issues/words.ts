@@ -73,7 +73,7 @@ export const T = {
   followUps: said('需要大家商量的，可以：', 'If it needs a decision:'),
   meeting: said('提交业委会会议', 'Bring to a meeting'),
   list: said('发起意见调查', 'Start a survey'),
-  poll: said('发起表决', 'Start a vote'),
+  poll: said('发起表决', 'Start a poll'),
 } satisfies Record<string, Said>;
 
 export const describeHidden = ({ zh, en }: Said): Said =>

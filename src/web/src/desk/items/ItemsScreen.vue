@@ -36,9 +36,9 @@ import { describeSeatCounts, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const params = { path: { community, poll } };
-const selection = usePlace();
-const roles = computed(() => rolesIn(selection.community.value));
-const canEdit = computed(() => isInGroup(selection.community.value));
+const context = usePlace();
+const roles = computed(() => rolesIn(context.community.value));
+const canEdit = computed(() => isInGroup(context.community.value));
 
 /** Loads warnings about unpublished candidates while nominations are open and there is still time to act. */
 async function loadCandidateWarnings({ state }: Schema<'Poll'>): Promise<readonly Schema<'WarningShown'>[]> {

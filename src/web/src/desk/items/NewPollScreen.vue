@@ -37,9 +37,9 @@ import { guessSubject } from './subjects.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const selection = usePlace();
+const context = usePlace();
 const router = useRouter();
-const communityName = computed(() => selection.community.value?.name ?? '');
+const communityName = computed(() => context.community.value?.name ?? '');
 const firstAssemblyPoll = computed((): PollText => {
   const poll = firstAssembly(communityName.value);
   return {
@@ -95,8 +95,7 @@ const { sending, problem, wrong, key, send } = useForm();
 watch([template, () => draft.fields.begun], () => window.scrollTo(0, 0));
 
 function titleFor(matter: Template['name'], kind: 'election' | 'other' = 'other'): NumberedTitle {
-  const year =
-    tasksOf(selection.community.value)?.voting_years?.[kind].toString() ?? moment(serviceNow()).zh.slice(0, 4);
+  const year = tasksOf(context.community.value)?.voting_years?.[kind].toString() ?? moment(serviceNow()).zh.slice(0, 4);
   return findFreeTitle(buildPollTitle(communityName.value, year, matter).zh, history.value?.titles ?? []);
 }
 

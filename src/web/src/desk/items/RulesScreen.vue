@@ -28,7 +28,7 @@ type Rule = Schema<'Rule'>;
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
-const selection = usePlace();
+const context = usePlace();
 const rulesQuery = ask(async () => {
   const [versionedPoll, { name, rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
@@ -45,7 +45,7 @@ const rulesQuery = ask(async () => {
 });
 
 const canEdit = computed(
-  () => rulesQuery.value?.state === 'draft' && rolesIn(selection.community.value).includes('chair'),
+  () => rulesQuery.value?.state === 'draft' && rolesIn(context.community.value).includes('chair'),
 );
 const mayChange = ({ key, basis, value }: Rule): boolean =>
   canEdit.value &&
@@ -156,7 +156,7 @@ const assumptionNote = computed(() => {
       </ul>
     </component>
     <EstateRulesCard
-      v-if="rolesIn(selection.community.value).includes('chair')"
+      v-if="rolesIn(context.community.value).includes('chair')"
       :community="community"
       :changes="listChoices(rules)"
     />

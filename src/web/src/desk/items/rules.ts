@@ -75,7 +75,7 @@ export function summaryOf(
   return [
     said(
       `${owners.zh}中，人数、面积都有三分之二以上参加，表决才有效。`,
-      `The vote is valid if at least two thirds of ${owners.en} take part, both by number of owners and by floor area.`,
+      `The poll is valid if at least two thirds of ${owners.en} take part, both by number of owners and by floor area.`,
     ),
     said(
       `名册公示 ${roll.zh}，${candidateClause.zh}会议提前 ${notice.zh}公告。`,

@@ -5,7 +5,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'polls/new',
     of: 'community',
-    name: said('新建表决', 'New vote'),
+    name: said('新建表决', 'New poll'),
     roles: ['chair', 'member'],
     load: () => import('./NewPollScreen.vue'),
   },

@@ -42,7 +42,7 @@ export const CHOICES: Readonly<Record<string, Readonly<Record<string, Said>>>> =
     ),
     lot: said(
       '公开抽签，谁都可以重算一遍，不用再投票。',
-      'The tie is decided by a public draw that anyone can verify. No further vote is needed.',
+      'The tie is decided by a public draw that anyone can verify. No further poll is needed.',
     ),
   },
   blank_or_invalid: {

@@ -2,7 +2,7 @@ import { said, type Said } from '../../audit/said.ts';
 import { withTitles } from '../../base/titles.ts';
 
 export const T = {
-  newHeading: said('新建表决', 'New vote'),
+  newHeading: said('新建表决', 'New poll'),
   first: said('小区第一次开业主大会', 'The first assembly of the community'),
   firstNote: said(
     '规约和议事规则先用范本。建好以后，事项和全文都可以改。',
@@ -19,7 +19,7 @@ export const T = {
   again: said('重新选举业主委员会', 'Elect a new committee'),
   againGo: said('从这三项改起', 'Start with these three'),
   create: said('新建', 'Create'),
-  created: said('已经新建。请看一遍下面的内容。', 'The vote has been created. Please check it below.'),
+  created: said('已经新建。请看一遍下面的内容。', 'The poll has been created. Please check it below.'),
 
   heading: said('表决事项与规则', 'Questions and rules'),
   changeable: said('发布会议公告以前，事项都可以改。', 'The questions can be changed until the meeting is announced.'),
@@ -29,7 +29,7 @@ export const T = {
   ),
   cancelled: said(
     '这次表决已经取消，事项和规则不能再改。',
-    'This vote was cancelled, so the questions and rules can no longer be changed.',
+    'This poll was cancelled, so the questions and rules can no longer be changed.',
   ),
   asked: said('选票上问什么', 'Ballot questions'),
   none: said('还没有表决事项。', 'There are no questions yet.'),
@@ -51,7 +51,7 @@ export const T = {
   unreachable: withTitles(({ chair }) =>
     said(
       `怎么改：请${chair.zh}在“进度”里退回到“准备中”，再到“全部规则”，把“怎么选候选人”改成对每人投同意、反对、弃权。`,
-      `To fix this, the ${chair.en} must return the vote to preparation under “Progress”, then choose “for, against or abstain on each” under “All rules”.`,
+      `To fix this, the ${chair.en} must return the poll to preparation under “Progress”, then choose “for, against or abstain on each” under “All rules”.`,
     ),
   ),
   contact: said('业主找谁帮忙', 'Contact for owners'),
@@ -75,7 +75,7 @@ export const T = {
 
   editHeading: said('修改表决事项', 'Change the questions'),
   saved: said('已经保存', 'Saved'),
-  title: said('这次会议叫什么', 'Title of the vote'),
+  title: said('这次会议叫什么', 'Title of the poll'),
   titleHint: said('印在选票和公告上。', 'Printed on the ballot and on notices.'),
   text: said('说明（可以不写）', 'Explanation (optional)'),
   pollAnnexesHint: said(
@@ -116,7 +116,7 @@ export const T = {
   undo: said('撤销', 'Undo'),
   add: said('加一项', 'Add a question'),
   addWhat: said('要表决什么？', 'What is to be decided?'),
-  oneElection: said('一次表决只能选举一次', 'A vote can include only one election'),
+  oneElection: said('一次表决只能选举一次', 'A poll can include only one election'),
 
   ballotHeading: said('业主看到的选票', 'The ballot as owners see it'),
   ballotNote: said(

@@ -25,8 +25,8 @@ import { extentLabel, periodLabel, stateLabel, PURPOSES, T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };
-const selection = usePlace();
-const mayAct = computed(() => isInGroup(selection.community.value));
+const context = usePlace();
+const mayAct = computed(() => isInGroup(context.community.value));
 const listQuery = ask(() => readList(path));
 const showsResponses = ref(false);
 async function reload(): Promise<void> {

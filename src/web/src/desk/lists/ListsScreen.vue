@@ -19,7 +19,7 @@ import TemplateButtons from './TemplateButtons.vue';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const selection = usePlace();
+const context = usePlace();
 const router = useRouter();
 const listsQuery = ask(() =>
   read(api.GET('/api/v1/communities/{community}/lists', { params: { path: { community } } })),
@@ -53,14 +53,14 @@ function startFromTemplate(fields: ListFields): void {
     <section v-if="running.length + drafts.length > 0" class="card"
       ><ListRows :community="community" :lists="[...running, ...drafts]" /></section
     >
-    <TemplateButtons v-if="isInGroup(selection.community.value)" @pick="startFromTemplate" />
+    <TemplateButtons v-if="isInGroup(context.community.value)" @pick="startFromTemplate" />
     <section v-if="ended.length > 0" class="card">
       <h2>{{ say(T.endedLists) }}</h2>
       <ListRows :community="community" :lists="ended" />
     </section>
   </AskedPart>
   <PageActions
-    ><RouterLink v-if="isInGroup(selection.community.value)" class="button" :to="linkTo('polls/new', community)">{{
+    ><RouterLink v-if="isInGroup(context.community.value)" class="button" :to="linkTo('polls/new', community)">{{
       say(T.newPoll)
     }}</RouterLink></PageActions
   >

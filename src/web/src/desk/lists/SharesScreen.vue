@@ -27,7 +27,7 @@ type Flat = Answer<'/api/v1/communities/{community}/lists/{list}/shares'>['flats
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const path = { community, list: id };
-const selection = usePlace();
+const context = usePlace();
 const amount = ref<number | null>(null);
 const flats = ref<Flat[]>([]);
 const sharesQuery = ask(async () => {
@@ -161,7 +161,7 @@ const save = (): Promise<void> =>
           </tbody>
         </table>
       </div>
-      <div v-if="isInGroup(selection.community.value)" class="actions kept">
+      <div v-if="isInGroup(context.community.value)" class="actions kept">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.saveShares) }}</button>
         <span class="soft">{{ say(T.sharesPublic) }}</span>
       </div>

@@ -17,7 +17,7 @@ import { T } from './words.ts';
 
 const { poll } = defineProps<{ poll: PollText }>();
 const router = useRouter();
-const selection = usePlace();
+const context = usePlace();
 const matters = computed(() =>
   poll.questions.length === 0
     ? [undefined]
@@ -25,7 +25,7 @@ const matters = computed(() =>
 );
 
 function convertToRecordedVote(matter: Question | undefined): void {
-  const community = selection.community.value?.community ?? '';
+  const community = context.community.value?.community ?? '';
   saveDraft(draftKey(community), fromPoll(poll, matter));
   void router.push(linkTo('lists/new', community));
 }

@@ -61,7 +61,7 @@ export const T = {
     ),
   ),
   noDecision: said('不是表决，不产生决定。', 'This is not a vote and decides nothing.'),
-  newPoll: said('新建表决', 'New vote'),
+  newPoll: said('新建表决', 'New poll'),
   running: (lists: number): Said =>
     lists > 0
       ? said(`${lists} 件事正在问业主`, `Consultations in progress: ${lists}`)

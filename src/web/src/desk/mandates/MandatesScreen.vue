@@ -24,9 +24,9 @@ const loadPage = (query: ListQuery) =>
   read(api.GET('/api/v1/communities/{community}/polls/{poll}/mandates', { params: { path, query } }));
 /** The poll states in which blank forms are no longer needed. */
 const ENDED_STATES = ['closed', 'counted', 'published', 'final', 'filed', 'cancelled'];
-const selection = usePlace();
+const context = usePlace();
 const canRecord = computed(() =>
-  rolesIn(selection.community.value).some((role) => role === 'teller' || role === 'canvasser'),
+  rolesIn(context.community.value).some((role) => role === 'teller' || role === 'canvasser'),
 );
 
 const kindToRecord = ref<Kind>();

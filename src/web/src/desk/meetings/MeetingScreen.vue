@@ -33,8 +33,8 @@ import {
 } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const selection = usePlace();
-const canEdit = computed(() => isInGroup(selection.community.value));
+const context = usePlace();
+const canEdit = computed(() => isInGroup(context.community.value));
 const meetingQuery = ask(() => readMeeting(community, id));
 const refresh = (): Promise<unknown> => Promise.all([meetingQuery.again(), loadWork()]);
 const stepToConfirm = ref<Step>();
@@ -63,7 +63,7 @@ const deadlineText = computed(() => {
 
   const duty = nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions';
   const [overdueRow] = listTasks(
-    selection.community.value,
+    context.community.value,
     ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue',
   );
   const due = findDueDate(duty);
@@ -86,7 +86,7 @@ const residentsReminder = computed(() => {
   return due && nextStep.value === 'agenda' ? formatAgendaReminder(byDay(due)) : undefined;
 });
 const sideTasks = computed(() =>
-  listTasks(selection.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
+  listTasks(context.community.value, ({ kind, subject }) => kind === 'tell_residents' && subject === id),
 );
 
 /** Vacancies affect the quorum and majority, so the committee should see those figures before it meets. */

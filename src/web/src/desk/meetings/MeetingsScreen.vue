@@ -22,7 +22,7 @@ import { readAttendance } from './requests.ts';
 import { countAbsentees, describeFirstMeeting, describeLastMeeting, describeNextMeeting, STATES, T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
-const selection = usePlace();
+const context = usePlace();
 const loadPage = (cursor: string | undefined): Promise<Page<Schema<'MeetingSummary'>>> =>
   read(
     api.GET('/api/v1/communities/{community}/meetings', {
@@ -39,7 +39,7 @@ const membersWithMeetings = computed(() => attendance.value?.members.filter(({ m
 const isAbsentee = ({ reaches_limit: reachesLimit, meetings }: { reaches_limit: boolean; meetings: number }): boolean =>
   reachesLimit && meetings > 1;
 const absenteeCount = computed(() => membersWithMeetings.value.filter(isAbsentee).length);
-const tasks = computed(() => listTasks(selection.community.value, ({ area }) => area === 'meeting'));
+const tasks = computed(() => listTasks(context.community.value, ({ area }) => area === 'meeting'));
 
 const verdict = computed(() => {
   const hasEnded = attendance.value?.term_has_ended;
@@ -68,7 +68,7 @@ const verdict = computed(() => {
         say(T.toTerm)
       }}</RouterLink>
       <RouterLink
-        v-else-if="isInGroup(selection.community.value)"
+        v-else-if="isInGroup(context.community.value)"
         class="button main"
         :to="linkTo('meetings/new', community)"
         >{{

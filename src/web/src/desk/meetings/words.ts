@@ -123,7 +123,7 @@ export const T = {
     'This looks like a matter for the owners. If the committee still decides it, the notice will point this out to the owners.',
   ),
   putToOwners: said('提请业主大会表决', 'put to the assembly'),
-  startAssemblyPoll: said('去新建业主大会的表决', 'Create a vote for the owners'),
+  startAssemblyPoll: said('去新建业主大会的表决', 'Create a poll for the owners'),
   allCame: said('全部到会', 'All present'),
   guests: said('列席的人（可以不填）', 'Guests (optional)'),
   guestsHint: said(

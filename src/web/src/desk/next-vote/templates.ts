@@ -58,7 +58,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '上海、杭州规定选聘方案要先经业主大会表决。方案通过以后，聘哪一家还要再表决一次。',
-        'Shanghai and Hangzhou require this vote first. Choosing the company then takes a second vote.',
+        'Shanghai and Hangzhou require this poll first. Choosing the company then takes a second poll.',
       ),
     ],
   },
@@ -130,7 +130,7 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     hints: [
       said(
         '法定的参与比例和通过比例（民法典 278）不能改低。通过以后，请在下一次表决的“全部规则”里照着改，存为本小区的规则。',
-        'The law’s quorum and majorities (Civil Code 278) cannot be lowered. If the amendment passes, enter the changes under “All rules” in the next vote and save them as the community’s rules.',
+        'The law’s quorum and majorities (Civil Code 278) cannot be lowered. If the amendment passes, enter the changes under “All rules” in the next poll and save them as the community’s rules.',
       ),
       FULL_TEXT_HINT,
     ],

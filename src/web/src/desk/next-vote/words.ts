@@ -37,16 +37,16 @@ export const T = {
     'The convener signs the notices and filing documents. This is the preparatory group for the first assembly, and usually the owners’ committee after that. You may act on behalf of another body, such as a local authority or the group that organises the next election. Owners will then see your role and whom you acted for.',
   ),
 
-  handover: said('沿用上一次的安排', 'Copied from the last vote'),
+  handover: said('沿用上一次的安排', 'Copied from the last poll'),
   handoverNote: said('新建以后都可以改。', 'You can change all of this later.'),
   erased: said(
     '上一次表决的个人信息已经到期删除，联系人、张贴位置和人员要重新填。',
-    'Personal data from the last vote was erased when its retention period ended. Enter the contact, posting locations and staff again.',
+    'Personal data from the last poll was erased when its retention period ended. Enter the contact, posting locations and staff again.',
   ),
   roll: said('业主名册', 'Owner roll'),
   rollSame: said(
     '用现在的名册，不用再导入。上一次以后没有改过；有房屋过户的，请先在名册里更正。',
-    'The current roll will be used, so you do not need to import it. It has not changed since the last vote. Correct it first if flats were sold.',
+    'The current roll will be used, so you do not need to import it. It has not changed since the last poll. Correct it first if flats were sold.',
   ),
   rollPresent: said(
     '用现在的名册，不用再导入。有房屋过户的，请先在名册里更正。',
@@ -56,7 +56,7 @@ export const T = {
   rules: said('规则', 'Rules'),
   rulesUsual: said('本地的通用规则。', 'The standard local rules apply.'),
   rulesSaved: said('本小区存下的规则：', 'The rules that the community has saved:'),
-  rulesLast: said('上一次改过的规则：', 'Rules changed for the last vote:'),
+  rulesLast: said('上一次改过的规则：', 'Rules changed for the last poll:'),
   rulesDropped: said(
     '本地规定已经不允许，这次不用：',
     'These rules are no longer allowed locally and will not be used:',
@@ -68,37 +68,37 @@ export const T = {
   trustees: said('钥匙保管人', 'Trustees'),
   trusteesNote: said(
     '只沿用姓名，到时候请您确认；钥匙每次表决都要重新做。',
-    'Only the trustees’ names are copied, and you will confirm them later. Every vote needs new keys.',
+    'Only the trustees’ names are copied, and you will confirm them later. Every poll needs new keys.',
   ),
   trusteesProposed: said(
     '下面是上一次的保管人，请核对。和这次表决的事有利害关系的，请换人。',
-    'These were the trustees last time. Replace anybody who has an interest in this vote.',
+    'These were the trustees last time. Replace anybody who has an interest in this poll.',
   ),
   staleContact: said(
     '联系人里还写着“筹备组”，这次却不是筹备组召集。请改一下。',
-    'The contact details still mention the preparatory group, which does not convene this vote. Please update them.',
+    'The contact details still mention the preparatory group, which does not convene this poll. Please update them.',
   ),
   staleHandover: said(
     '联系人里还写着“筹备组”。新建以后，请在“业主找谁帮忙”里改过来，不然会印到公告上。',
-    'The contact details still mention the preparatory group. Update them after you create the vote, because they are printed on the notices.',
+    'The contact details still mention the preparatory group. Update them after you create the poll, because they are printed on the notices.',
   ),
 
-  estateRules: said('以后的表决也用这些规则', 'Use these rules for later votes too'),
+  estateRules: said('以后的表决也用这些规则', 'Use these rules for later polls too'),
   estateRulesNote: said(
     '议事规则定下的天数和办法，请在这里改好，再存为本小区的规则。以后每次新建表决都从它开始；已经新建的表决不变。',
-    'Adjust these rules to match your rules of procedure, then save them as the community’s defaults for new votes. Existing votes are not affected.',
+    'Adjust these rules to match your rules of procedure, then save them as the community’s defaults for new polls. Existing polls are not affected.',
   ),
   saveRules: said('存为本小区的规则', 'Save as the community’s rules'),
   rulesStored: said('已经存为本小区的规则', 'Saved as the community’s rules'),
 } satisfies Record<string, Said>;
 
 export const describePreviousPoll = (title: string): Said =>
-  said(`上一次是“${title}”。`, `The last vote was “${title}”.`);
+  said(`上一次是“${title}”。`, `The last poll was “${title}”.`);
 
 export const describeRollChanges = (count: number): Said =>
   said(
     `用现在的名册，不用再导入。上一次以后，有 ${count} 套房屋改过。`,
-    `The current roll will be used, so you do not need to import it. Units changed since the last vote: ${count}.`,
+    `The current roll will be used, so you do not need to import it. Units changed since the last poll: ${count}.`,
   );
 
 /** Builds a poll's title. It includes the year and subject, so that slips and ballots can be told apart. */

@@ -35,8 +35,8 @@ const listQuery = ask(async () => {
   return { ...versionedPoll, proposal };
 });
 
-const selection = usePlace();
-const isChair = computed(() => rolesIn(selection.community.value).includes('chair'));
+const context = usePlace();
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const ruleChoices = computed(() => [
   { value: 'strokes' as const, name: say(T.strokes) },
   { value: 'draw' as const, name: say(T.draw) },

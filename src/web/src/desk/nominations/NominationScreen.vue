@@ -18,12 +18,12 @@ import { T } from './words.ts';
 const props = defineProps<{ community: string; poll: string; nomination: string }>();
 const { look } = (history.state ?? {}) as { look?: unknown };
 const isAccessConfirmed = ref(look === true);
-const selection = usePlace();
-const canReview = computed(() => isInGroup(selection.community.value));
+const context = usePlace();
+const canReview = computed(() => isInGroup(context.community.value));
 
 const queueQuery = ask(async () => {
   const [nominations, forms] = await Promise.all([loadNominations(props), loadForms(props)]);
-  return selection.poll.value?.state === 'candidates_published' ? nominations : [...nominations, ...selectReady(forms)];
+  return context.poll.value?.state === 'candidates_published' ? nominations : [...nominations, ...selectReady(forms)];
 });
 const next = computed(() => (canReview.value ? nextToReview(queueQuery.value ?? [], props.nomination) : undefined));
 const router = useRouter();

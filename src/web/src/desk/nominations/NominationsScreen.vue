@@ -42,15 +42,15 @@ const screenQuery = ask(async () => {
   return { poll, proposal, all, forms };
 });
 
-const selection = usePlace();
-const canReview = computed(() => isInGroup(selection.community.value));
+const context = usePlace();
+const canReview = computed(() => isInGroup(context.community.value));
 const nominations = computed(() => screenQuery.value?.all ?? []);
 const state = computed(() => screenQuery.value?.poll.state ?? '');
 const hasElection = computed(() => screenQuery.value?.poll.items.some(({ type }) => type === 'committee') ?? true);
 const isBeforeReviews = computed(() => state.value === 'draft' || state.value === 'roll_published');
 /** Candidates can be struck off after the ballot is fixed and before the votes are counted. */
 const canStrikeCandidates = computed(() => ['announced', 'open', 'closed'].includes(state.value));
-const isChair = computed(() => rolesIn(selection.community.value).includes('chair'));
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 /** A run-off between tied candidates does not accept new nominations. */
 const canEnterForms = computed(

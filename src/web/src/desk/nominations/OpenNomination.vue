@@ -33,10 +33,10 @@ const props = defineProps<{
 const emit = defineEmits<{ changed: [] }>();
 const names = ask(() => staffNames(props.community));
 const path = { community: props.community, poll: props.poll, nomination: props.nomination };
-const selection = usePlace();
-const canEdit = computed(() => isInGroup(selection.community.value));
-const isChair = computed(() => rolesIn(selection.community.value).includes('chair'));
-const state = computed(() => selection.poll.value?.state ?? '');
+const context = usePlace();
+const canEdit = computed(() => isInGroup(context.community.value));
+const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
+const state = computed(() => context.poll.value?.state ?? '');
 /** Reviews and forms can be changed until the meeting is announced. */
 const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 const acceptsForms = computed<boolean>(() => isReviewPeriod.value || state.value === 'roll_published');

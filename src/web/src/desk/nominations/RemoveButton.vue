@@ -20,8 +20,8 @@ const { path, version, cause } = defineProps<{
 }>();
 const emit = defineEmits<{ done: [] }>();
 
-const selection = usePlace();
-const isPublished = computed(() => selection.poll.value?.state === 'candidates_published');
+const context = usePlace();
+const isPublished = computed(() => context.poll.value?.state === 'candidates_published');
 const label = computed(() => REMOVAL_ACTIONS[cause]);
 const isOpen = ref(false);
 

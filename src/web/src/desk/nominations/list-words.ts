@@ -62,11 +62,11 @@ export const T = {
   publish: said('公布候选人', 'Publish the candidates'),
   done: said(
     '候选人已经公布。公示期从公告贴好的第二天算起。',
-    'The candidates are published. The display period begins the day after the notice is posted.',
+    'The candidate list has been published. Its public display period begins the day after the notice is posted.',
   ),
   stale: said(
     '名单或表决刚刚有变动。请关掉这个窗口，看过新的名单再公布。',
-    'The list or the vote has just changed. Close this window, look at the new list, then publish.',
+    'The list or the poll has just changed. Close this window, look at the new list, then publish.',
   ),
 
   announce: said('公告抽签', 'Announce the draw'),
@@ -114,7 +114,10 @@ export const T = {
 /** The reasons why stroke order can be ambiguous, keyed by the API's code. */
 export const DOUBTS: Readonly<Record<string, (character: string) => Said>> = {
   unknown_character: (character) =>
-    said(`系统不知道“${character}”字的笔画。`, `The strokes of ${character} are not known.`),
+    said(
+      `系统不知道“${character}”字的笔画。`,
+      `Yepiao has no stroke data for sorting the Chinese character “${character}”.`,
+    ),
   unknown_sequence: (character) =>
     said(
       `系统只知道“${character}”字有几画，不知道笔顺。`,

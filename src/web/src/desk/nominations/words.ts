@@ -12,7 +12,7 @@ export const T = {
   heading: said('报名与审查', 'Nominations'),
   noElection: said(
     '这次表决没有选举，不用报名。',
-    'This vote does not include an election, so there are no nominations.',
+    'This poll does not include an election, so there are no nominations.',
   ),
   notYet: withTitles(({ chair }) =>
     said(
@@ -42,7 +42,7 @@ export const T = {
     '会议已经公告，候选人名单不能再改。本人书面退出的，仍然要在这里记下。',
     'The meeting is announced, so the list of candidates is fixed. Withdrawals on paper are still recorded here.',
   ),
-  cancelled: said('这次表决已经取消，报名不再审查。', 'This vote was cancelled; nominations are no longer reviewed.'),
+  cancelled: said('这次表决已经取消，报名不再审查。', 'This poll was cancelled; nominations are no longer reviewed.'),
   review: said('审查下一份', 'Review the next one'),
   toList: said('候选人名单：排顺序、公布', 'Order and publish the candidates'),
   seeList: said('候选人名单', 'List of candidates'),
@@ -207,7 +207,7 @@ export const T = {
   ),
   onlyNominee: said(
     '本人用手机报的名，退出和换照片由本人在公开页上做。',
-    'This nomination was made by phone: only the nominee can withdraw it or change the photo, on the public page.',
+    'The nominee applied online, so only they can withdraw or change their photo. They can do both on the poll’s public page.',
   ),
 } satisfies Record<string, Said>;
 

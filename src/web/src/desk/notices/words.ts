@@ -6,8 +6,8 @@ import { withTitles } from '../../base/titles.ts';
 export const T = {
   heading: said('公告与张贴', 'Notices'),
   now: said('现在要做的', 'To do now'),
-  cancelled: said('这次表决已经取消，没有公告要写。', 'This vote was cancelled; there are no notices to write.'),
-  nothing: said('这次表决现在没有要写、要贴的公告。', 'There are no notices to write or post for this vote now.'),
+  cancelled: said('这次表决已经取消，没有公告要写。', 'This poll was cancelled; there are no notices to write.'),
+  nothing: said('这次表决现在没有要写、要贴的公告。', 'There are no notices to write or post for this poll now.'),
   all: said('全部公告，按先后次序', 'All notices, in order'),
   notice: said('公告', 'Notice'),
   state: said('情况', 'Status'),
@@ -81,7 +81,7 @@ export const T = {
   freeze: said('定稿', 'Finalise'),
   staleContact: said(
     '公告里写着“筹备组”，这次却不是筹备组召集。如果是上一次留下的联系人，请先改公告再定稿；表决事项里的“业主找谁帮忙”也要改。',
-    'The notice mentions the preparatory group, which is not convening this vote. If the contact is left over from the last vote, change it here and under “Contact for owners” on the questions page.',
+    'The notice mentions the preparatory group, which is not convening this poll. If the contact is left over from the last poll, change it here and under “Contact for owners” on the questions page.',
   ),
   freezeForever: said(
     '定稿以后，一个字也不能再改，也不能收回。写错了，只能再贴一份更正公告。',

@@ -27,7 +27,7 @@ const unsupported = (value: string, name: Said, address: readonly string[], why:
   isHeldBack: true,
   note: said(
     `${why.zh}本系统没有${name.zh}的规则，请不要用它正式表决。小区会按全国规定建立，可以用来整理名册、受理报名、起草公告和彩排；天数和表决办法请问街道。`,
-    `${why.en} Yepiao has no rules for ${name.en}, so do not use it for an official vote. The community will use the national rules, and you can prepare the roll, take nominations, draft notices and rehearse. Ask the subdistrict office about deadlines and voting methods.`,
+    `${why.en} Yepiao has no rules for ${name.en}, so do not use it for an official poll. The community will use the national rules, and you can prepare the roll, take nominations, draft notices and rehearse. Ask the subdistrict office about deadlines and voting methods.`,
   ),
 });
 

@@ -113,7 +113,7 @@ export const T = {
   rehearsalHeading: said('先练一遍，不作数', 'A practice run that does not count'),
   rehearsalIntro: said(
     '正式开始以前，先把整个过程走一遍：同样的房子，编出来的业主，还是这些同事。不用等公示期，一两个小时就能从名册走到结果。',
-    'Practise the whole vote with your real flats and colleagues, and made-up owners. Statutory waiting periods are skipped, so it takes only an hour or two.',
+    'Practise the whole poll with your real flats and colleagues, and made-up owners. Statutory waiting periods are skipped, so it takes only an hour or two.',
   ),
   rehearsalFacts: saidIf(
     hasSms,
@@ -127,7 +127,7 @@ export const T = {
     ),
   ),
   startRehearsal: said('开始彩排', 'Start a rehearsal'),
-  rehearsalStarted: said('彩排开始了。下一步：新建表决。', 'The rehearsal has started. Next, create a vote.'),
+  rehearsalStarted: said('彩排开始了。下一步：新建表决。', 'The rehearsal has started. Next, create a poll.'),
   rehearsalRunning: said('彩排正在进行。', 'A rehearsal is in progress.'),
   openRehearsal: said('去彩排的小区', 'Go to the rehearsal'),
   inRehearsal: said('这里是彩排。做错了也没关系。', 'This is a rehearsal. Mistakes do no harm.'),

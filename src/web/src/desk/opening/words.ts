@@ -258,7 +258,7 @@ export const T = {
   ),
   openingFix: said(
     '保管人、名册、规则，一样都不能再换。错了只能取消这次表决，重新开始。',
-    'The trustees, voters and rules cannot be changed. To fix a mistake, you must cancel the vote and start again.',
+    'The trustees, voters and rules cannot be changed. To fix a mistake, you must cancel the poll and start again.',
   ),
   extend: said('参加的人不够时，可以延长投票吗？', 'Allow voting to be extended if turnout is too low?'),
   extendHint: said(
@@ -266,7 +266,7 @@ export const T = {
     'This keeps the option open until voting closes. If you do not allow it now, you cannot extend later.',
   ),
   noExtension: said('不延长', 'No'),
-  noRule: said('按本次的规则，投票不能延长。', 'This vote’s rules do not allow an extension.'),
+  noRule: said('按本次的规则，投票不能延长。', 'This poll’s rules do not allow an extension.'),
 
   authorityPrints: said(
     '通知单由资格码制作方打印，寄给或交给三长。',

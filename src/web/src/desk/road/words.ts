@@ -72,7 +72,7 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
     publishes: said('表决的事项、规则和投票时间会公开。', 'The agenda, rules and voting dates become public.'),
     fixes: said(
       '发布以后不能撤回：选票的内容和规则不能再改，谁有投票权以公示的名册为准。有错只能取消这次表决，重新开始。',
-      'This cannot be undone. The ballot and rules are fixed, and the published roll decides who can vote. To fix a mistake, you must cancel the vote and start again.',
+      'This cannot be undone. The ballot and rules are fixed, and the published roll decides who can vote. To fix a mistake, you must cancel the poll and start again.',
     ),
   },
   open: {
@@ -99,7 +99,7 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
   file: {
     name: said('公开“已经备案”', 'Make the filing public'),
     publishes: said('公开页会写明已经备案。', 'The public page will show that the result is filed.'),
-    fixes: said('这次表决到此结束。', 'This ends the vote.'),
+    fixes: said('这次表决到此结束。', 'This ends the poll.'),
   },
 };
 
@@ -124,7 +124,10 @@ export const T = {
   missing: said('还差这些', 'Still missing'),
   handle: said('去处理', 'Resolve'),
   beside: said('还有这些要做', 'Other tasks'),
-  byItself: said('现在没有要您做的一步，到时间会自动进行。', 'You have nothing to do now. The next step is automatic.'),
+  byItself: said(
+    '现在没有要您做的一步，到时间会自动进行。',
+    'No action is needed right now. The next step will start automatically.',
+  ),
   chairOnly: said('这一步由负责人来做。', 'The chair takes this step.'),
   fixes: said('请注意', 'Please note'),
   why: said('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
@@ -138,8 +141,8 @@ export const T = {
     'The order of the options is drawn at random when you publish, so it may differ from the preview.',
   ),
   beginAgain: said('用这些内容重新开始', 'Start again from a copy'),
-  repeat: said('用这些内容重新表决', 'Vote again from a copy'),
-  repeatOpen: said('没有定下来的，重新表决', 'Vote again on undecided items'),
+  repeat: said('用这些内容重新表决', 'Repeat this poll'),
+  repeatOpen: said('就未决事项重新表决', 'Start a new poll on undecided items'),
   groupLimitUnchecked: said(
     '筹备期限只按“小区资料”里的成立日期检查，那里还空着；有没有超期，请自己核对。',
     'The settings do not say when the preparatory group was formed, so check its deadline yourself.',
@@ -147,21 +150,21 @@ export const T = {
   electAgain: said('新建一次选举', 'Create the new election'),
   repeatNote: said(
     '没有形成决定的事项可以重新表决：内容会抄到新的表决里，名册、公告都要重新公示满天数。',
-    'Undecided items can be copied to a new vote. The roll and notices must be displayed again for their full periods.',
+    'Undecided items can be copied to a new poll. The roll and notices must be displayed again for their full periods.',
   ),
   repeatBegun: said(
     '新的表决已经建好。请核对内容；有报名抄过来的，换了新编号，请问问他们是不是还参选。',
-    'The new vote has been created. Check its contents. Copied nominations have new reference numbers. Ask the nominees whether they still want to stand.',
+    'The new poll has been created. Check its contents. Copied nominations have new reference numbers. Ask the nominees whether they still want to stand.',
   ),
-  toRepeat: said('去看重新发起的表决', 'Open the new vote'),
+  toRepeat: said('去看重新发起的表决', 'Open the new poll'),
   ended: said('结束', 'Ended'),
   beginAgainNote: said(
     '填好的内容会抄到新的表决里；公示过的，要重新公示满天数。',
-    'Everything you entered is copied to the new vote. All display periods start again.',
+    'Everything you entered is copied to the new poll. All display periods start again.',
   ),
   begunAgain: said(
     '新的表决已经建好，内容和上次一样；上次有错的，请先改过来。',
-    'The new vote is a copy of the previous one. Correct any mistakes first.',
+    'The new poll is a copy of the previous one. Correct any mistakes first.',
   ),
   opens: said('投票开始', 'Voting begins'),
   closes: said('投票截止', 'Voting ends'),
@@ -173,7 +176,7 @@ export const T = {
   back: said('退回上一步', 'Go back a step'),
   backTo: said('退回到', 'Back to'),
   backWhy: said('为什么退回？原因会公开。', 'Why go back? The reason is published.'),
-  cancel: said('取消这次表决', 'Cancel this vote'),
+  cancel: said('取消这次表决', 'Cancel this poll'),
   cancelWhy: said('为什么取消？原因会公开。', 'Why cancel it? The reason is published.'),
   cancelNote: said(
     '取消以后不能恢复，要重新开始。已经有人投票的，投的票都不作数。',
@@ -181,7 +184,7 @@ export const T = {
   ),
   cancelPetitionNote: said(
     '这次表决是按业主的联名发起的。取消以后还要重新发起，联名的期限不会重算；重新发起以前，业主在联名的页面上看得到取消了。',
-    'This vote was requested by petition, so you will have to start another poll. The petition’s deadline is unchanged, and its page will show the cancellation.',
+    'This poll was requested by petition, so you will have to start another poll. The petition’s deadline is unchanged, and its page will show the cancellation.',
   ),
   otherSteps: said('退回或取消', 'Go back or cancel'),
   done: said('已完成', 'Done'),
@@ -281,9 +284,9 @@ export const NEXT = {
   deliver: said('上门送达，每一户都要送到', 'Deliver to every home'),
   waitsForVoting: said('等投票开始', 'Waiting for voting to begin'),
   isFinal: said('结果已经生效', 'The result is final'),
-  undecided: said('这次表决没有形成决定', 'This vote reached no decision'),
+  undecided: said('这次表决没有形成决定', 'This poll reached no decision'),
   nothingToFile: said('不用备案。', 'There is nothing to file.'),
-  isRepeated: said('已经重新发起了一次表决。', 'A new vote has been started.'),
+  isRepeated: said('已经重新发起了一次表决。', 'A new poll has been started.'),
   startDelayed: said(
     '投票不会自动开始，要等负责人来开始。',
     'Voting will not open automatically. The chair must open it.',
@@ -335,8 +338,8 @@ export const NEXT = {
   ),
   toTrustees: said('看还在等谁', 'See who has not finished'),
   toVerify: said('核对结果', 'Check the result'),
-  filed: said('这次表决已经办完', 'This vote is finished'),
-  cancelled: said('这次表决已经取消', 'This vote was cancelled'),
+  filed: said('这次表决已经办完', 'This poll is finished'),
+  cancelled: said('这次表决已经取消', 'This poll was cancelled'),
 } satisfies Record<string, Said>;
 
 // 最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释, article 12.

@@ -7,7 +7,7 @@ export const T = {
   office: said('街道或区', 'Office'),
   takeALook: said('去查看', 'Take a look'),
   ownEstates: said('辖区小区', 'Communities'),
-  polls: said('进行中的表决', 'Votes under way'),
+  polls: said('进行中的表决', 'Polls under way'),
   waiting: said('等街道处理', 'Waiting for the office'),
   overdue: said('有逾期事项', 'Overdue'),
   tooManyToSumUp: said(
@@ -29,7 +29,7 @@ export const T = {
   noMatch: said('没有符合的小区。', 'No matching communities.'),
   estate: said('小区', 'Community'),
   owners: said('业主', 'Owners'),
-  matter: said('事项', 'Vote'),
+  matter: said('事项', 'Poll'),
   stage: said('进行到', 'Stage'),
   people: said('参与人数（须 2/3）', 'People (2/3 needed)'),
   area: said('参与面积（须 2/3）', 'Area (2/3 needed)'),

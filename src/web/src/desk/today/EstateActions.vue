@@ -28,7 +28,7 @@ const actions = computed(() => {
       name: said('开会', 'Hold a meeting'),
       isUsable: list.committee?.in_office === true,
     },
-    { path: 'polls/new', icon: Vote, name: said('发起表决', 'Start a vote'), isUsable: mayStartPoll },
+    { path: 'polls/new', icon: Vote, name: said('发起表决', 'Start a poll'), isUsable: mayStartPoll },
   ].filter(({ isUsable }) => isUsable);
 });
 </script>

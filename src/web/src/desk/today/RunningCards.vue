@@ -18,7 +18,7 @@ const { polls, lists, meetings } = defineProps<{
 }>();
 const summarize = () =>
   listed([
-    ...(polls.length > 0 ? [said(`${polls.length} 次表决`, `votes: ${polls.length}`)] : []),
+    ...(polls.length > 0 ? [said(`${polls.length} 次表决`, `polls: ${polls.length}`)] : []),
     ...(lists.length > 0 ? [said(`${lists.length} 项征集`, `consultations: ${lists.length}`)] : []),
     ...(meetings.length > 0 ? [said(`${meetings.length} 次业委会会议`, `meetings: ${meetings.length}`)] : []),
   ]);

@@ -32,8 +32,8 @@ export const T = {
   postedDays: said('公示、公告期', 'on display'),
   expectedDays: said('贴好后公示（预计）', 'on display once posted'),
 
-  noPoll: said('这个小区现在没有进行中的业主大会表决。', 'This community has no owners’ assembly vote in progress.'),
-  toFiled: said('看以往的表决', 'See past votes'),
+  noPoll: said('这个小区现在没有进行中的业主大会表决。', 'This community has no owners’ assembly poll in progress.'),
+  toFiled: said('看以往的表决', 'See past polls'),
   onlyOperator: said(
     '这个小区由它的负责人办理。您是系统管理员，看不到其中的表决。设置街道，请到“系统”。',
     'This community is managed by its chair. As the operator, you cannot see its polls. To set up subdistrict offices, go to System.',
@@ -46,7 +46,7 @@ export const T = {
   noEstate: said('还没有小区，请先新建一个', 'Create the first community'),
   noEstateHint: said(
     '然后邀请负责人，由负责人导入业主名册、发起表决。',
-    'Then invite its chair, who will import the roll and start the vote.',
+    'Then invite its chair, who will import the roll and start the poll.',
   ),
 } satisfies Record<string, Said>;
 

@@ -170,8 +170,11 @@ export const mapSummary = (stairs: number, people: number): Said =>
 export const endsAt = (end: Said): Said => said(`${end.zh} 截止`, `ends ${end.en}`);
 export const enoughStairs = (stairs: number): Said =>
   stairs === 1
-    ? said('这个单元都投了就够', 'This stairwell would be enough for a quorum')
-    : said(`这 ${stairs} 个单元都投了就够`, `These ${stairs} stairwells would be enough for a quorum`);
+    ? said('这个单元都投了就够', 'You will reach the quorum if everyone in this stairwell votes')
+    : said(
+        `这 ${stairs} 个单元都投了就够`,
+        `You will reach the quorum if everyone in these ${stairs} stairwells votes`,
+      );
 export const otherStairs = (stairs: number): Said => said(`另 ${stairs} 个单元`, `${stairs} more`);
 export const requestedReminders = (people: number): Said =>
   said(

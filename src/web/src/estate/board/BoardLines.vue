@@ -21,7 +21,7 @@ import { linkTo } from '../../public/place.ts';
 import type { Estate } from '../estate.ts';
 
 const { estate } = defineProps<{ lines: readonly BoardItem[]; estate: Estate }>();
-const CANCELLED = said('表决已取消', 'Vote cancelled');
+const CANCELLED = said('表决已取消', 'Poll cancelled');
 const isOfCancelledPoll = ({ poll }: BoardItem): boolean =>
   estate.polls.some(({ id, state }) => id === poll && state === 'cancelled');
 </script>

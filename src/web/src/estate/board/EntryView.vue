@@ -58,7 +58,7 @@ const T = {
       `This was entered by ${en}. The issuing body’s original prevails.`,
     ),
   firstFigures: said('更正以前，最初公布的数字', 'The figures as they were first posted'),
-  toPoll: said('看这次表决的结果', 'See the result of the vote'),
+  toPoll: said('看这次表决的结果', 'See the result of the poll'),
   seeMore: said('看详情', 'See more'),
   digest: said('公告校验码', 'The notice’s digest'),
   verify: said('自己核验，出核验报告', 'Verify it and print a report'),

@@ -12,8 +12,8 @@ import type { Estate } from '../estate.ts';
 
 const { estate } = defineProps<{ estate: Estate }>();
 const T = {
-  open: said('已开始的投票，仍用旧号码', 'The current vote still uses your old number'),
-  announced: said('已公告的投票，可能仍用旧号码', 'The upcoming vote may still use your old number'),
+  open: said('已开始的投票，仍用旧号码', 'The current poll still uses your old number'),
+  announced: said('已公告的投票，可能仍用旧号码', 'The upcoming poll may still use your old number'),
   paper: said('这次改用纸质选票', 'Vote on paper this time'),
   away: said('人在外地，这次怎么投', 'I am away: how to vote this time'),
 };

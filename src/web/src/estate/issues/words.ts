@@ -121,7 +121,7 @@ export const OWN = {
     'Only owners on the roll can view this message later, in My Home. If you are not on the roll, take a screenshot now.',
   ),
   noCode: said('也可以当面告诉工作人员。', 'You can also tell staff in person.'),
-  notYours: said('这条异议不是您提的。', 'This objection is not yours.'),
+  notYours: said('这条异议不是您提的。', 'You did not submit this objection.'),
   add: said('补充', 'Add to it'),
   addition: said('还要说什么', 'Further details'),
   notPublished: said('不公开，接在您的原话后面。', 'This is added to your original message and is not published.'),

@@ -34,7 +34,7 @@ function formatUnit({ address, purpose }: Home['units'][number]): string {
   return kind && !room(address).zh.includes(kind.zh) ? `${say(kind)} ${say(room(address))}` : say(room(address));
 }
 
-const countDone = (count: number): Said => said(`${count} 件，在下面`, `${count} below`);
+const countDone = (count: number): Said => said(`${count} 件`, `${count} below`);
 const formatCoOwners = (names: readonly string[]): Said =>
   said(`共有人：${names.join('、')}`, `Co-owners: ${names.join(', ')}`);
 const describeCheck = (witness: string, { zh, en }: Said): Said =>

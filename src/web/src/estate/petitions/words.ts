@@ -120,7 +120,7 @@ export const T = {
   withdrawSignature: said('撤回签名', 'Withdraw'),
   done: said('完成', 'Done'),
   backToPetition: said('回到联名', 'Back to the petition'),
-  answeringPoll: said('已按这份联名安排表决：去看看', 'See the vote on this petition'),
+  answeringPoll: said('已按这份联名安排表决：去看看', 'See the poll on this petition'),
   otherOwner: said('换一位业主', 'Another owner'),
   onPaperHeading: said('联名请在纸上签', 'Petitions are signed on paper'),
   onPaperOnly: said(
@@ -282,7 +282,7 @@ export function describeEnd({ state, closes_at, handed_in_at }: Petition): Said 
 export const describeEntered = (signer: Said, isNew: boolean): Said =>
   isNew
     ? said(`已登记：${signer.zh}`, `Entered: ${signer.en}`)
-    : said(`${signer.zh} 已经签过，不重复计算`, `${signer.en} has signed already, and counts once`);
+    : said(`${signer.zh} 已经签过，不重复计算`, `${signer.en} has already signed and will not be counted twice`);
 
 export const describeQueued = (signer: Said): Said =>
   said(`先存在手机里了：${signer.zh}`, `Saved on this phone for now: ${signer.en}`);

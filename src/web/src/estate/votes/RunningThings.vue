@@ -38,7 +38,7 @@ const running = computed(() => [
 const ended = computed(() => (isFirstScreen ? [] : listRows((list) => !isRunning(list))));
 
 const T = {
-  running: said('正在进行的表决和调查', 'Votes and surveys under way'),
+  running: said('正在进行的表决和调查', 'Polls and surveys under way'),
   ended: said('已结束的调查和记名表决', 'Surveys and recorded votes that have ended'),
 };
 </script>

@@ -23,8 +23,8 @@ const cancelled = computed(() => estate.polls.filter(({ state }) => state === 'c
 
 const T = {
   noVotes: said('业主大会还没有在这里表决过。', 'The assembly has not voted here yet.'),
-  showMore: said('看更早的表决', 'Earlier votes'),
-  cancelled: said('已取消的表决', 'Cancelled votes'),
+  showMore: said('看更早的表决', 'Earlier polls'),
+  cancelled: said('已取消的表决', 'Cancelled polls'),
 };
 </script>
 

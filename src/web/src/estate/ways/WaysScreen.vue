@@ -34,7 +34,7 @@ const AWAY: Topic = {
   ways: ['sms', 'post', 'proxy'],
   intro: saidIf(
     hasSms,
-    said('这次投票只认名册上原来的手机号。', 'This vote uses the phone number that was on the roll.'),
+    said('这次投票只认名册上原来的手机号。', 'This poll uses the phone number that was on the roll.'),
     said('留下电话，工作人员会联系您。', 'Leave your number, and staff will call you.'),
   ),
   inLists: [
@@ -79,8 +79,8 @@ const SLIP: Topic = {
   inLists: [],
 };
 const T = {
-  polls: said('业主大会投票', 'Votes of the owners’ assembly'),
-  noPoll: said('现在没有要用通知单的投票。', 'No vote needs a slip at present.'),
+  polls: said('业主大会投票', 'Polls of the owners’ assembly'),
+  noPoll: said('现在没有要用通知单的投票。', 'No poll needs a slip at present.'),
   lists: said('意见调查、记名表决', 'Surveys and recorded votes'),
   changePhone: said('换手机号', 'Change my number'),
   requestContact: said('留言，请工作人员联系我', 'Ask staff to contact me'),

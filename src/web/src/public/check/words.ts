@@ -32,7 +32,7 @@ export const W = {
   bad: said('没有通过核对', 'Verification failed'),
   missing: said('公开记录里没有这个查票码', 'Tracker not found in the log'),
   unclear: said('现在没有查成', 'Unable to check now'),
-  trueReceipt: said('回执是真的：是本次表决的系统开的，没有改过', 'the receipt is signed by this vote’s service and is unchanged'),
+  trueReceipt: said('回执是真的：是本次表决的系统开的，没有改过', 'the receipt was signed by this poll’s server and has not been altered'),
   headSigned: said('公开记录也是这个系统出的', 'the log’s signature is valid'),
   included: said('您的票在公开记录里', 'your ballot is in the log'),
   number: said('第', 'entry '),

@@ -25,7 +25,7 @@ export const W = {
   phoneTaken: said('换号申请已经收到', 'Phone number change requested'),
   phoneUse: said(
     '通过以后，就能用新号码进“我家”；没提交的调查，请到时再答。已经发了通知单的投票，仍用旧号码。',
-    'Once the change is approved, you can use the new phone number to sign in to My Home and answer any survey that you could not submit. Votes whose slips have already been issued still use the old number.',
+    'Once the change is approved, you can use the new phone number to sign in to My Home and answer any survey that you could not submit. Polls whose slips have already been issued still use the old number.',
   ),
   correctNote: said('哪里不对，应该是什么', 'What needs correcting'),
   name: said('您的姓名', 'Your name'),

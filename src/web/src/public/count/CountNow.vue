@@ -22,7 +22,7 @@ const STAGES: Readonly<Record<Schema<'CountShown'>['stage'], Said>> = {
   decrypting: said('签字够了，等钥匙保管人一起开票。', 'Enough trustees have signed. They now decrypt the totals.'),
   opening: said('正在算出结果。', 'The result is being computed.'),
   counted: said('票已经数完。', 'The ballots are counted.'),
-  cancelled: said('这次表决已经取消。', 'The vote was cancelled.'),
+  cancelled: said('这次表决已经取消。', 'The poll was cancelled.'),
 };
 const W = {
   who: said('保管开票钥匙的人', 'Key trustees'),

@@ -55,7 +55,7 @@ const technical = (): readonly Offered[] => [
       ]
     : []),
 ];
-const INTRO = said('这些文件供核对表决使用，谁都可以下载。里面没有投票人的全名。', 'Anyone can download these files to verify the vote. They do not contain voters’ full names.');
+const INTRO = said('这些文件供核对表决使用，谁都可以下载。里面没有投票人的全名。', 'Anyone can download these files to verify the poll. They do not contain voters’ full names.');
 const RESTRICTED = said('选举档案的公开期已满。为保护业主的信息，现在只给本小区的业主和工作人员。', 'The record is no longer public. To protect the owners’ data, it is now for this community’s owners and staff only.');
 const ERASED = said('保存期限已满，选举档案已经删除。下面的文件仍然公开。', 'The retention period is over and the record has been erased. The files below stay public.');
 const publicUntil = ({ zh, en }: Said): Said => said(`选举档案公开到 ${zh}，以后只给本小区的业主和工作人员。`, `The record is public until ${en}; afterwards it is for this community’s owners and staff.`);

@@ -65,11 +65,11 @@ const T = {
   find: said('查分摊', 'Look up'),
   none: said(
     '分摊的房屋里没有这个房号。请检查写法；不在表决范围里的房屋不分摊。',
-    'This flat is not listed. Check the number. Flats outside the vote’s scope pay nothing.',
+    'This flat is not listed. Check the number. Flats outside the poll’s scope pay nothing.',
   ),
   outside: said(
     '这个房号不在这次的表决范围里：不用分摊这笔钱，也不用投票。',
-    'This flat is outside the vote’s scope, so its owners do not pay or vote.',
+    'This flat is outside the poll’s scope, so its owners do not pay or vote.',
   ),
   incomplete: said(
     '没有查到。请点上面列出的房号，或者把楼栋、单元都填上，再查一次。',

@@ -10,11 +10,11 @@ export const W = {
   tooFew: said('过半数的候选人不足委员的最低人数，业主委员会就不能产生，要重新选举。', 'If too few candidates have that majority to form a committee, the election must be repeated.'),
   ordinary: said(
     '通过：参加表决的业主中，人数过半数、面积过半数都同意。《民法典》第二百七十八条',
-    'Passed if more than half of those that take part agree, by number of owners and by area. Civil Code, article 278',
+    'To pass, it needs more than half of the participating owners and of their floor area. Civil Code, article 278',
   ),
   special: said(
     '通过：参加表决的业主中，人数四分之三以上、面积四分之三以上都同意。《民法典》第二百七十八条',
-    'Passed if at least three quarters of those that take part agree, by number of owners and by area. Civil Code, article 278',
+    'To pass, it needs at least three quarters of the participating owners and of their floor area. Civil Code, article 278',
   ),
   oneOf: said('只选一个方案，也可以选“都不同意”或“弃权”。', 'Choose one offer, reject them all, or abstain.'),
   annexes: said('会议的附件', 'Meeting attachments'),

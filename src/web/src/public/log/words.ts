@@ -10,7 +10,7 @@ export const W = {
   unit: said('条', ''),
   root: said('防改码', 'Checkpoint'),
   rootHint: said('改动任何一条，防改码就会变。公告栏上也贴了防改码，可以对照。', 'Changing any entry changes this code. Compare it with the one on the notice board.'),
-  signed: said('由本次表决的系统签名', 'Signed by this vote’s service'),
+  signed: said('由本次表决的系统签名', 'Signed by this poll’s server'),
   cosigned: said('见证人也签了名', 'Signed by witnesses too'),
   check: said('在这部设备上核对', 'Check it on this device'),
   checking: said('正在核对', 'Checking'),

@@ -56,7 +56,7 @@ export const W = {
   edit: said('修改报名表', 'Edit the form'),
   carriedOver: said(
     '这次表决已经不再投票，这份报名不能再改。重新选举的，它可能已经带过去，换了新的编号，不用重报；在新的报名期间，到“我家”里可以查看、修改或退出。',
-    'This vote is over, so the nomination cannot be changed. It may have been carried over to a new election under a new number. While nominations are open, manage it in My Home.',
+    'This poll is over, so the nomination cannot be changed. It may have been carried over to a new election under a new number. While nominations are open, manage it in My Home.',
   ),
   notYetOpen: said('名册公示期满后开始审查，到时这里会更新。', 'Reviews begin after the roll’s display period. This page will be updated then.'),
   editNote: said('修改以后要重新审查；已经公示的，要重新公示满期。', 'An edited form is reviewed again. If it was published, its display period restarts.'),
@@ -95,7 +95,7 @@ export const REASONS: Readonly<Record<string, Said>> = {
   illegal_building: said('有违法搭建未改正', 'illegal building not removed'),
   dishonest_or_convicted: said('有失信或刑事记录', 'on the courts’ list of defaulters, or has a criminal record'),
   untrue_statement: said('报名陈述不属实', 'an untrue statement'),
-  conflict_of_office: said('仍在组织本次表决，或担任监票、计票、上门工作', 'helps to run this vote'),
+  conflict_of_office: said('仍在组织本次表决，或担任监票、计票、上门工作', 'helps to run this poll'),
   objection_upheld: said('公示异议成立', 'an objection was upheld'),
   local_rule: said('不符合议事规则或地方规定', 'excluded by local rule'),
 };

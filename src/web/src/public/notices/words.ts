@@ -4,7 +4,7 @@ import { dayNamed } from '../../base/figures.ts';
 
 export const W = {
   none: said('还没有公告。', 'There is no notice yet.'),
-  intro: said('这是这次表决定稿张贴的公告，一字不差。', 'These are this vote’s final notices, exactly as posted.'),
+  intro: said('这是这次表决定稿张贴的公告，一字不差。', 'These are this poll’s final notices, exactly as posted.'),
   chinese: said('', 'Notices are in Chinese, as posted.'),
   printedCode: said('二维码印在贴出来的公告上。您已经在网站上了，不用再扫。', 'The QR code on the printed notice links to this site, so you need not scan it.'),
   hung: said('张贴情况', 'Posting record'),

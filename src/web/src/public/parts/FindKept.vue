@@ -12,7 +12,7 @@ const [number, secret] = [ref(''), ref('')];
 /** The fields are there once somebody asks for them. */
 const isLooking = ref(false);
 const W = {
-  title: said('我存着以前的编号', 'I have a reference number'),
+  title: said('用编号查询', 'I have a reference number'),
   number: said('编号', 'Number'),
   secret: said('口令', 'Secret'),
   hint: said('在您保存的文件里；有链接的话，打开链接就行', 'See your saved file, or open your link'),

@@ -14,7 +14,7 @@ const T = {
   poll: (role: Said, body: Said): Said =>
     said(
       `这次表决是${role.zh}以${body.zh}的名义录入的（代录）。`,
-      `This vote was entered by ${role.en} on behalf of ${body.en.toLowerCase()}.`,
+      `This poll was entered by ${role.en} on behalf of ${body.en.toLowerCase()}.`,
     ),
   notice: (role: Said): Said =>
     said(

@@ -9,7 +9,7 @@ import type { Poll } from '../poll.ts';
 defineProps<{ poll: Poll }>();
 const T = {
   forward: said('去第二轮表决', 'See the run-off'),
-  repeat: said('已经重新发起：去看新的表决', 'See the new vote'),
+  repeat: said('已经重新发起：去看新的表决', 'See the new poll'),
   back: said('这是第二轮，看第一轮的结果', 'This is a run-off: see the first round'),
 };
 </script>

@@ -85,7 +85,7 @@ export function describeChoice(item: Choice): Said {
   const nextStep =
     item.run_off.length > 0
       ? said('可以在领先的方案中进行第二轮表决。', 'There can be a run-off among the leading offers.')
-      : said('没有第三轮；要再表决，须重新发起。', 'There is no third round; a new vote is needed.');
+      : said('没有第三轮；要再表决，须重新发起。', 'There is no third round; a new poll is needed.');
   return said(meaning.zh + nextStep.zh, `${meaning.en} ${nextStep.en}`);
 }
 

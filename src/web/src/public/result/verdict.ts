@@ -197,7 +197,7 @@ export function verdictOf(outcomes: readonly Outcome[]): Verdict {
     outcomes.some((outcome) => tagOf(outcome).tone === 'good') &&
     countItems('too_few_elected') + countItems('tied') + tooFew === 0;
   const valid =
-    tooFew > 0 ? said('部分事项表决有效', 'The vote is valid in part') : said('表决有效', 'The vote is valid');
+    tooFew > 0 ? said('部分事项表决有效', 'The poll is valid in part') : said('表决有效', 'The poll is valid');
   return {
     tone: isGood ? 'good' : 'warn',
     headline: join([valid, summary], '：', ': '),

@@ -15,7 +15,7 @@ const asked = ask(() => json<Schema<'OfAll'>>(path('turnout')));
 // The poll is read again each minute; so is this.
 watch(() => poll, () => void asked.again());
 const voted = (voters: number): Said => said(`已有 ${people(voters).zh}投票`, `${people(voters).en} voted`);
-const MARK = said('都到三分之二（竖线）才有效', 'The vote is valid once both bars reach the two-thirds mark');
+const MARK = said('都到三分之二（竖线）才有效', 'The poll is valid once both bars reach the two-thirds mark');
 const NOT_SHOWN = said('按规则，投票期间不公布参加人数。', 'The rules hide turnout during voting.');
 </script>
 

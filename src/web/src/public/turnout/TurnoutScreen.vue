@@ -9,7 +9,7 @@ import TurnoutNow from './TurnoutNow.vue';
 defineProps<{ poll: Poll }>();
 const LAW = said(
   '参加表决的业主，人数和面积都要达到全体的三分之二以上（含三分之二），表决才有效。人数、面积缺一不可。《民法典》第二百七十八条',
-  'A vote is valid if owners of at least two thirds of the area, and at least two thirds of the owners by number, take part. Both are needed. Civil Code, article 278',
+  'A poll is valid if owners of at least two thirds of the area, and at least two thirds of the owners by number, take part. Both are needed. Civil Code, article 278',
 );
 const HOW = said(
   '名册上认定是同一业主的几套房，算一个人，面积合计；一套房几个人共有，也算一个人。投同意、反对、弃权都算参加；不投不算。',

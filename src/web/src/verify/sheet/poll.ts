@@ -231,7 +231,7 @@ function describePeriod(opened: AuditedRecord): Said {
   return said(`${first.zh}至${last.zh}投票`, `Voting from ${first.en} to ${last.en}`);
 }
 
-const isUncompared = ({ needs, isOtherPoll }: Held): boolean => needs !== undefined || isOtherPoll === true;
+const wasComparisonSkipped = ({ needs, isOtherPoll }: Held): boolean => needs !== undefined || isOtherPoll === true;
 
 function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
   const all = listAllChecks(opened.report);
@@ -266,7 +266,11 @@ export function describePoll(
   return {
     subject: shown(parameters?.name ?? ''),
     period: valid ? describePeriod(opened) : undefined,
-    tone: holds ? 'passed' : valid && held.every((saved) => saved.holds || isUncompared(saved)) ? 'open' : 'failed',
+    tone: holds
+      ? 'passed'
+      : valid && held.every((saved) => saved.holds || wasComparisonSkipped(saved))
+        ? 'open'
+        : 'failed',
     headline: writeHeadline(opened, holds),
     caveat: holds ? writeCaveat(report) : conclusion,
     checked: valid ? listPassed(report) : [{ label: W.failures, text: names, tone: 'failed' }],
@@ -274,7 +278,7 @@ export function describePoll(
     kept: held.map((saved) => ({
       label: W[saved.what],
       text: saved.said,
-      tone: saved.holds ? 'passed' : isUncompared(saved) ? 'open' : 'failed',
+      tone: saved.holds ? 'passed' : wasComparisonSkipped(saved) ? 'open' : 'failed',
     })),
     result: valid ? describeResult(report) : undefined,
     notes: valid ? listNotes(report) : [],

@@ -20,7 +20,7 @@ const T = {
   notChecked: said('没核验过，或换了手机？', 'Not checked, or a new phone?'),
   bringId: said('带上身份证，找工作人员核验。', 'Take your ID card to a member of staff.'),
   start: said('去当面核验', 'Get my ID checked'),
-  once: said('借的手机？只核验这一次', 'Borrowed phone? Check my ID for this vote only'),
+  once: said('借的手机？只核验这一次', 'Borrowed phone? Check my ID for this poll only'),
 };
 
 function startCheck(): void {

@@ -22,7 +22,7 @@ export const W = {
   outage: said('请过一会儿再试；也可以打公告上的电话，改用纸质选票。', 'Try again later, or call the number on the notice for a paper ballot.'),
   notGot: said(
     '这次投票只认名册上原来的手机号。请到小区主页点“去投票”，申请委托别人或改用纸质选票；也可以打公告上的电话。',
-    'This vote uses the phone number that was on the roll. Ask to vote by proxy or on paper under “Vote” on your community’s page, or call the number on the notice.',
+    'This poll uses the phone number that was on the roll. Ask to vote by proxy or on paper under “Vote” on your community’s page, or call the number on the notice.',
   ),
   findEstate: said('找我的小区', 'Find my community'),
 } as const;

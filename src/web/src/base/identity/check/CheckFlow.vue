@@ -29,7 +29,7 @@ const offerQuery = ask(() => loadOffer(community));
 const request = reactive({ serial: '', secret: '' });
 keepDraft('owner.check', request);
 const hasRequestEnded = ref(false);
-const checkedOwner = shallowRef<SignedInOwner>();
+const verifiedOwner = shallowRef<SignedInOwner>();
 
 function showCode({ serial, secret }: Schema<'CheckRequest'>): void {
   Object.assign(request, { serial, secret });
@@ -47,13 +47,13 @@ function askAgain(): void {
 
 function showResult(owner: SignedInOwner): void {
   dropRequest();
-  checkedOwner.value = owner;
+  verifiedOwner.value = owner;
 }
 </script>
 
 <template>
   <AskedPart v-slot="{ value: offer }" :asked="offerQuery">
-    <CheckResult v-if="checkedOwner" :owner="checkedOwner" :opens-ballot="offer.opens_ballot">
+    <CheckResult v-if="verifiedOwner" :owner="verifiedOwner" :opens-ballot="offer.opens_ballot">
       <button type="button" class="button main" @click="$emit('done')">{{ say(doneLabel ?? T.goOn) }}</button>
     </CheckResult>
     <CheckCode
